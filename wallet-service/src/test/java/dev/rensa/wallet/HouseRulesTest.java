@@ -1,11 +1,17 @@
 package dev.rensa.wallet;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
 import dev.rensa.fixture.PackageRules;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** The packages of the wallet and the direction of their dependencies. */
 class HouseRulesTest extends PackageRules {
+
+    private static final String API = "dev.rensa.wallet.api.";
 
     /** Each package and those that it may import. */
     private static final Map<String, Set<String>> PACKAGES = Map.ofEntries(
@@ -19,7 +25,8 @@ class HouseRulesTest extends PackageRules {
             Map.entry("received", Set.of("key", "asset")),
             Map.entry("transfer", Set.of("problem", "asset", "key", "node", "received")),
             Map.entry("payment", Set.of("problem", "asset", "access", "key", "policy", "node", "transfer")),
-            Map.entry("books", Set.of("problem", "asset", "received", "key", "node", "transfer")),
+            Map.entry("listing", Set.of("asset", "received", "transfer")),
+            Map.entry("books", Set.of("problem", "key", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("problem", "key")),
             Map.entry(
@@ -34,6 +41,7 @@ class HouseRulesTest extends PackageRules {
                             "transfer",
                             "webhook",
                             "backup",
+                            "listing",
                             "books")),
             Map.entry(
                     "api",
@@ -50,6 +58,7 @@ class HouseRulesTest extends PackageRules {
                             "payment",
                             "webhook",
                             "backup",
+                            "listing",
                             "books")),
             Map.entry("web", Set.of("api")),
             Map.entry(
@@ -69,5 +78,21 @@ class HouseRulesTest extends PackageRules {
 
     HouseRulesTest() {
         super("dev.rensa.wallet", PACKAGES);
+    }
+
+    /** The parts of the API, each after all that it may import. */
+    @Test
+    void shouldKeepTheSubjectsOfTheApiApart() {
+        List<String> parts = List.of("common", "caller", "books", "asset", "wallet", "payment", "event", "admin");
+        for (int index = 0; index < parts.size() - 1; index++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(API + parts.get(index))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(
+                            parts.stream().skip(index + 1L).map(API::concat).toArray(String[]::new))
+                    .check(ours());
+        }
     }
 }

@@ -5,7 +5,8 @@ import dev.rensa.service.http.Route;
 import dev.rensa.service.http.Routes;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
-import dev.rensa.wallet.api.request.WalletLookup;
+import dev.rensa.wallet.api.common.TransferLookup;
+import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -79,7 +80,7 @@ class ScopeGuard {
                             .find(new TransferId(path.apply("transferId")))
                             .map(found -> found.wallet().value()),
                     scope,
-                    TransferResource::unknown);
+                    TransferLookup::unknownTransfer);
         } else if (route.template().startsWith("/approvals/{approvalId}")) {
             require(
                     approvals.get().find(path.apply("approvalId")).map(found -> found.wallet()),

@@ -12,7 +12,7 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.QueryRules;
 import dev.rensa.service.http.StrictJson;
 import dev.rensa.service.node.NodeUnavailableException;
-import dev.rensa.wallet.api.request.PlainText;
+import dev.rensa.wallet.api.common.PlainText;
 import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.key.TooManyGuessesException;
 import dev.rensa.wallet.key.VaultException;

@@ -1,9 +1,9 @@
 package dev.rensa.wallet.app;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.wallet.api.TransferStreams;
-import dev.rensa.wallet.api.view.Presenter;
-import dev.rensa.wallet.api.view.WebhookBodies;
+import dev.rensa.wallet.api.event.EventPresenter;
+import dev.rensa.wallet.api.event.TransferStreams;
+import dev.rensa.wallet.api.event.WebhookPayloads;
 import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -61,8 +61,8 @@ class EventWiring {
 
     @Produces
     @Singleton
-    WebhookBodies webhookBodies(Presenter presenter, ObjectMapper json) {
-        return new WebhookBodies(presenter, json);
+    WebhookPayloads webhookPayloads(EventPresenter presenter, ObjectMapper json) {
+        return new WebhookPayloads(presenter, json);
     }
 
     @Produces
@@ -82,7 +82,7 @@ class EventWiring {
             TransferFeed feed,
             SealedTexts secrets,
             Sender sender,
-            WebhookBodies bodies,
+            WebhookPayloads bodies,
             Clock clock) {
         return new Dispatcher(store, feed, secrets, sender, new Retries(config.retries()), bodies::of, clock);
     }

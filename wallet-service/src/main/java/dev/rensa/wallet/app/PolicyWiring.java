@@ -2,8 +2,8 @@ package dev.rensa.wallet.app;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.api.request.Deadlines;
-import dev.rensa.wallet.api.request.PaymentReader;
+import dev.rensa.wallet.api.payment.Deadlines;
+import dev.rensa.wallet.api.payment.PaymentReader;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Fees;

@@ -1,6 +1,6 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.wallet.api.TransferStreams;
+import dev.rensa.wallet.api.event.TransferStreams;
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.DivergenceNotice;

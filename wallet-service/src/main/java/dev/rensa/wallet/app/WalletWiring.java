@@ -7,7 +7,7 @@ import dev.rensa.service.database.PoolerCheck;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
-import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.VaultStore;

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.hasSize;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.api.payment.PayoutReader;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -121,7 +122,7 @@ class ExactRequestsApiTest {
     @ParameterizedTest
     @CsvSource({
         "/wallets, application/json",
-        "/wallets/faucet/payouts, application/json or " + WorkbookResource.XLSX + " or text/csv",
+        "/wallets/faucet/payouts, application/json or " + PayoutReader.XLSX + " or text/csv",
         "/restore, multipart/form-data"
     })
     void shouldTellWhichTypesOfBodiesAPathTakes(String path, String types) {

@@ -17,13 +17,14 @@ import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.books.BookPeriod;
-import dev.rensa.wallet.api.view.EventViews;
-import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.api.event.EventPresenter;
+import dev.rensa.wallet.api.event.EventViews;
+import dev.rensa.wallet.api.payment.ReceivedPresenter;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.asset.Validity;
-import dev.rensa.wallet.books.PaymentFilter;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -32,6 +33,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
@@ -206,7 +208,7 @@ class AssetStoryTest {
                 .containsOnly(Map.entry(TransferState.FINAL, 99), Map.entry(TransferState.FAILED, 2));
         assertThat(client.lots(SHOP)).containsExactly(99L);
         assertThat(chain.nextNonce(holder.key())).isEqualTo(3);
-        Presenter presenter = new Presenter(wallet.nodes(), "rns", chain::height);
+        EventPresenter presenter = presenter();
         var event = (EventViews.TransferStepView)
                 presenter.step(wallet.events(NoticeType.ASSET_TRANSFER_FINAL).getFirst());
         assertThat(event.operations()).hasSize(49);
@@ -262,7 +264,7 @@ class AssetStoryTest {
                 new Issue(issuer.asset(), SHOP, Day.NEVER, 1, ""));
         client.request("tea", new Redeem(issuer.asset(), second.key(), Day.NEVER, 5, ""));
         awaitAllEnded();
-        Presenter presenter = new Presenter(wallet.nodes(), "rns", chain::height);
+        EventPresenter presenter = presenter();
 
         assertThat(wallet.events(NoticeType.ASSET_RECEIVED_FINAL))
                 .map(notice -> (EventViews.ReceivedStepView) presenter.step(notice))
@@ -344,5 +346,10 @@ class AssetStoryTest {
         return transfer.paidOperations().stream()
                 .map(each -> ((Movement) each).amount())
                 .toList();
+    }
+
+    private EventPresenter presenter() {
+        Presenter presenter = new Presenter(wallet.nodes(), "rns", chain::height);
+        return new EventPresenter(presenter, new ReceivedPresenter(presenter));
     }
 }

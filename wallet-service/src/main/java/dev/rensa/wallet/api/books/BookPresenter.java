@@ -6,7 +6,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.books.CsvTable;
-import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.books.BookEnd;
 import dev.rensa.wallet.books.BookSubject;
 import dev.rensa.wallet.books.Books;

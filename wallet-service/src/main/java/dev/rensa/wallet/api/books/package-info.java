@@ -1,4 +1,4 @@
-/// Routes that answer questions about the past: balances, statements, and the filters of lists.
+/// The routes of the books: balances at a moment, and statements.
 @NullMarked
 package dev.rensa.wallet.api.books;
 

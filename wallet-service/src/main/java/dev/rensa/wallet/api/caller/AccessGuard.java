@@ -11,7 +11,7 @@ import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.KeySecret;
 import dev.rensa.wallet.access.KnownTokens;
 import dev.rensa.wallet.access.RateLimiter;
-import dev.rensa.wallet.api.request.WalletInputs;
+import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpServerRequest;

@@ -2,9 +2,9 @@ package dev.rensa.wallet.api.waiting;
 
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.PreferHeader;
-import dev.rensa.wallet.api.view.PayoutPresenter;
-import dev.rensa.wallet.api.view.Presenter;
-import dev.rensa.wallet.api.view.Views;
+import dev.rensa.wallet.api.payment.PaymentViews;
+import dev.rensa.wallet.api.payment.PayoutPresenter;
+import dev.rensa.wallet.api.payment.TransferPresenter;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -34,7 +34,7 @@ class WaitFilter {
 
     private final EndWatch watch;
     private final TransferStore transfers;
-    private final Presenter presenter;
+    private final TransferPresenter presenter;
     private final PayoutPresenter payouts;
     private final ExecutorService threads;
 
@@ -44,7 +44,7 @@ class WaitFilter {
     WaitFilter(
             EndWatch watch,
             TransferStore transfers,
-            Presenter presenter,
+            TransferPresenter presenter,
             PayoutPresenter payouts,
             @VirtualThreads ExecutorService threads) {
         this.watch = watch;
@@ -91,7 +91,7 @@ class WaitFilter {
     private Optional<Subject> subject(@Nullable Object entity) {
         return Optional.ofNullable(
                 switch (entity) {
-                    case Views.TransferView view -> {
+                    case PaymentViews.TransferView view -> {
                         TransferId id = new TransferId(view.id());
                         yield new Subject(
                                 id,
@@ -99,9 +99,9 @@ class WaitFilter {
                                 ended -> ended.or(() -> transfers.find(id))
                                         .map(found -> presenter.transfer(found, transfers.history(id))));
                     }
-                    case Views.PayoutView view ->
+                    case PaymentViews.PayoutView view ->
                         new Subject(new TransferId(view.id()), true, _ -> payouts.again(view));
-                    case Views.PayoutPage page ->
+                    case PaymentViews.PayoutPage page ->
                         new Subject(new TransferId(page.payout().id()), true, _ -> payouts.again(page));
                     case null, default -> null;
                 });

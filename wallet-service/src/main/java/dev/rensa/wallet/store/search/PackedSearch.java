@@ -5,7 +5,7 @@ import static dev.rensa.wallet.store.packed.PackedPayment.fingerprint;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.books.PaymentFilter;
+import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.packed.PackedPayment;
 import dev.rensa.wallet.store.packed.PaymentKind;

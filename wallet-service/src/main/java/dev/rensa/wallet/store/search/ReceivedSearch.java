@@ -3,7 +3,7 @@ package dev.rensa.wallet.store.search;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
-import dev.rensa.wallet.books.PaymentFilter;
+import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
 import java.sql.SQLException;

@@ -3,7 +3,7 @@ package dev.rensa.wallet.store.search;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.asset.AssetChoice;
-import dev.rensa.wallet.books.PaymentFilter;
+import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import java.sql.SQLException;

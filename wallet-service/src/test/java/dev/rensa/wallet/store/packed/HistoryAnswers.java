@@ -5,7 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.asset.AssetChoice;
-import dev.rensa.wallet.books.PaymentFilter;
+import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcPayoutStore;

@@ -1,0 +1,94 @@
+package dev.rensa.wallet.api.admin;
+
+import static dev.rensa.wallet.api.common.WalletInputs.NAME_PATTERN;
+import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
+
+import dev.rensa.wallet.access.WalletScope;
+import dev.rensa.wallet.api.common.WalletInputs.DisplayName;
+import dev.rensa.wallet.key.Vault;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Request bodies for the vault, API keys and backups. */
+public final class AdminBodies {
+
+    private AdminBodies() {}
+
+    /**
+     * An unlocking.
+     *
+     * @param passphrase left out where the service's configuration holds the secret
+     * @param seconds after which it locks by itself, 1 to 86,400; never when left out
+     */
+    public record Unlock(
+            @Size(max = Vault.MAX_PASSPHRASE_LENGTH) @Schema(examples = "correct horse battery staple") @Nullable
+            String passphrase,
+
+            @Min(1) @Max(Vault.MAX_UNLOCK_SECONDS) @Schema(examples = "600") @Nullable
+            Integer seconds) {
+        @Override
+        public String toString() {
+            return "Unlock[hidden]";
+        }
+    }
+
+    /**
+     * A change of passphrase.
+     *
+     * @param former the current one; left out where the service's configuration holds the secret
+     * @param passphrase the new one, 8 to 1,024 characters
+     */
+    public record NewPassphrase(
+            @Size(max = Vault.MAX_PASSPHRASE_LENGTH) @Nullable
+            String former,
+
+            @NotNull
+            @Size(min = Vault.MIN_PASSPHRASE_LENGTH, max = Vault.MAX_PASSPHRASE_LENGTH)
+            @Schema(examples = "correct horse battery staple")
+            String passphrase) {
+        @Override
+        public String toString() {
+            return "NewPassphrase[hidden]";
+        }
+    }
+
+    /**
+     * A key to be made.
+     *
+     * @param name for people and logs, 1 to 100 characters
+     * @param role {@code reader}, {@code spender}, {@code approver} or {@code admin}
+     * @param wallets ids of the only wallets that it may see and spend from; left out, all
+     */
+    public record NewKey(
+            @DisplayName
+            @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "payout service")
+            String name,
+
+            @NotNull @Pattern(regexp = "reader|spender|approver|admin") @Schema(examples = "spender")
+            String role,
+
+            @Size(min = 1, max = WalletScope.MAX_WALLETS) @Nullable
+            List<@NotNull String> wallets) {}
+
+    /**
+     * A backup to be made.
+     *
+     * @param passphrase encrypts the file, 8 to 1,024 characters; anyone who has both can spend the funds
+     */
+    public record NewBackup(
+            @NotNull
+            @Size(min = Vault.MIN_PASSPHRASE_LENGTH, max = Vault.MAX_PASSPHRASE_LENGTH)
+            @Schema(examples = "correct horse battery staple")
+            String passphrase) {
+        @Override
+        public String toString() {
+            return "NewBackup[hidden]";
+        }
+    }
+}

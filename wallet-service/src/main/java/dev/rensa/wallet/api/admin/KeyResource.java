@@ -1,0 +1,92 @@
+package dev.rensa.wallet.api.admin;
+
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.access.KeyRing;
+import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.access.WalletScope;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.problem.WalletProblem;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Creates, lists and revokes API keys. */
+@Path("/keys")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@RolesAllowed("admin")
+@Tag(name = "access")
+public class KeyResource {
+
+    private final KeyRing ring;
+    private final WalletLookup lookup;
+    private final Caller caller;
+
+    KeyResource(KeyRing ring, WalletLookup lookup, Caller caller) {
+        this.lookup = lookup;
+        this.ring = ring;
+        this.caller = caller;
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary =
+                    "Creates an API key and returns its secret once. After the first key, every call needs " + "a key")
+    @APIResponseSchema(
+            value = AdminViews.KeyView.class,
+            responseCode = "201",
+            responseDescription = "The key with its secret")
+    @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @APIResponse(responseCode = "409", description = "first-key-must-be-admin, reserved-name or too-many-keys")
+    public Response createKey(@NotNull @Valid AdminBodies.NewKey body) {
+        List<String> wallets = Objects.requireNonNullElse(body.wallets(), List.of());
+        WalletScope scope = new WalletScope(
+                wallets.stream().map(id -> lookup.wallet(id).id().value()).collect(Collectors.toSet()));
+        KeyRing.Created created =
+                ring.create(body.name().strip(), Role.ofCode(body.role()).orElseThrow(), scope, caller.actor());
+        return Response.status(Response.Status.CREATED)
+                .entity(AdminViews.KeyView.of(created.key(), created.secret()))
+                .build();
+    }
+
+    @GET
+    @Operation(summary = "Lists active and revoked API keys without their secrets, oldest first")
+    public AdminViews.KeyList listKeys() {
+        return new AdminViews.KeyList(ring.list().stream()
+                .map(key -> AdminViews.KeyView.of(key, null))
+                .toList());
+    }
+
+    @DELETE
+    @Path("{keyId}")
+    @Operation(summary = "Permanently revokes an API key")
+    @APIResponse(responseCode = "204", description = "The key was revoked")
+    @APIResponse(responseCode = "404", description = "unknown-key")
+    @APIResponse(responseCode = "409", description = "last-admin-key")
+    public Response revokeKey(@PathParam("keyId") String keyId) {
+        if (!ring.revoke(keyId, caller.actor())) {
+            throw new ProblemException(
+                    WalletProblem.UNKNOWN_KEY, "there is no active key with this id: GET /keys lists them");
+        }
+        return Response.noContent().build();
+    }
+}

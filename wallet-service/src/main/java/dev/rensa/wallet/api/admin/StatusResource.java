@@ -1,0 +1,120 @@
+package dev.rensa.wallet.api.admin;
+
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.wallet.access.KeyRing;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.NodeHealth;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.Faucet;
+import dev.rensa.wallet.transfer.tracking.Tracker;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import io.quarkus.vertx.http.Compressed;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.time.Clock;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The wallet at a glance. */
+@Path("/status")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@Tag(name = "status")
+public class StatusResource {
+
+    private final Nodes nodes;
+    private final TransferWriter writer;
+    private final Tracker tracker;
+    private final Faucet faucet;
+    private final Presenter presenter;
+    private final Tracker.Settings settings;
+    private final KeyRing ring;
+    private final Caller caller;
+    private final Clock clock;
+
+    public StatusResource(
+            Nodes nodes,
+            TransferWriter writer,
+            Tracker tracker,
+            Faucet faucet,
+            Presenter presenter,
+            Tracker.Settings settings,
+            KeyRing ring,
+            Caller caller,
+            Clock clock) {
+        this.nodes = nodes;
+        this.writer = writer;
+        this.tracker = tracker;
+        this.faucet = faucet;
+        this.presenter = presenter;
+        this.settings = settings;
+        this.ring = ring;
+        this.caller = caller;
+        this.clock = clock;
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Operation(summary = "Returns the network, the health of the nodes, and the number of open transfers")
+    public StatusViews.WalletStatusView getStatus() {
+        Optional<StatusView.LedgerView> ledger = nodes.ledger();
+        boolean isLimited = caller.scope().isLimited();
+        StatusViews.ReconciliationView reconciliation = StatusViews.ReconciliationView.of(tracker.reconciliation());
+        return new StatusViews.WalletStatusView(
+                nodes.network().isPresent() && !nodes.usable().isEmpty(),
+                nodes.network().map(StatusResource::view).orElse(null),
+                nodes.health().stream().map(StatusResource::view).toList(),
+                isLimited ? 0 : writer.openCount(),
+                presenter.followedHeight(),
+                nodes.network()
+                        .map(network -> network.confirmations(settings.confirmations()))
+                        .orElse(settings.confirmations()),
+                faucet.wallet()
+                        .filter(_ -> !isLimited)
+                        .map(wallet ->
+                                presenter.address(wallet.accounts().getFirst().key()))
+                        .orElse(null),
+                ring.isOpen() ? "loopback" : "keys",
+                caller.actor(),
+                clock.millis(),
+                isLimited
+                        ? new StatusViews.ReconciliationView(0, reconciliation.missingBlocks(), null)
+                        : reconciliation,
+                ledger.map(StatusView.LedgerView::rules).orElse(null),
+                ledger.map(StatusView.LedgerView::timeMillis).orElse(null),
+                isLimited ? true : null);
+    }
+
+    private static StatusViews.NodeHealthView view(NodeHealth health) {
+        StatusView status = health.status();
+        return new StatusViews.NodeHealthView(
+                health.url(),
+                health.usable(),
+                health.state().code(),
+                health.reason(),
+                status == null ? null : status.name(),
+                status == null ? null : status.height(),
+                status == null ? null : status.tip(),
+                status == null ? null : status.work(),
+                status == null ? null : status.mining().miner(),
+                status == null ? null : health.seenAtMillis());
+    }
+
+    private static StatusViews.NetworkView view(Network network) {
+        return new StatusViews.NetworkView(
+                network.name(),
+                network.hash().toHex(),
+                network.addressPrefix(),
+                network.coinSymbol(),
+                network.development(),
+                network.minimumFee().mon());
+    }
+}

@@ -1,0 +1,95 @@
+package dev.rensa.wallet.api.admin;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.wallet.api.event.EventViews;
+import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.Reconciliation;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Response bodies for the state of the service and of its nodes. */
+public final class StatusViews {
+
+    private StatusViews() {}
+
+    /**
+     * The wallet at a glance.
+     *
+     * @param ready whether a transfer could be accepted now
+     * @param openTransfers transfers that are not final yet
+     * @param followedHeight height up to which the wallet has read the chain, absent before its first poll
+     * @param access {@code loopback} as long as there is no API key and this machine alone is served, else {@code keys}
+     * @param caller the client, as approvals and the audit log name it
+     * @param reconciliation how far the wallet and the chain agree
+     * @param rules the version of the network's rules; assets exist from 2 on
+     * @param ledgerTimeMillis the ledger time at the last check of the nodes
+     * @param limited present if the caller's key is limited to some wallets
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    @Schema(name = "StatusView")
+    public record WalletStatusView(
+            boolean ready,
+            @Nullable NetworkView network,
+            List<NodeHealthView> nodes,
+            int openTransfers,
+            @Nullable Long followedHeight,
+            int confirmations,
+            @Nullable String faucetAddress,
+            String access,
+            String caller,
+            long timeMillis,
+            @Nullable ReconciliationView reconciliation,
+            @Nullable Integer rules,
+            @Nullable Long ledgerTimeMillis,
+            @Nullable Boolean limited) {}
+
+    /**
+     * How far the wallet and the chain agree.
+     *
+     * @param heldTransfers transfers of this replica that wait because an unknown transaction may pay them
+     * @param missingBlocks blocks that the wallet has read and the best node lacks
+     * @param lastDivergence the latest event {@code chain}, absent if there never was one
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record ReconciliationView(
+            int heldTransfers, long missingBlocks, EventViews.@Nullable DivergenceView lastDivergence) {
+
+        public static ReconciliationView of(Reconciliation state) {
+            DivergenceNotice last = state.last();
+            return new ReconciliationView(
+                    state.heldTransfers(),
+                    state.missingBlocks(),
+                    last == null ? null : EventViews.DivergenceView.of(last));
+        }
+    }
+
+    /** The network that the nodes belong to. */
+    public record NetworkView(
+            String name, String hash, String addressPrefix, String coinSymbol, boolean development, long minimumFee) {}
+
+    /**
+     * A node as the wallet sees it.
+     *
+     * @param usable whether requests go to it
+     * @param state {@code in-use}, {@code lagging}, {@code other-branch}, {@code other-network}, {@code same-node} or
+     *     {@code unreachable}
+     * @param reason why no request goes to it
+     * @param work cumulative work of its chain, a decimal number: what nodes are compared by
+     * @param miner address that receives its mining rewards
+     * @param seenAtMillis when it answered last
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    @Schema(name = "NodeView")
+    public record NodeHealthView(
+            String url,
+            boolean usable,
+            String state,
+            @Nullable String reason,
+            @Nullable String name,
+            @Nullable Long height,
+            @Nullable String tip,
+            @Nullable String work,
+            @Nullable String miner,
+            @Nullable Long seenAtMillis) {}
+}

@@ -1,0 +1,130 @@
+package dev.rensa.wallet.api.asset;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.api.asset.DefinitionView;
+import dev.rensa.protocol.api.asset.TotalsView;
+import dev.rensa.wallet.asset.Validity;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Response bodies for assets. {@code amount} is an integer of the smallest unit, and {@code quantity} the same as decimal text. */
+public final class AssetViews {
+
+    private AssetViews() {}
+
+    /**
+     * An operation of a transfer or of a received payment. Only the fields of its kind are present.
+     *
+     * @param asset its id
+     * @param holder whose lots are reclaimed, or whose standing changes
+     * @param recipient who receives the amount, the shop of a redemption, or the new issuer
+     * @param change what it adds to the account of the transfer or the payment; negative if it takes, and 0 for a shop
+     * @param lastDay of an issue or a received lot; absent if it never expires
+     * @param lots from which a transfer takes the amount
+     * @param line its number in a payout
+     * @param reasonCode why it is left out
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record WalletOperationView(
+            @Schema(examples = "redeem") String kind,
+            String asset,
+            @Schema(examples = "POINT") String symbol,
+            int decimals,
+            @Nullable String holder,
+            @Nullable String recipient,
+            @Nullable Long amount,
+            @Nullable String quantity,
+            @Nullable Long change,
+            @Nullable String lastDay,
+            @Nullable List<WalletLotView> lots,
+            @Nullable DefinitionView definition,
+            @Nullable String day,
+            @Nullable TotalsView totals,
+            String memo,
+            @Nullable Integer line,
+            @Nullable String reasonCode,
+            @Nullable String reason) {}
+
+    /**
+     * An amount with one last day.
+     *
+     * @param lastDay absent if it never expires
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record WalletLotView(
+            @Schema(examples = "2027-03-31") @Nullable String lastDay, long amount, String quantity) {}
+
+    /**
+     * What an account has of one asset.
+     *
+     * @param amount of all lots that have not expired
+     * @param available the amount that open transfers have not reserved; 0 while the account is frozen
+     * @param lots those that expire first come first
+     */
+    public record HoldingView(
+            int account,
+            String asset,
+            String symbol,
+            String name,
+            int decimals,
+            long amount,
+            String quantity,
+            long available,
+            boolean frozen,
+            boolean member,
+            List<WalletLotView> lots) {}
+
+    /**
+     * The assets of a wallet, by account and symbol.
+     *
+     * @param complete false if an account has more assets or lots than one answer holds; ask for one asset then
+     */
+    public record HoldingList(List<HoldingView> assets, boolean complete) {}
+
+    /** How long issued lots last by default. Without any field they never expire. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record ValidityView(
+            @Nullable Integer months,
+            @Nullable Integer days,
+            @Nullable Boolean monthEnd) {
+
+        public static ValidityView of(Validity validity) {
+            boolean inMonths = validity.months() != 0;
+            return new ValidityView(
+                    inMonths ? validity.months() : null,
+                    validity.days() == 0 ? null : validity.days(),
+                    inMonths ? validity.monthEnd() : null);
+        }
+    }
+
+    /**
+     * An asset and its totals now.
+     *
+     * @param issuer address of the present issuer
+     * @param today the asset's day at the ledger time {@code timeMillis}
+     * @param validity what this wallet service gives to an issue without a last day
+     * @param issuerWalletId present if the issuer is an account here
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record WalletAssetView(
+            String id,
+            DefinitionView definition,
+            String issuer,
+            TotalsView totals,
+            String today,
+            long height,
+            long timeMillis,
+            ValidityView validity,
+            @Nullable String issuerWalletId,
+            @Nullable Integer issuerAccount) {}
+
+    /**
+     * Assets in the order of their symbols.
+     *
+     * @param next give it as {@code after} for the following page; absent on the last one
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record WalletAssetPage(
+            List<WalletAssetView> assets, @Nullable String next) {}
+}

@@ -1,0 +1,148 @@
+package dev.rensa.wallet.api.asset;
+
+import dev.rensa.protocol.api.asset.OperationView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.LotChange;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.Obstacle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Shows operations from the side of one account. */
+public final class OperationPresenter {
+
+    /** The reason of a line that a transaction lacks, if the database has lost the real one. */
+    private static final String LEFT_OUT = "left-out";
+
+    private final String prefix;
+    private final PublicKey sender;
+    private final PublicKey account;
+
+    /**
+     * The operations of a transfer.
+     *
+     * @param leftOut the lines of a payout that it does not pay; null for none
+     */
+    public record Shown(
+            List<AssetViews.WalletOperationView> operations,
+            @Nullable List<AssetViews.WalletOperationView> leftOut) {}
+
+    /** Where an operation stands in a payout, and why it is not paid. */
+    private record Remark(
+            @Nullable Integer line,
+            @Nullable String code,
+            @Nullable String detail) {}
+
+    public OperationPresenter(String prefix, PublicKey sender, PublicKey account) {
+        this.prefix = prefix;
+        this.sender = sender;
+        this.account = account;
+    }
+
+    /**
+     * Shows what an order wants.
+     *
+     * @param paying the operations of its transaction; none if that only uses up the nonce
+     */
+    public Shown show(AssetOrder order, List<AssetOperation> paying, List<Obstacle> obstacles) {
+        List<AssetViews.WalletOperationView> operations = new ArrayList<>();
+        List<AssetViews.WalletOperationView> leftOut = new ArrayList<>();
+        List<List<AssetOperation>> parts = order.partsIn(paying);
+        List<AssetOperation> atMost = order.atMost();
+        for (int index = 0; index < parts.size(); index++) {
+            AssetOperation wish = (parts.get(index).isEmpty() ? atMost : order.wanted()).get(index);
+            boolean isLeftOut = parts.get(index).isEmpty() && !paying.isEmpty();
+            Remark remark = remark(order, index, parts.get(index).isEmpty() ? obstacles : List.of(), isLeftOut);
+            (isLeftOut ? leftOut : operations)
+                    .add(view(wish, parts.get(index), order.definition(wish.asset()), remark));
+        }
+        return new Shown(operations, leftOut.isEmpty() ? null : leftOut);
+    }
+
+    /** Shows an order that has no transaction yet. */
+    public List<AssetViews.WalletOperationView> show(AssetOrder order) {
+        return show(order, List.of(), List.of()).operations();
+    }
+
+    private static Remark remark(AssetOrder order, int index, List<Obstacle> obstacles, boolean isLeftOut) {
+        Integer line = order.firstLine() == null ? null : order.firstLine() + index;
+        return obstacles.stream()
+                .filter(obstacle -> obstacle.index() == index)
+                .findFirst()
+                .map(obstacle -> new Remark(line, obstacle.reason().code(), obstacle.detail()))
+                .orElse(
+                        isLeftOut
+                                ? new Remark(line, LEFT_OUT, "the transaction was signed without this line")
+                                : new Remark(line, null, null));
+    }
+
+    /** Shows the operations of another sender, one for each lot. */
+    public List<AssetViews.WalletOperationView> show(
+            List<AssetOperation> operations, Function<AssetId, AssetDefinition> definitions) {
+        return operations.stream()
+                .map(each -> view(each, List.of(each), definitions.apply(each.asset()), new Remark(null, null, null)))
+                .toList();
+    }
+
+    private AssetViews.WalletOperationView view(
+            AssetOperation wish, List<AssetOperation> parts, AssetDefinition definition, Remark remark) {
+        OperationView plain = OperationView.of(parts.isEmpty() ? wish : parts.getFirst(), prefix);
+        List<AssetViews.WalletLotView> lots = parts.stream()
+                .filter(Movement.class::isInstance)
+                .map(Movement.class::cast)
+                .map(part -> lot(part.lastDay(), part.amount(), definition))
+                .toList();
+        Long amount = amount(wish, lots);
+        long change = parts.stream()
+                .flatMap(part -> LotChange.of(part, sender).stream())
+                .filter(each -> each.holder().equals(account))
+                .mapToLong(LotChange::change)
+                .sum();
+        return new AssetViews.WalletOperationView(
+                plain.kind(),
+                plain.asset(),
+                definition.symbol(),
+                definition.decimals(),
+                plain.holder(),
+                plain.recipient(),
+                amount,
+                amount == null ? null : definition.toQuantity(amount),
+                lots.isEmpty() ? null : change,
+                wish instanceof Issue || !account.equals(sender) ? plain.lastDay() : null,
+                lots.isEmpty() ? null : lots,
+                plain.definition(),
+                plain.day(),
+                parts.isEmpty() ? null : plain.totals(),
+                plain.memo(),
+                remark.line(),
+                remark.code(),
+                remark.detail());
+    }
+
+    /** A reclaim of everything has the amount of its lots. */
+    private static @Nullable Long amount(AssetOperation wish, List<AssetViews.WalletLotView> lots) {
+        if (!(wish instanceof Movement movement)) {
+            return null;
+        }
+        if (!AssetOrder.takesAll(movement)) {
+            return movement.amount();
+        }
+        return lots.stream()
+                .map(AssetViews.WalletLotView::amount)
+                .filter(units -> units != AssetOrder.ALL)
+                .reduce(Long::sum)
+                .orElse(null);
+    }
+
+    public static AssetViews.WalletLotView lot(Day lastDay, long amount, AssetDefinition definition) {
+        return new AssetViews.WalletLotView(lastDay.toText(), amount, definition.toQuantity(amount));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.rensa.wallet.api.common;
+
+import dev.rensa.protocol.api.TextFormats;
+import dev.rensa.service.books.BookPeriod;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** The kinds of parameters that lists and statements share. */
+public final class BookInputs {
+
+    public static final String TRANSFER_STATES =
+            "requested|reserved|signed|submitted|mined|final|failed|replaced|expired";
+    public static final String RECEIVED_STATES = "mined|final|orphaned";
+
+    private BookInputs() {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = BookPeriod.FROM, minLength = 1)
+    public @interface PeriodFrom {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = BookPeriod.TO, minLength = 1)
+    public @interface PeriodTo {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = BookPeriod.ZONE, minLength = 1)
+    public @interface PeriodZone {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Symbol or id of an asset. Default: coins", minLength = 1)
+    public @interface OneAsset {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Only payments with exactly this memo", minLength = 1)
+    public @interface ByMemo {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Only payments to or from this address", pattern = TextFormats.ADDRESS)
+    public @interface ByCounterparty {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Only transfers that were requested with this `Idempotency-Key`", minLength = 1)
+    public @interface ByRequestKey {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Whether to include the lines of payouts")
+    public @interface WithPayouts {}
+}

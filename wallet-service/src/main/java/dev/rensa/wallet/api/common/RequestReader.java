@@ -1,0 +1,119 @@
+package dev.rensa.wallet.api.common;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.address.InvalidAddressException;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Memo;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the fields of payments. Their errors have codes of their own, and a payout reports them by line. */
+public final class RequestReader {
+
+    /** Longest decimal text that is looked at: 2⁶³ − 1 mon takes 20 characters. */
+    private static final int MAX_COINS_LENGTH = 40;
+
+    private RequestReader() {}
+
+    public static boolean isGiven(@Nullable JsonNode node) {
+        return node != null && !node.isNull();
+    }
+
+    /** Exactly one of an integer of mon and a decimal text of coins, above zero. */
+    public static Amount amount(@Nullable JsonNode mon, @Nullable JsonNode coins) {
+        boolean hasMon = mon != null && !mon.isNull();
+        boolean hasCoins = coins != null && !coins.isNull();
+        if (hasMon == hasCoins) {
+            throw ProblemException.malformed(
+                    hasMon
+                            ? "give either `amount` (an integer of mon) or `coins` (a decimal text), not both"
+                            : "give `amount` (an integer of mon) or `coins` (a decimal text such as \"1.5\")");
+        }
+        long value = mon != null && hasMon ? integer(mon, "amount", Long.MIN_VALUE) : coins(coins);
+        if (value <= 0) {
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_NOT_POSITIVE, "the amount must be at least 1 mon, got " + value + " mon");
+        }
+        return Amount.ofMon(value);
+    }
+
+    public static PublicKey address(@Nullable String text, String field, String prefix) {
+        if (text == null) {
+            throw ProblemException.malformed("the field `" + field + "` is missing: give an address");
+        }
+        try {
+            return Address.parse(text.strip(), prefix).key();
+        } catch (InvalidAddressException e) {
+            throw new ProblemException(
+                    RejectionReason.INVALID_ADDRESS, "`" + field + "` is not valid: " + e.getMessage());
+        }
+    }
+
+    public static int index(@Nullable JsonNode node) {
+        long value = node == null || node.isNull() ? 0 : integer(node, "account", 0);
+        if (value > Integer.MAX_VALUE) {
+            throw ProblemException.malformed("the field `account` must be the index of an account of this wallet");
+        }
+        return (int) value;
+    }
+
+    public static String text(@Nullable JsonNode node) {
+        return node == null || node.isNull() ? "-" : node.asText();
+    }
+
+    public static String memo(@Nullable String memo) {
+        String text = memo == null ? "" : memo;
+        if (PlainText.isForbidden(text)) {
+            throw ProblemException.malformed("the field `memo` " + PlainText.FORBIDDEN);
+        }
+        try {
+            Memo.encode(text);
+            return text;
+        } catch (MalformedException e) {
+            throw new ProblemException(e.rejection().reason(), e.rejection().detail());
+        }
+    }
+
+    public static long integer(@Nullable JsonNode node, String field, long least) {
+        if (node == null) {
+            throw ProblemException.malformed("the field `" + field + "` is missing");
+        }
+        if (!node.isNumber()) {
+            throw ProblemException.malformed("the field `" + field + "` must be a JSON integer");
+        }
+        if (!node.isIntegralNumber()) {
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE,
+                    "the field `" + field + "` must be an integer, without a fraction or an exponent: a mon cannot be"
+                            + " divided");
+        }
+        if (!node.canConvertToLong()) {
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "the field `" + field + "` exceeds 2^63 - 1");
+        }
+        if (node.longValue() < least) {
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "the field `" + field + "` must not be below " + least);
+        }
+        return node.longValue();
+    }
+
+    private static long coins(@Nullable JsonNode node) {
+        String text = node != null && node.isTextual() ? node.textValue().strip() : "";
+        if (!text.matches("-?[0-9]+(\\.[0-9]+)?") || text.length() > MAX_COINS_LENGTH) {
+            throw ProblemException.malformed("the field `coins` must be a decimal text such as \"1.5\"");
+        }
+        try {
+            return new BigDecimal(text).movePointRight(Amount.COIN_DECIMALS).longValueExact();
+        } catch (ArithmeticException e) {
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE,
+                    "`coins` has more than " + Amount.COIN_DECIMALS + " decimals or exceeds 2^63 - 1 mon");
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.rensa.wallet.api.event;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.api.asset.OperationPresenter;
+import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.api.payment.ReceivedPresenter;
+import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.Notice;
+import dev.rensa.wallet.transfer.ReceivedNotice;
+import dev.rensa.wallet.transfer.TransferEvent;
+import dev.rensa.wallet.transfer.TransferNotice;
+import jakarta.inject.Singleton;
+
+/** Shows the entries of the event log. */
+@Singleton
+public final class EventPresenter {
+
+    private final Presenter presenter;
+    private final ReceivedPresenter received;
+
+    public EventPresenter(Presenter presenter, ReceivedPresenter received) {
+        this.presenter = presenter;
+        this.received = received;
+    }
+
+    public EventViews.WalletEvent step(Notice notice) {
+        return switch (notice) {
+            case TransferNotice transfer -> step(transfer);
+            case ReceivedNotice payment -> step(payment);
+            case DivergenceNotice divergence -> EventViews.DivergenceView.of(divergence);
+        };
+    }
+
+    private EventViews.ReceivedStepView step(ReceivedNotice notice) {
+        ReceivedPayment payment = notice.payment();
+        PublicKey sender = payment.sender();
+        return new EventViews.ReceivedStepView(
+                notice.sequence(),
+                notice.type().code(),
+                payment.id().toHex(),
+                payment.kind().code(),
+                payment.wallet().value(),
+                payment.account(),
+                payment.network().toHex(),
+                sender == null ? null : presenter.address(sender),
+                presenter.address(payment.recipient()),
+                payment.amount().mon(),
+                payment.amount().toCoins(),
+                payment.memo(),
+                payment.version(),
+                payment.state().code(),
+                notice.atMillis(),
+                payment.height(),
+                payment.block().toHex(),
+                payment.blockAtMillis(),
+                ReceivedPresenter.transactionId(payment),
+                received.operations(payment));
+    }
+
+    private EventViews.TransferStepView step(TransferNotice notice) {
+        TransferEvent event = notice.event();
+        AssetOrder assets = notice.order().assets();
+        OperationPresenter.Shown shown = assets == null
+                ? null
+                : new OperationPresenter(presenter.prefix(), notice.sender(), notice.sender())
+                        .show(assets, assets.plan(), notice.obstacles());
+        return new EventViews.TransferStepView(
+                notice.sequence(),
+                notice.type().code(),
+                event.transfer().value(),
+                notice.wallet().value(),
+                notice.account(),
+                notice.network().toHex(),
+                presenter.address(notice.sender()),
+                presenter.address(notice.order().recipient()),
+                notice.order().amount().mon(),
+                notice.order().amount().toCoins(),
+                notice.order().fee().mon(),
+                notice.order().memo(),
+                notice.kind(),
+                notice.idempotencyKey(),
+                event.version(),
+                event.state().code(),
+                event.atMillis(),
+                event.actor(),
+                event.cause(),
+                shown == null ? null : shown.operations(),
+                shown == null ? null : shown.leftOut());
+    }
+}

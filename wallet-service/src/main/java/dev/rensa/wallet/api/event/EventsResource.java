@@ -1,0 +1,109 @@
+package dev.rensa.wallet.api.event;
+
+import dev.rensa.service.http.event.SseMessage;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.TransferFeed;
+import dev.rensa.wallet.transfer.TransferId;
+import io.smallrye.common.annotation.Blocking;
+import io.smallrye.mutiny.Multi;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.sse.OutboundSseEvent;
+import jakarta.ws.rs.sse.Sse;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.ResponseHeader;
+import org.jspecify.annotations.Nullable;
+
+/** The stream of events about transfers and received payments. */
+@Path("/events")
+@Tag(name = "events")
+public class EventsResource {
+
+    private final TransferStreams streams;
+    private final EventPresenter presenter;
+    private final Caller caller;
+
+    public EventsResource(TransferStreams streams, EventPresenter presenter, Caller caller) {
+        this.caller = caller;
+        this.streams = streams;
+        this.presenter = presenter;
+    }
+
+    @GET
+    @Blocking
+    @RolesAllowed("reader")
+    @Produces(MediaType.SERVER_SENT_EVENTS)
+    @ResponseHeader(name = "X-Accel-Buffering", value = "no")
+    @Operation(
+            summary = "Streams all changes of transfers and received payments as server-sent events",
+            description = "An event `transfer` is an entry of a transfer's audit log. An event `received` is a "
+                    + "change of a received payment. The id of an event ends with its `sequence`. `types` "
+                    + "filters events: `transfer`, `received`, or a single type such as `received.final`. An "
+                    + "event `chain` is a disagreement between chain and database, and is sent only if `types` names it. "
+                    + "So are the events of assets, `asset-transfer` and `asset-received`. To "
+                    + "resume on any replica, send the last id in the header `Last-Event-ID` or in `after`; 0"
+                    + " is the beginning. An event `gap` means that the id is unknown or that the database went "
+                    + "back, and that the stream starts from now. Comments keep an idle stream open and "
+                    + "carry the current id. The stream ends when its key is revoked or its token expires.")
+    @APIResponse(
+            responseCode = "200",
+            description = "Events `transfer`, `received`, `chain` and `gap`",
+            content =
+                    @Content(
+                            mediaType = MediaType.SERVER_SENT_EVENTS,
+                            schema =
+                                    @Schema(
+                                            anyOf = {
+                                                EventViews.TransferStepView.class,
+                                                EventViews.ReceivedStepView.class,
+                                                EventViews.DivergenceView.class,
+                                                EventViews.GapView.class
+                                            })))
+    @APIResponse(responseCode = "503", description = "too-many-listeners")
+    public Multi<OutboundSseEvent> streamEvents(
+            @Context Sse sse,
+            @QueryParam("wallet") @Nullable String wallet,
+            @QueryParam("transfer") @Nullable String transfer,
+            @QueryParam("types")
+                    @Schema(
+                            description = "Comma-separated event types to include",
+                            minLength = 1,
+                            examples = "received.final,transfer.failed")
+                    @Nullable
+                    String types,
+            @QueryParam("after") @Schema(description = "The last id that was seen", minLength = 1) @Nullable
+                    String after,
+            @HeaderParam("Last-Event-ID") @Nullable String lastId) {
+        TransferFeed.Filter filter = new TransferFeed.Filter(
+                wallet == null ? null : new WalletId(wallet),
+                transfer == null ? null : new TransferId(transfer),
+                EventTypes.parse(types));
+        String place = lastId == null ? after : lastId;
+        return streams.open(filter, place == null ? null : EventPosition.of(place), caller.standing())
+                .map(line -> write(sse, line));
+    }
+
+    private OutboundSseEvent write(Sse sse, TransferStreams.Line line) {
+        String id = line.place().toString();
+        if (line.notice() == null) {
+            return (line.gap() ? SseMessage.gap(id, EventViews.GAP) : SseMessage.heartbeat(id)).toEvent(sse);
+        }
+        return sse.newEventBuilder()
+                .id(id)
+                .name(line.notice().type().subject())
+                .mediaType(MediaType.APPLICATION_JSON_TYPE)
+                .data(EventViews.WalletEvent.class, presenter.step(line.notice()))
+                .build();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.rensa.wallet.api.event;
+
+import static dev.rensa.wallet.api.common.WalletInputs.NAME_PATTERN;
+import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
+
+import dev.rensa.wallet.api.common.WalletInputs.DisplayName;
+import dev.rensa.wallet.webhook.Webhook;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Request bodies for webhooks. */
+public final class WebhookBodies {
+
+    private WebhookBodies() {}
+
+    /**
+     * A webhook to be made.
+     *
+     * @param label display name, 1 to 100 characters
+     * @param url http or https, at most 2,000 characters, of a host that the operator allows
+     * @param types event types to send, such as {@code received.final} or {@code received}; if omitted, all about
+     *     transfers and received payments
+     * @param walletId sends only the events of this wallet
+     */
+    public record NewWebhook(
+            @DisplayName @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "shop")
+            String label,
+
+            @Schema(
+                    required = true,
+                    format = "uri",
+                    maxLength = Webhook.MAX_URL_LENGTH,
+                    examples = "https://shop.example/rensa")
+            @Nullable
+            String url,
+
+            @Schema(examples = "[\"received.final\",\"transfer.final\",\"transfer.failed\"]") @Nullable
+            List<String> types,
+
+            @Nullable String walletId) {}
+}

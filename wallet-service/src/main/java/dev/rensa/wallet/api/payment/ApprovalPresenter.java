@@ -1,0 +1,50 @@
+package dev.rensa.wallet.api.payment;
+
+import dev.rensa.protocol.address.Address;
+import dev.rensa.wallet.api.asset.AssetViews;
+import dev.rensa.wallet.api.asset.OperationPresenter;
+import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.HeldOperations;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Objects;
+
+/** Shows approvals. */
+@Singleton
+final class ApprovalPresenter {
+
+    /** The {@code kind} of an approval that has operations. */
+    static final String ASSETS = "assets";
+
+    private final PaymentReader reader;
+
+    ApprovalPresenter(PaymentReader reader) {
+        this.reader = reader;
+    }
+
+    PaymentViews.ApprovalView view(Approval approval) {
+        PaymentBodies.NewTransfer body = reader.body(approval);
+        HeldOperations held = approval.operations();
+        return new PaymentViews.ApprovalView(
+                approval.id(),
+                approval.network(),
+                approval.wallet(),
+                approval.state(),
+                body,
+                approval.requestedBy(),
+                approval.createdAtMillis(),
+                approval.decidedBy(),
+                approval.decidedAtMillis(),
+                approval.transferId(),
+                approval.restored(),
+                held == null ? null : ASSETS,
+                held == null ? null : operations(held, Objects.requireNonNull(body.recipient())),
+                held != null && held.namesDeadline() ? held.order().validUntilMillis() : null);
+    }
+
+    /** The sender's stored address has the prefix of the approval's network, which may not be the present one. */
+    private static List<AssetViews.WalletOperationView> operations(HeldOperations held, String sender) {
+        Address address = Address.parse(sender, sender.substring(0, sender.lastIndexOf('1')));
+        return new OperationPresenter(address.prefix(), address.key(), address.key()).show(held.order());
+    }
+}

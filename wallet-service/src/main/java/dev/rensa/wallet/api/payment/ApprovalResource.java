@@ -1,0 +1,160 @@
+package dev.rensa.wallet.api.payment;
+
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.payment.Approvals;
+import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.problem.WalletProblem;
+import io.quarkus.vertx.http.Compressed;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Pattern;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Lists and decides transfers that need a second person's approval. */
+@Path("/approvals")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@Tag(name = "policies")
+public class ApprovalResource {
+
+    private final Approvals approvals;
+    private final WalletLookup lookup;
+    private final PaymentReader reader;
+    private final AssetLookup assets;
+    private final AssetRequests requests;
+    private final ApprovalPresenter presenter;
+    private final Caller caller;
+
+    ApprovalResource(
+            Approvals approvals,
+            WalletLookup lookup,
+            PaymentReader reader,
+            AssetLookup assets,
+            AssetRequests requests,
+            ApprovalPresenter presenter,
+            Caller caller) {
+        this.approvals = approvals;
+        this.lookup = lookup;
+        this.reader = reader;
+        this.assets = assets;
+        this.requests = requests;
+        this.presenter = presenter;
+        this.caller = caller;
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Operation(
+            summary = "Lists approvals, newest first. Without `state`, lists those that are waiting, or "
+                    + "approved but not yet sent")
+    public PaymentViews.ApprovalList listApprovals(
+            @QueryParam("state")
+                    @Pattern(regexp = Approval.APPROVED + "|" + Approval.WAITING + "|" + Approval.REFUSED)
+                    @Schema(description = "Filter by state")
+                    @Nullable
+                    String state,
+            @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset,
+            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
+
+        List<Approval> page = approvals.list(state, caller.scope().sorted(), assets.choice(asset), before, limit);
+        return new PaymentViews.ApprovalList(
+                page.stream().map(presenter::view).toList(),
+                page.size() < limit ? null : page.getLast().id());
+    }
+
+    @GET
+    @Compressed
+    @Path("{approvalId}")
+    @RolesAllowed("reader")
+    @Operation(summary = "Returns an approval")
+    @APIResponse(responseCode = "200", description = "The approval")
+    @APIResponse(responseCode = "404", description = "unknown-approval")
+    public PaymentViews.ApprovalView getApproval(@PathParam("approvalId") String approvalId) {
+        return presenter.view(approvals.get(approvalId));
+    }
+
+    @POST
+    @Path("{approvalId}/approve")
+    @RolesAllowed("approver")
+    @Operation(
+            summary = "Approves another person's transfer. If the transfer cannot be accepted now, it stays "
+                    + "approved; repeat this call to retry")
+    @APIResponse(responseCode = "200", description = "The approval, with the new transfer in `transferId`")
+    @APIResponse(responseCode = "403", description = "same-person")
+    @APIResponse(responseCode = "404", description = "unknown-approval")
+    @APIResponse(
+            responseCode = "409",
+            description = "decided, approval-expired, other-network, approval-restored or approval-of-assets")
+    @APIResponse(
+            responseCode = "422",
+            description =
+                    "insufficient-funds, expired, last-day-passed, asset-not-allowed, " + WalletProblem.LIMIT_CODES)
+    @APIResponse(responseCode = "423", description = "locked")
+    public PaymentViews.ApprovalView approveTransfer(
+            @PathParam("approvalId") String approvalId,
+            @QueryParam("unpaid")
+                    @DefaultValue("false")
+                    @Schema(
+                            description = "Confirms that the original wallet did not pay this request, which was "
+                                    + "restored from a backup")
+                    boolean unpaid,
+            @QueryParam("kind")
+                    @Pattern(regexp = ApprovalPresenter.ASSETS)
+                    @Schema(description = "Confirms that the caller has seen the `operations`; needed only for assets")
+                    @Nullable
+                    String kind) {
+
+        return presenter.view(approvals.approve(approvalId, caller.actor(), unpaid, kind != null, this::prepare));
+    }
+
+    private PreparedTransfer prepare(Approval approval) {
+        Wallet wallet = lookup.wallet(approval.wallet());
+        return approval.operations() == null
+                ? reader.transfer(wallet, approval)
+                : requests.approved(wallet, approval, reader.body(approval));
+    }
+
+    @POST
+    @Path("{approvalId}/refuse")
+    @RolesAllowed("approver")
+    @Operation(summary = "Permanently refuses a transfer that is waiting, or approved but not yet sent")
+    @APIResponse(responseCode = "200", description = "The refused approval")
+    @APIResponse(responseCode = "404", description = "unknown-approval")
+    @APIResponse(responseCode = "409", description = "decided")
+    public PaymentViews.ApprovalView refuseTransfer(@PathParam("approvalId") String approvalId) {
+        return presenter.view(approvals.refuse(approvalId, caller.actor()));
+    }
+
+    @POST
+    @Path("{approvalId}/withdraw")
+    @RolesAllowed("spender")
+    @Operation(summary = "Withdraws the caller's own request before it becomes a transfer")
+    @APIResponse(responseCode = "200", description = "The refused approval")
+    @APIResponse(responseCode = "403", description = "other-person")
+    @APIResponse(responseCode = "404", description = "unknown-approval")
+    @APIResponse(responseCode = "409", description = "decided")
+    public PaymentViews.ApprovalView withdrawTransfer(@PathParam("approvalId") String approvalId) {
+        return presenter.view(approvals.withdraw(approvalId, caller.actor()));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.rensa.wallet.api.payment;
+
+import dev.rensa.wallet.api.asset.AssetBodies;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.payment.TransferSubmitter;
+import dev.rensa.wallet.problem.WalletProblem;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Requests for operations on assets. The result is a transfer. */
+@Path("/wallets/{id}/operations")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@Tag(name = "assets")
+public class OperationResource {
+
+    private final TransferSubmitter transfers;
+    private final WalletLookup lookup;
+    private final AssetRequests requests;
+    private final PaymentReader reader;
+    private final PaymentResponses responses;
+    private final Caller caller;
+
+    OperationResource(
+            TransferSubmitter transfers,
+            WalletLookup lookup,
+            AssetRequests requests,
+            PaymentReader reader,
+            PaymentResponses responses,
+            Caller caller) {
+        this.transfers = transfers;
+        this.lookup = lookup;
+        this.requests = requests;
+        this.reader = reader;
+        this.responses = responses;
+        this.caller = caller;
+    }
+
+    @POST
+    @RolesAllowed("spender")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Accepts operations on assets, which succeed together or not at all",
+            description =
+                    "The wallet spends the lots that expire first. The result is a transfer of the kind `assets`. "
+                            + "A problem names the position of its operation in `operation`.")
+    @APIResponse(
+            responseCode = "202",
+            description = "The accepted transfer. If the policy requires approval, the approval with `state` "
+                    + "awaiting-approval",
+            content =
+                    @Content(
+                            schema =
+                                    @Schema(
+                                            oneOf = {PaymentViews.TransferView.class, PaymentViews.ApprovalView.class
+                                            })))
+    @APIResponse(responseCode = "400", description = "too-many-decimals, invalid-definition, invalid-address, …")
+    @APIResponse(responseCode = "409", description = "no-assets or watch-only")
+    @APIResponse(
+            responseCode = "422",
+            description = "unknown-asset, insufficient-funds, account-frozen, not-member, not-issuer, cap-exceeded, "
+                    + "last-day-passed, symbol-taken, idempotency-key-reused, asset-not-allowed, "
+                    + WalletProblem.LIMIT_CODES + ", …")
+    @APIResponse(responseCode = "423", description = "locked")
+    public Response createOperations(
+            @PathParam("id") String id,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
+            @NotNull AssetBodies.NewOperations body) {
+        Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
+        PreparedTransfer transfer = requests.operations(wallet, body, key, caller.actor());
+        return responses.of(transfers.submit(transfer, () -> reader.json(requests.envelope(transfer.request()))));
+    }
+}

@@ -1,0 +1,134 @@
+package dev.rensa.wallet.api.payment;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.protocol.transaction.Memo;
+import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.api.common.WalletInputs.RequiredAddress;
+import dev.rensa.wallet.transfer.Payout;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Request bodies for payments. Numbers are kept as written, because a payout reports all wrong lines at once. */
+public final class PaymentBodies {
+
+    private PaymentBodies() {}
+
+    /** Maximum amount, in mon. Its sum with the maximum fee cannot overflow. */
+    static final String MOST_AMOUNT = "9000000000000000000";
+
+    /** A decimal text of coins, up to the same amount. */
+    static final String COINS = "^([0-9]{1,10}|[1-8][0-9]{10})([.][0-9]{1,8})?$";
+
+    /**
+     * A transfer to be made; exactly one of {@code amount} and {@code coins}.
+     *
+     * @param recipient address
+     * @param amount in mon
+     * @param coins decimal text
+     * @param fee in mon; by urgency when left out
+     * @param urgency {@code next}, {@code soon} or {@code relaxed}, instead of a fee; {@code soon} when both are left out
+     * @param memo at most 256 bytes of UTF-8
+     * @param validUntil last height at which it may be mined, 0 for always; the wallet's default when left out
+     * @param account index of the sending account; 0 when left out
+     * @param quantity decimal text, only in a line of an asset. The released schema demands {@code amount} or {@code coins}, so it does not show this field
+     */
+    @Schema(description = "A transfer to be made; exactly one of `amount` (mon) and `coins` (decimal text)")
+    public record NewTransfer(
+            @RequiredAddress @Nullable String recipient,
+
+            @Schema(implementation = Long.class, minimum = "1", maximum = MOST_AMOUNT, examples = "100000000") @Nullable
+            JsonNode amount,
+
+            @Schema(implementation = String.class, pattern = COINS, examples = "1.5") @Nullable
+            JsonNode coins,
+
+            @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST_FEE) @Nullable
+            JsonNode fee,
+
+            @Schema(enumeration = {"next", "soon", "relaxed"}) @Nullable
+            String urgency,
+
+            @Schema(maxLength = Memo.MAX_BYTES) @Nullable String memo,
+
+            @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST) @Nullable
+            JsonNode validUntil,
+
+            @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
+            JsonNode account,
+
+            @Schema(hidden = true) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            JsonNode quantity) {
+
+        public static NewTransfer of(@Nullable String recipient, @Nullable JsonNode amount, @Nullable JsonNode coins) {
+            return of(recipient, amount, coins, null, null);
+        }
+
+        static NewTransfer of(
+                @Nullable String recipient,
+                @Nullable JsonNode amount,
+                @Nullable JsonNode coins,
+                @Nullable JsonNode fee,
+                @Nullable String memo) {
+            return new NewTransfer(recipient, amount, coins, fee, null, memo, null, null, null);
+        }
+
+        /** A row of a table as a line of an asset, whose decimal number is its quantity. */
+        NewTransfer ofAsset() {
+            return new NewTransfer(recipient, amount, null, fee, urgency, memo, validUntil, account, coins);
+        }
+    }
+
+    /**
+     * Many transfers of one account, accepted as one.
+     *
+     * @param account index of the sending account; 0 when left out
+     * @param lines 1 to 10,000 transfers, without an account of their own
+     */
+    public record NewPayout(
+            @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
+            JsonNode account,
+
+            @Schema(required = true, minItems = 1, maxItems = Payout.MAX_LINES) @Nullable
+            List<@Nullable NewTransfer> lines,
+
+            @Schema(
+                    description =
+                            "Symbol or id; coins when left out. A line may then have `quantity`, a decimal text, instead of `amount`",
+                    pattern = WalletInputs.ASSET)
+            @Nullable
+            String asset,
+
+            @Schema(
+                    description = "With `asset`; transfer when left out",
+                    enumeration = {"transfer", "issue"})
+            @Nullable
+            String kind,
+
+            @Schema(
+                    description = "Of an issue; by the asset's default validity when left out",
+                    pattern = WalletInputs.LAST_DAY)
+            @Nullable
+            String lastDay) {}
+
+    /**
+     * A higher fee for a transfer that is not mined yet.
+     *
+     * @param fee in mon, a tenth more than before
+     */
+    public record NewFee(
+            @Schema(implementation = Long.class, required = true, minimum = "0", maximum = WalletInputs.MOST_FEE)
+            @Nullable
+            JsonNode fee) {}
+
+    /** Coins asked from the faucet; exactly one of {@code amount} and {@code coins}. */
+    public record NewDrip(
+            @RequiredAddress @Nullable String address,
+
+            @Schema(implementation = Long.class, minimum = "1", maximum = MOST_AMOUNT, examples = "100000000") @Nullable
+            JsonNode amount,
+
+            @Schema(implementation = String.class, pattern = COINS, examples = "1.5") @Nullable
+            JsonNode coins) {}
+}

@@ -1,0 +1,104 @@
+package dev.rensa.wallet.api.payment;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.listing.PaymentFilter;
+import dev.rensa.wallet.listing.PaymentLists;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the lists of payments, for one wallet or for several. An empty list of wallets stands for all. */
+@Singleton
+public final class PaymentPages {
+
+    private final PaymentLists lists;
+    private final AssetLookup assets;
+    private final Nodes nodes;
+    private final TransferPresenter presenter;
+    private final ReceivedPresenter received;
+
+    PaymentPages(
+            PaymentLists lists,
+            AssetLookup assets,
+            Nodes nodes,
+            TransferPresenter presenter,
+            ReceivedPresenter received) {
+        this.lists = lists;
+        this.assets = assets;
+        this.nodes = nodes;
+        this.presenter = presenter;
+        this.received = received;
+    }
+
+    public PaymentViews.TransferPage transfers(
+            List<String> wallets, ListQuery query, @Nullable String idempotencyKey, boolean withPayouts) {
+        List<Transfer> page = lists.transfers(
+                filter(wallets, query),
+                idempotencyKey,
+                withPayouts,
+                Optional.ofNullable(query.before()).map(TransferId::new).orElse(null),
+                query.limit());
+        return new PaymentViews.TransferPage(
+                page.stream()
+                        .map(transfer -> presenter.transfer(transfer, null))
+                        .toList(),
+                page.size() < query.limit() ? null : page.getLast().id().value());
+    }
+
+    public ReceivedViews.ReceivedPage received(List<String> wallets, @Nullable PublicKey account, ListQuery query) {
+        List<ReceivedPayment> page = lists.received(
+                filter(wallets, query),
+                account,
+                query.before() == null ? null : findReceived(wallets, query.before()),
+                query.limit());
+        return new ReceivedViews.ReceivedPage(
+                page.stream().map(received::received).toList(),
+                page.size() < query.limit() ? null : page.getLast().id().toHex());
+    }
+
+    /** A received payment of one of the wallets, or a problem. */
+    public ReceivedPayment findReceived(List<String> wallets, String id) {
+        BlockHash network = nodes.requireNetwork().hash();
+        try {
+            return lists.findReceived(network, Hash.fromHex(id))
+                    .filter(found ->
+                            wallets.isEmpty() || wallets.contains(found.wallet().value()))
+                    .orElseThrow(PaymentPages::unknownPayment);
+        } catch (IllegalArgumentException e) {
+            throw unknownPayment();
+        }
+    }
+
+    private static ProblemException unknownPayment() {
+        return new ProblemException(
+                WalletProblem.UNKNOWN_PAYMENT,
+                "this wallet has received no payment with this id: see GET /wallets/{id}/received");
+    }
+
+    private PaymentFilter filter(List<String> wallets, ListQuery query) {
+        Network network = nodes.requireNetwork();
+        PublicKey other = query.counterparty() == null
+                ? null
+                : RequestReader.address(query.counterparty(), "counterparty", network.addressPrefix());
+        return new PaymentFilter(
+                network.hash(),
+                wallets,
+                assets.choice(query.asset()),
+                query.memo(),
+                query.state(),
+                other,
+                query.period());
+    }
+}

@@ -1,0 +1,197 @@
+package dev.rensa.wallet.api.payment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.sheet.Columns;
+import dev.rensa.wallet.sheet.SavedText;
+import dev.rensa.wallet.sheet.Sheet;
+import dev.rensa.wallet.sheet.SheetException;
+import dev.rensa.wallet.sheet.Workbook;
+import dev.rensa.wallet.sheet.WrittenAmount;
+import dev.rensa.wallet.transfer.Payout;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Parses payouts and reports the error of each invalid line. */
+public final class PayoutReader {
+
+    /** The media type of a workbook. */
+    public static final String XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+    /** Maximum number of invalid lines that a response lists. The rest are only counted. */
+    private static final int MAX_NAMED = 20;
+
+    /** Invisible white space that web pages and spreadsheets leave around an address. */
+    private static final Pattern AROUND = Pattern.compile("^[\\p{Z}\\p{Cf}\\s]+|[\\p{Z}\\p{Cf}\\s]+$");
+
+    private PayoutReader() {}
+
+    /**
+     * A line of a payout.
+     *
+     * @param textLine number of its line in a text, counted from 1; 0 if it came as JSON
+     * @param problem why it cannot be read, if so
+     */
+    public record Line(
+            PaymentBodies.NewTransfer transfer,
+            long textLine,
+            @Nullable String problem) {
+        public static Line of(PaymentBodies.NewTransfer transfer) {
+            return new Line(transfer, 0, null);
+        }
+
+        private static Line wrong(long textLine, String problem) {
+            return new Line(PaymentBodies.NewTransfer.of(null, null, null), textLine, problem);
+        }
+    }
+
+    /**
+     * Parses a table with a header row: a workbook, or a text in RFC 4180 format or as spreadsheets save it.
+     *
+     * @param charset name of its encoding, if the sender gave one
+     * @param symbol of the network's coin
+     */
+    public static List<Line> table(byte[] file, @Nullable String charset, String symbol) {
+        return table(file, charset, symbol, Amount.COIN_DECIMALS, false);
+    }
+
+    /** The same for an asset. The column {@code quantity} takes the place of {@code coins}. */
+    public static List<Line> table(byte[] file, @Nullable String charset, AssetDefinition asset) {
+        return table(file, charset, asset.symbol(), asset.decimals(), true).stream()
+                .map(line -> new Line(line.transfer().ofAsset(), line.textLine(), line.problem()))
+                .toList();
+    }
+
+    private static List<Line> table(
+            byte[] file, @Nullable String charset, String symbol, int decimals, boolean ofAsset) {
+        try {
+            String text = Workbook.isOne(file) ? Workbook.text(file) : SavedText.decode(file, charset);
+            // One more row may be the total.
+            Sheet sheet = Sheet.read(text, Payout.MAX_LINES + 1, ofAsset);
+            List<Sheet.Row> rows = sheet.rows();
+            boolean hasTotal = rows.size() > 1 && rows.getLast().isTotal();
+            List<Sheet.Row> payments = hasTotal ? rows.subList(0, rows.size() - 1) : rows;
+            requireFewEnough(payments.size());
+            List<Line> lines = new ArrayList<>();
+            payments.forEach(row -> lines.add(line(sheet, row, symbol)));
+            if (hasTotal && lines.stream().allMatch(line -> line.problem() == null)) {
+                wrongTotal(sheet, payments, symbol, decimals).ifPresent(lines::add);
+            }
+            return lines;
+        } catch (SheetException e) {
+            throw ProblemException.malformed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Checks every line before any is accepted. */
+    static <T> List<T> orders(List<Line> lines, Function<PaymentBodies.NewTransfer, T> reader) {
+        if (lines.isEmpty()) {
+            throw ProblemException.malformed("the payout has no lines");
+        }
+        requireFewEnough(lines.size());
+        List<T> orders = new ArrayList<>(lines.size());
+        List<String> wrong = new ArrayList<>();
+        for (int number = 0; number < lines.size(); number++) {
+            Line line = lines.get(number);
+            try {
+                if (line.problem() != null) {
+                    throw ProblemException.malformed(line.problem());
+                }
+                orders.add(reader.apply(line.transfer()));
+            } catch (ProblemException e) {
+                wrong.add("line " + number + ": " + e.getMessage()
+                        + (line.textLine() == 0 ? "" : " (line " + line.textLine() + " of the text)"));
+            }
+        }
+        if (!wrong.isEmpty()) {
+            throw new ProblemException(
+                    WalletProblem.INVALID_LINES,
+                    wrong.size() + " of " + lines.size() + " lines are wrong, and nothing was accepted; "
+                            + String.join("; ", wrong.subList(0, Math.min(wrong.size(), MAX_NAMED)))
+                            + (wrong.size() > MAX_NAMED ? "; and more" : ""));
+        }
+        return orders;
+    }
+
+    /** Distinguishes a repeated payout from a different one. */
+    static String hash(List<String> lines) {
+        MessageDigest digest = Sha256.newDigest();
+        lines.forEach(line -> digest.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private static void requireFewEnough(int lines) {
+        if (lines > Payout.MAX_LINES) {
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_LINES, "a payout has at most " + Payout.MAX_LINES + " lines: split it");
+        }
+    }
+
+    private static Line line(Sheet sheet, Sheet.Row row, String symbol) {
+        if (row.problem() != null) {
+            return Line.wrong(row.line(), row.problem());
+        }
+        if (row.cells().containsKey(Columns.AMOUNT) && row.cells().containsKey(Columns.COINS)) {
+            return Line.wrong(row.line(), "give `amount` or `coins`, not both");
+        }
+        String recipient = row.cells().get(Columns.RECIPIENT);
+        try {
+            WrittenAmount amount = amount(sheet, row, symbol);
+            WrittenAmount fee = sheet.amount(row, Columns.FEE, symbol);
+            PaymentBodies.NewTransfer transfer = PaymentBodies.NewTransfer.of(
+                    recipient == null ? null : AROUND.matcher(recipient).replaceAll(""),
+                    amount == null || amount.inCoins() ? null : mon(amount),
+                    amount != null && amount.inCoins() ? JsonNodeFactory.instance.textNode(amount.number()) : null,
+                    fee == null ? null : mon(fee),
+                    row.cells().get(Columns.MEMO));
+            return new Line(transfer, row.line(), null);
+        } catch (SheetException e) {
+            return Line.wrong(row.line(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A total that differs from the sum shows that a row is missing or was misread. */
+    private static Optional<Line> wrongTotal(Sheet sheet, List<Sheet.Row> payments, String symbol, int decimals) {
+        Sheet.Row total = sheet.rows().getLast();
+        BigDecimal sum = payments.stream()
+                .map(row -> amount(sheet, row, symbol))
+                .map(amount -> amount == null ? BigDecimal.ZERO : amount.units(decimals))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        try {
+            WrittenAmount written = amount(sheet, total, symbol);
+            if (written != null && written.units(decimals).compareTo(sum) == 0) {
+                return Optional.empty();
+            }
+        } catch (SheetException e) {
+            return Optional.of(Line.wrong(total.line(), String.valueOf(e.getMessage())));
+        }
+        String coins = sum.movePointLeft(decimals).stripTrailingZeros().toPlainString();
+        return Optional.of(
+                Line.wrong(total.line(), "the total is not the sum of the payments, " + coins + " " + symbol));
+    }
+
+    private static @Nullable WrittenAmount amount(Sheet sheet, Sheet.Row row, String symbol) {
+        return sheet.amount(row, row.cells().containsKey(Columns.COINS) ? Columns.COINS : Columns.AMOUNT, symbol);
+    }
+
+    /** A fraction of a mon is refused later, like one in JSON. */
+    private static JsonNode mon(WrittenAmount amount) {
+        BigDecimal mon = amount.mon().stripTrailingZeros();
+        return mon.scale() > 0
+                ? JsonNodeFactory.instance.numberNode(mon)
+                : JsonNodeFactory.instance.numberNode(mon.toBigInteger());
+    }
+}

@@ -1,0 +1,262 @@
+package dev.rensa.wallet.api.payment;
+
+import dev.rensa.protocol.api.NodeParameters;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.api.common.WalletInputs.AccountIndex;
+import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
+import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.PayoutSubmitter;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Payout;
+import dev.rensa.wallet.transfer.PayoutStore;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.writer.Payouts;
+import io.quarkus.vertx.http.Compressed;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Many transfers of one account, accepted as one. */
+@Path("/wallets/{id}/payouts")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@Tag(name = "payouts")
+public class PayoutResource {
+
+    private static final String CSV = "text/csv";
+    private static final String KEY_MISSING =
+            "`Idempotency-Key` is missing: a payout needs one, because a repeated request would pay twice";
+
+    /** The states of each are counted. */
+    private static final int MAX_LIST = 100;
+
+    private final PayoutSubmitter payouts;
+    private final WalletLookup lookup;
+    private final PaymentReader reader;
+    private final AssetRequests assets;
+    private final AssetLookup assetLookup;
+    private final Nodes nodes;
+    private final PayoutStore store;
+    private final PayoutPresenter presenter;
+    private final Caller caller;
+
+    PayoutResource(
+            PayoutSubmitter payouts,
+            WalletLookup lookup,
+            PaymentReader reader,
+            AssetRequests assets,
+            AssetLookup assetLookup,
+            Nodes nodes,
+            PayoutStore store,
+            PayoutPresenter presenter,
+            Caller caller) {
+        this.payouts = payouts;
+        this.lookup = lookup;
+        this.reader = reader;
+        this.assets = assets;
+        this.assetLookup = assetLookup;
+        this.nodes = nodes;
+        this.caller = caller;
+        this.store = store;
+        this.presenter = presenter;
+    }
+
+    @POST
+    @RolesAllowed("spender")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            summary = "Accepts up to 10,000 transfers, all or none",
+            description = "Every line is checked before any is accepted, and all are accepted before any is signed. An"
+                    + " Idempotency-Key is required.")
+    @APIResponseSchema(value = PaymentViews.PayoutView.class, responseCode = "202", responseDescription = "The payout")
+    @APIResponse(
+            responseCode = "422",
+            description = "invalid-lines, insufficient-funds, idempotency-key-reused, " + WalletProblem.LIMIT_CODES
+                    + ", approval-needed")
+    @APIResponse(responseCode = "409", description = "watch-only")
+    @APIResponse(responseCode = "423", description = "locked")
+    public Response createPayout(
+            @PathParam("id") String id,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
+            @NotNull PaymentBodies.NewPayout body) {
+        List<PaymentBodies.@Nullable NewTransfer> lines = body.lines() == null ? List.of() : body.lines();
+        if (lines.stream()
+                .anyMatch(line -> line == null
+                        || RequestReader.isGiven(line.account())
+                        || RequestReader.isGiven(line.validUntil()))) {
+            throw ProblemException.malformed(
+                    "each line must be an object with recipient, amount or coins, and optionally memo, fee "
+                            + "or urgency");
+        }
+        return accept(
+                lookup.wallet(id),
+                key,
+                RequestReader.index(body.account()),
+                assets.terms(body.asset(), body.kind(), body.lastDay()),
+                lines.stream().map(PayoutReader.Line::of).toList());
+    }
+
+    @POST
+    @RolesAllowed("spender")
+    @Consumes(CSV)
+    @Operation(
+            summary = "Accepts up to 10,000 transfers as JSON or CSV, all or none",
+            description = "The first line of CSV names the columns: recipient, amount (in mon) or coins, and "
+                    + "optionally memo and fee. With `asset` they are recipient, quantity or amount, and memo. "
+                    + "A workbook with such a table may be sent as " + PayoutReader.XLSX
+                    + ".")
+    @APIResponseSchema(value = PaymentViews.PayoutView.class, responseCode = "202", responseDescription = "The payout")
+    public Response createPayout(
+            @PathParam("id") String id,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
+            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
+            @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
+            @QueryParam("kind")
+                    @Schema(
+                            description = "With `asset`; transfer when left out",
+                            enumeration = {"transfer", "issue"})
+                    @Nullable
+                    String kind,
+            @QueryParam("lastDay") @Schema(description = "Of an issue", pattern = WalletInputs.LAST_DAY) @Nullable
+                    String lastDay,
+            @Context HttpHeaders headers,
+            @NotNull byte[] body) {
+        Wallet wallet = lookup.wallet(id);
+        String charset = headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER);
+        Optional<AssetRequests.PayoutTerms> terms = assets.terms(asset, kind, lastDay);
+        return accept(
+                wallet,
+                key,
+                account,
+                terms,
+                terms.map(it -> PayoutReader.table(body, charset, it.definition()))
+                        .orElseGet(() -> PayoutReader.table(
+                                body, charset, nodes.requireNetwork().coinSymbol())));
+    }
+
+    /** Hidden, because generators of clients do not know the media type. The operation above names it. */
+    @POST
+    @RolesAllowed("spender")
+    @Consumes(PayoutReader.XLSX)
+    @Operation(hidden = true)
+    public Response createFromWorkbook(
+            @PathParam("id") String id,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
+            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
+            @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
+            @QueryParam("kind")
+                    @Schema(
+                            description = "With `asset`; transfer when left out",
+                            enumeration = {"transfer", "issue"})
+                    @Nullable
+                    String kind,
+            @QueryParam("lastDay") @Schema(description = "Of an issue", pattern = WalletInputs.LAST_DAY) @Nullable
+                    String lastDay,
+            @Context HttpHeaders headers,
+            @NotNull byte[] body) {
+        return createPayout(id, key, account, asset, kind, lastDay, headers, body);
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Operation(summary = "Lists a wallet's payouts on the current network, newest first")
+    @APIResponse(responseCode = "200", description = "A page")
+    @APIResponse(responseCode = "404", description = "unknown-wallet")
+    public PaymentViews.PayoutList listPayouts(
+            @PathParam("id") String id,
+            @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset,
+            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("limit")
+                    @DefaultValue("20")
+                    @Min(1)
+                    @Max(MAX_LIST)
+                    @Schema(description = "Maximum number of entries per page")
+                    int limit) {
+        Wallet wallet = lookup.wallet(id);
+        List<Payout> page = store.list(
+                nodes.requireNetwork().hash(),
+                wallet.id(),
+                assetLookup.choice(asset),
+                before == null ? null : new TransferId(before),
+                limit);
+        return new PaymentViews.PayoutList(
+                page.stream().map(presenter::view).toList(),
+                page.size() < limit ? null : page.getLast().id().value());
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Path("{payoutId}")
+    @Operation(summary = "Returns a payout with a page of its lines")
+    @APIResponse(responseCode = "200", description = "The payout and its transfers, in the order of its lines")
+    @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-payout")
+    public PaymentViews.PayoutPage getPayout(
+            @PathParam("id") String id,
+            @PathParam("payoutId") String payoutId,
+            @QueryParam("from")
+                    @DefaultValue("0")
+                    @Min(0)
+                    @Max(Payout.MAX_LINES)
+                    @Schema(description = "Number of the first line, counted from 0")
+                    int from,
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
+        Wallet wallet = lookup.wallet(id);
+        Payout payout = store.find(new TransferId(payoutId))
+                .filter(found -> found.wallet().equals(wallet.id()))
+                .orElseThrow(() ->
+                        new ProblemException(WalletProblem.UNKNOWN_PAYOUT, "this wallet has no payout with this id"));
+
+        return presenter.page(payout, from, limit);
+    }
+
+    private Response accept(
+            Wallet wallet,
+            String key,
+            int account,
+            Optional<AssetRequests.PayoutTerms> terms,
+            List<PayoutReader.Line> lines) {
+        Payouts.Accepted accepted =
+                payouts.submit(terms.map(it -> assets.payout(wallet, account, it, lines, key, caller.actor()))
+                        .orElseGet(() -> reader.payout(wallet, account, lines, key, caller.actor())));
+        return Response.accepted(presenter.view(accepted.payout()))
+                .header(
+                        "Location",
+                        "/wallets/" + wallet.id() + "/payouts/"
+                                + accepted.payout().id())
+                .header(PaymentResponses.REPLAYED, accepted.replayed())
+                .build();
+    }
+}

@@ -1,0 +1,116 @@
+package dev.rensa.wallet.api.payment;
+
+import dev.rensa.wallet.api.asset.OperationPresenter;
+import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferEvent;
+import dev.rensa.wallet.transfer.TransferState;
+import jakarta.inject.Singleton;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Shows transfers. */
+@Singleton
+public final class TransferPresenter {
+
+    private final Presenter presenter;
+
+    public TransferPresenter(Presenter presenter) {
+        this.presenter = presenter;
+    }
+
+    /** The transfer in its current state. */
+    public PaymentViews.TransferView transfer(Transfer transfer, @Nullable List<TransferEvent> history) {
+        return view(
+                transfer,
+                transfer.state(),
+                history == null
+                        ? null
+                        : history.stream().map(TransferPresenter::event).toList());
+    }
+
+    /** The transfer as it was accepted. A repeated request always gets this response. */
+    public PaymentViews.TransferView accepted(Transfer transfer) {
+        return view(transfer.asRequested(), TransferState.REQUESTED, null);
+    }
+
+    private PaymentViews.TransferView view(
+            Transfer transfer, TransferState state, @Nullable List<PaymentViews.EventView> history) {
+        return view(
+                transfer,
+                new Outcome(
+                        state,
+                        transfer.reasonCode(),
+                        transfer.reason(),
+                        transfer.order().memo(),
+                        operations(transfer)),
+                history);
+    }
+
+    /** What differs between a transfer of assets and one line of it. */
+    record Outcome(
+            TransferState state,
+            @Nullable String reasonCode,
+            @Nullable String reason,
+            String memo,
+            OperationPresenter.@Nullable Shown shown) {}
+
+    OperationPresenter.@Nullable Shown operations(Transfer transfer) {
+        AssetOrder assets = transfer.order().assets();
+        return assets == null
+                ? null
+                : new OperationPresenter(presenter.prefix(), transfer.sender(), transfer.sender())
+                        .show(
+                                assets,
+                                transfer.paidOperations(),
+                                transfer.signing().obstacles());
+    }
+
+    PaymentViews.TransferView view(Transfer transfer, Outcome outcome, @Nullable List<PaymentViews.EventView> history) {
+        OperationPresenter.Shown shown = outcome.shown();
+        return new PaymentViews.TransferView(
+                transfer.id().value(),
+                transfer.wallet().value(),
+                transfer.payer().account(),
+                transfer.network().toHex(),
+                presenter.address(transfer.sender()),
+                presenter.address(transfer.order().recipient()),
+                transfer.order().amount().mon(),
+                transfer.order().amount().toCoins(),
+                transfer.order().fee().mon(),
+                transfer.transaction() == null
+                        ? null
+                        : transfer.transaction().fee().mon(),
+                transfer.isBeingCancelled(),
+                outcome.memo(),
+                transfer.order().validUntil(),
+                transfer.request().kind(),
+                outcome.state().code(),
+                transfer.isOfFormerChain(),
+                transfer.request().idempotencyKey(),
+                transfer.nonce(),
+                transfer.transaction() == null
+                        ? null
+                        : transfer.transaction().id().toHex(),
+                transfer.height(),
+                transfer.block() == null ? null : transfer.block().toHex(),
+                transfer.isOfFormerChain() ? null : presenter.confirmations(transfer.network(), transfer.height()),
+                outcome.reasonCode(),
+                outcome.reason(),
+                transfer.request().createdAtMillis(),
+                transfer.status().updatedAtMillis(),
+                history,
+                shown == null ? null : transfer.order().requireAssets().validUntilMillis(),
+                transfer.order().expiresAtMillis() == 0
+                        ? null
+                        : transfer.order().expiresAtMillis(),
+                shown == null ? null : shown.operations(),
+                shown == null ? null : shown.leftOut());
+    }
+
+    private static PaymentViews.EventView event(TransferEvent event) {
+        return new PaymentViews.EventView(
+                event.version(), event.atMillis(), event.state().code(), event.actor(), event.cause());
+    }
+}

@@ -1,0 +1,118 @@
+package dev.rensa.wallet.api.wallet;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.api.TextFormats;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.policy.AssetLimits;
+import dev.rensa.wallet.policy.Policy;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.math.BigDecimal;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** A wallet's spending policy. Requests and responses have the same form. */
+public final class PolicyViews {
+
+    private static final String NEGATIVE = "must not be below 0; leave it out for no limit";
+
+    private static final String QUANTITY = "^[0-9]{1,19}([.][0-9]{1,8})?$";
+    private static final String NO_QUANTITY = "a limit of an asset must be a decimal text such as \"1.5\"";
+
+    private PolicyViews() {}
+
+    /**
+     * What a wallet may spend. Sums are in mon, fees included; what is left out is not limited.
+     *
+     * @param maxTransfer limit per transfer
+     * @param maxDay limit within any 24 hours
+     * @param approvalAbove larger transfers need another person's approval
+     * @param recipients addresses that may be paid, at most 1,000; anybody when left out. An empty list means the same,
+     *     and is refused where it would remove the last recipient
+     * @param assets the assets that the wallet may use if it has any limit, at most 100. A request that leaves it out
+     *     keeps the present ones
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record PolicyView(
+            @Min(value = 0, message = NEGATIVE) @Schema(maximum = WalletInputs.MOST, examples = "1000000000") @Nullable
+            Long maxTransfer,
+
+            @Min(value = 0, message = NEGATIVE) @Schema(maximum = WalletInputs.MOST, examples = "10000000000") @Nullable
+            Long maxDay,
+
+            @Min(value = 0, message = NEGATIVE) @Schema(maximum = WalletInputs.MOST, examples = "500000000") @Nullable
+            Long approvalAbove,
+
+            @Size(max = Policy.MAX_RECIPIENTS) @Schema(pattern = TextFormats.ADDRESS) @Nullable
+            List<String> recipients,
+
+            @Size(max = Policy.MAX_ASSETS) @Nullable List<@NotNull @Valid AssetLimitsView> assets) {}
+
+    /**
+     * What a wallet may issue, transfer, redeem and reclaim of one asset, as decimal texts. What is left out is not
+     * limited.
+     *
+     * @param asset a symbol or an id in a request; the id in a response
+     * @param symbol ignored in a request
+     * @param decimals ignored in a request
+     * @param maxTransfer limit per request
+     * @param maxDay limit within any 24 hours
+     * @param approvalAbove larger requests need another person's approval
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record AssetLimitsView(
+            @NotNull @Schema(pattern = WalletInputs.ASSET, examples = "POINT")
+            String asset,
+
+            @Nullable String symbol,
+            @Nullable Integer decimals,
+
+            @Pattern(regexp = QUANTITY, message = NO_QUANTITY) @Schema(examples = "5000") @Nullable
+            String maxTransfer,
+
+            @Pattern(regexp = QUANTITY, message = NO_QUANTITY) @Schema(examples = "100000") @Nullable
+            String maxDay,
+
+            @Pattern(regexp = QUANTITY, message = NO_QUANTITY) @Schema(examples = "1000") @Nullable
+            String approvalAbove) {
+
+        public static AssetLimitsView of(AssetLimits limits) {
+            AssetDefinition asset = limits.definition();
+            return new AssetLimitsView(
+                    asset.id().toHex(),
+                    asset.symbol(),
+                    asset.decimals(),
+                    quantity(asset, limits.maxTransfer()),
+                    quantity(asset, limits.maxDay()),
+                    quantity(asset, limits.approvalAbove()));
+        }
+
+        /** Reads the limits with the decimals of their asset. */
+        public AssetLimits toLimits(AssetDefinition definition) {
+            return new AssetLimits(
+                    definition,
+                    units(definition, maxTransfer),
+                    units(definition, maxDay),
+                    units(definition, approvalAbove));
+        }
+
+        private static @Nullable String quantity(AssetDefinition definition, @Nullable Long units) {
+            return units == null ? null : definition.toQuantity(units);
+        }
+
+        private static @Nullable Long units(AssetDefinition definition, @Nullable String quantity) {
+            try {
+                return quantity == null ? null : definition.toUnits(new BigDecimal(quantity));
+            } catch (MalformedException e) {
+                throw new ProblemException(e.rejection());
+            }
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package dev.rensa.wallet.api.wallet;
+
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.access.WalletScope;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletQuery;
+import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.received.ReceivedStore;
+import io.quarkus.vertx.http.Compressed;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Wallets and their accounts. */
+@Path("/wallets")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@Tag(name = "wallets")
+public class WalletResource {
+
+    private final Wallets wallets;
+    private final WalletLookup lookup;
+    private final AccountViews accounts;
+    private final WalletPresenter presenter;
+    private final WalletMaker maker;
+    private final Nodes nodes;
+    private final ReceivedStore received;
+    private final AuditLog audit;
+    private final Caller caller;
+
+    WalletResource(
+            WalletLookup lookup,
+            Wallets wallets,
+            AccountViews accounts,
+            WalletPresenter presenter,
+            Nodes nodes,
+            ReceivedStore received,
+            AuditLog audit,
+            Caller caller) {
+        this.lookup = lookup;
+        this.nodes = nodes;
+        this.received = received;
+        this.wallets = wallets;
+        this.accounts = accounts;
+        this.presenter = presenter;
+        this.maker = new WalletMaker(wallets, presenter);
+        this.audit = audit;
+        this.caller = caller;
+    }
+
+    @POST
+    @RolesAllowed("admin")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(summary = "Creates a wallet. A generated mnemonic is returned only once")
+    @APIResponseSchema(value = WalletViews.WalletView.class, responseCode = "201", responseDescription = "The wallet")
+    @APIResponse(
+            responseCode = "200",
+            description = "The wallet that has this `reference` already, without its mnemonic",
+            content = @Content(schema = @Schema(implementation = WalletViews.WalletView.class)))
+    @APIResponse(responseCode = "400", description = "invalid-mnemonic or malformed-request")
+    @APIResponse(responseCode = "409", description = "wallet-exists or reference-taken")
+    @APIResponse(responseCode = "423", description = "locked")
+    public Response createWallet(@NotNull @Valid WalletBodies.NewWallet body) {
+        String actor = caller.actor();
+        boolean hasPast = body.mnemonic() != null || body.addresses() != null;
+        return maker.answer(
+                body,
+                (wallet, write) -> audit.order(
+                        actor,
+                        "wallet-made",
+                        (wallet.watchOnly() ? "watching wallet " : "wallet ") + wallet.id(),
+                        () -> {
+                            write.run();
+                            if (body.mnemonic() != null) {
+                                received.requestAccountSearch(wallet.id());
+                            }
+                            if (hasPast) {
+                                nodes.network()
+                                        .map(Network::hash)
+                                        .ifPresentOrElse(received::requestSearch, received::requestSearches);
+                            }
+                        }));
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Operation(
+            summary = "Lists wallets, oldest first",
+            description = "With `q`, matches of the label come first, in the order of the labels, then matches of"
+                    + " the reference. `after` is fast on every page, while `offset` reads what it skips.")
+    public WalletViews.WalletPage listWallets(
+            @QueryParam("offset")
+                    @DefaultValue("0")
+                    @Min(0)
+                    @Max(Integer.MAX_VALUE)
+                    @Schema(description = "Number of entries to skip")
+                    int offset,
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit,
+            @QueryParam("after") @PageCursor @Nullable String after,
+            @QueryParam("reference")
+                    @Schema(description = "Only the wallet with this reference", minLength = 1)
+                    @Nullable
+                    String reference,
+            @QueryParam("label") @Schema(description = "Only wallets with exactly this label", minLength = 1) @Nullable
+                    String label,
+            @QueryParam("q")
+                    @Schema(description = "Only wallets whose label or reference begins with this text", minLength = 1)
+                    @Nullable
+                    String q) {
+        if (q != null && offset > 0) {
+            throw ProblemException.malformed("`q` cannot be combined with `offset`: use `after`");
+        }
+        WalletScope scope = caller.scope();
+        if (after != null && !scope.permits(after)) {
+            throw WalletLookup.unknownWallet();
+        }
+        List<Wallet> page = wallets.list(new WalletQuery(
+                scope.sorted(), reference, label, q, after == null ? null : lookup.wallet(after), offset, limit));
+        return new WalletViews.WalletPage(
+                page.stream()
+                        .map(wallet -> presenter.wallet(wallet, (String) null))
+                        .toList(),
+                page.size() < limit ? null : page.getLast().id().value());
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Path("{id}")
+    @Operation(summary = "Returns a wallet with its balance")
+    @APIResponse(responseCode = "200", description = "The wallet")
+    @APIResponse(responseCode = "404", description = "unknown-wallet")
+    public WalletViews.WalletView getWallet(@PathParam("id") String id, @Context UriInfo uri) {
+        // Today's balance would look like an answer to these parameters.
+        if (Stream.of("at", "height").anyMatch(uri.getQueryParameters()::containsKey)) {
+            throw ProblemException.malformed(
+                    "this call shows a wallet now; /wallets/{id}/balance takes `at` and `height`");
+        }
+        Wallet wallet = lookup.wallet(id);
+        try {
+            return presenter.wallet(
+                    wallet,
+                    accounts.getAll(wallet.accounts().stream().map(Account::key).toList()));
+        } catch (NodeUnavailableException e) {
+            return presenter.walletWithoutBalance(wallet, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @PATCH
+    @Path("{id}")
+    @RolesAllowed("spender")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(summary = "Renames a wallet")
+    @APIResponse(responseCode = "200", description = "The wallet")
+    @APIResponse(responseCode = "404", description = "unknown-wallet")
+    public WalletViews.WalletView renameWallet(@PathParam("id") String id, @NotNull @Valid WalletBodies.NewLabel body) {
+        Wallet wallet = lookup.wallet(id);
+        wallets.rename(wallet.id(), body.label().strip());
+        return presenter.wallet(lookup.wallet(id), (String) null);
+    }
+
+    @POST
+    @RolesAllowed("spender")
+    @Path("{id}/accounts")
+    @Operation(summary = "Adds the wallet's next account")
+    @APIResponseSchema(
+            value = WalletViews.WalletAccountView.class,
+            responseCode = "201",
+            responseDescription = "The account")
+    @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @APIResponse(responseCode = "409", description = "too-many-accounts, watch-only or wallet-exists")
+    @APIResponse(responseCode = "423", description = "locked")
+    public Response createAccount(@PathParam("id") String id) {
+        Wallet wallet = lookup.wallet(id);
+        if (wallet.accounts().size() >= Wallet.MAX_ACCOUNTS) {
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_ACCOUNTS, "a wallet has at most " + Wallet.MAX_ACCOUNTS + " accounts");
+        }
+        WalletLookup.requireKeys(wallet);
+        return created(presenter.account(wallets.addAccount(wallet, null), false, null));
+    }
+
+    @PATCH
+    @Path("{id}/accounts/{index}")
+    @RolesAllowed("spender")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(summary = "Renames an account")
+    @APIResponse(responseCode = "200", description = "The account")
+    @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-account")
+    public WalletViews.WalletAccountView renameAccount(
+            @PathParam("id") String id,
+            @PathParam("index") @Min(0) @Max(Wallet.MAX_ACCOUNTS - 1) @Schema(description = "Index of an account")
+                    int index,
+            @NotNull @Valid WalletBodies.NewLabel body) {
+        Wallet wallet = lookup.wallet(id);
+
+        WalletLookup.account(wallet, index);
+        wallets.rename(wallet.id(), index, body.label().strip());
+        Wallet renamed = lookup.wallet(id);
+        return presenter.account(WalletLookup.account(renamed, index), renamed.watchOnly(), null);
+    }
+
+    private static Response created(Object entity) {
+        return Response.status(Response.Status.CREATED).entity(entity).build();
+    }
+}

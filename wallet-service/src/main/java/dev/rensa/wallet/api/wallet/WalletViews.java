@@ -1,0 +1,79 @@
+package dev.rensa.wallet.api.wallet;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Response bodies for wallets and the address book. Amounts are integers of mon, {@code coins} the same as text. */
+public final class WalletViews {
+
+    private WalletViews() {}
+
+    /**
+     * A wallet.
+     *
+     * @param reference the client's own unique name for it
+     * @param watchOnly whether it shows balances and cannot pay
+     * @param address of its first account
+     * @param mnemonic shown once, when the wallet was made with a fresh one
+     * @param balance sum over its accounts at the tip, when one wallet was asked for and a node answers
+     * @param pendingBalance the same once everything that is pending has been mined
+     * @param balanceProblem why there is no balance
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record WalletView(
+            String id,
+            String label,
+            @Nullable String reference,
+            long createdAtMillis,
+            boolean watchOnly,
+            String address,
+            @Nullable String mnemonic,
+            @Nullable Long balance,
+            @Nullable String coins,
+            @Nullable Long pendingBalance,
+            @Nullable String balanceProblem,
+            List<WalletAccountView> accounts) {
+        @Override
+        public String toString() {
+            return "WalletView[" + id + "]";
+        }
+    }
+
+    /**
+     * An account of a wallet.
+     *
+     * @param label display name
+     * @param path BIP-32 path below the mnemonic, where there is one
+     * @param publicKey x-only key in hexadecimal
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    @Schema(name = "AccountView")
+    public record WalletAccountView(
+            int index,
+            @Nullable String label,
+            String address,
+            String publicKey,
+            @Nullable String path,
+            long createdAtMillis,
+            @Nullable Long balance,
+            @Nullable String coins,
+            @Nullable Long pendingBalance,
+            @Nullable Long nextNonce) {}
+
+    /**
+     * A page of wallets.
+     *
+     * @param next give it as {@code after} to get the next page; absent on the last page
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record WalletPage(
+            List<WalletView> wallets, @Nullable String next) {}
+
+    /** An entry of the address book. */
+    public record ContactView(String name, String address, String note, long createdAtMillis) {}
+
+    /** The address book. */
+    public record ContactList(List<ContactView> contacts) {}
+}

@@ -1,0 +1,26 @@
+package dev.rensa.wallet.listing;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.wallet.asset.AssetChoice;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What both lists of payments filter by. All conditions that are given must hold. For assets, the memo and the
+ * counterparty of any operation count.
+ *
+ * @param wallets ids; empty for all wallets
+ * @param state its code
+ * @param counterparty the recipient of a transfer, or the sender of a received payment
+ * @param period in which a transfer was accepted, or in which the block of a received payment lies
+ */
+public record PaymentFilter(
+        BlockHash network,
+        List<String> wallets,
+        AssetChoice assets,
+        @Nullable String memo,
+        @Nullable String state,
+        @Nullable PublicKey counterparty,
+        BookPeriod period) {}

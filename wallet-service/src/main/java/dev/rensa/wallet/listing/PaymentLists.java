@@ -1,0 +1,40 @@
+package dev.rensa.wallet.listing;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds transfers and received payments. A page has 1 to 1,000 of them. Thread-safe. */
+public interface PaymentLists {
+
+    /**
+     * A page of transfers, newest first.
+     *
+     * @param withPayouts whether to include the lines of payouts
+     * @param before the last transfer of the previous page
+     */
+    List<Transfer> transfers(
+            PaymentFilter filter,
+            @Nullable String idempotencyKey,
+            boolean withPayouts,
+            @Nullable TransferId before,
+            int limit);
+
+    /**
+     * A page of received payments, highest block first. Those of a former chain come last.
+     *
+     * @param account of this account alone, when given
+     * @param before the last payment of the previous page
+     */
+    List<ReceivedPayment> received(
+            PaymentFilter filter, @Nullable PublicKey account, @Nullable ReceivedPayment before, int limit);
+
+    /** A received payment of any wallet. */
+    Optional<ReceivedPayment> findReceived(BlockHash network, Hash id);
+}

@@ -1,0 +1,63 @@
+package dev.rensa.wallet.api.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.TestClock;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.node.Fees;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.transfer.Order;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DeadlinesTest {
+
+    private final TestClock clock = new TestClock();
+    private final ObjectMapper json = new ObjectMapper();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void shouldMeanATimeOnlyOnAQuorumNetworkAndOnlyIfNobodyNamedAHeight() throws JsonProcessingException {
+        FakeChain chain = FakeChain.quorum();
+        chain.mine(2);
+        try (WalletBench bench = new WalletBench(directory, chain, List.of(new FakeNode("a", chain)))) {
+            Wallet wallet = bench.wallets().create("till").wallet();
+            Nodes mining =
+                    new Nodes(List.of(new FakeNode("b", FakeChain.development())), new NodesPolicy(false, null), clock);
+            mining.refresh();
+
+            assertThat(deadline(bench.nodes(), wallet, null, null))
+                    .containsExactly(36_002L, clock.millis() + 3_600_000);
+            assertThat(deadline(bench.nodes(), wallet, null, 7)).containsExactly(7L, 0L);
+            assertThat(deadline(bench.nodes(), wallet, 50, null)).containsExactly(52L, 0L);
+            assertThat(deadline(mining, wallet, null, null)).containsExactly(1_000L, 0L);
+        }
+    }
+
+    private List<Long> deadline(Nodes nodes, Wallet wallet, Integer validBlocks, Integer validUntil)
+            throws JsonProcessingException {
+        Address recipient = new Address("rns", wallet.accounts().getFirst().key());
+        PaymentBodies.NewTransfer body = json.readValue(
+                "{\"recipient\":\"%s\",\"amount\":5,\"validUntil\":%s}".formatted(recipient, validUntil),
+                PaymentBodies.NewTransfer.class);
+        Deadlines deadlines = new Deadlines(Duration.ofHours(1), validBlocks, clock);
+        Order order = new PaymentReader(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), json, deadlines)
+                .transfer(wallet, body, null, "alice")
+                .request()
+                .order();
+        return List.of(order.validUntil(), order.expiresAtMillis());
+    }
+}
