@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,8 @@ final class CellText {
     /** Colours, conditions and padding. */
     private static final Pattern LAYOUT = Pattern.compile("\\[(?!\\$)[^\\]]*]|[_*].");
 
+    private static final Pattern CONDITION = Pattern.compile("\\[[<>=]");
+
     private static final Pattern DATE = Pattern.compile("(?i)[ymdhs]");
     private static final Pattern DAY = Pattern.compile("(?i)[yd]");
     private static final Pattern PLACEHOLDERS = Pattern.compile("[0#?@][0#?,.]*");
@@ -49,19 +52,32 @@ final class CellText {
         }
         boolean isFormula = cell.getType() == CellType.FORMULA;
         boolean hasNoResult = isFormula && cell.getValue() == null && cell.getRawValue() == null;
-        if (cell.getType() == CellType.ERROR
-                || hasNoResult
-                || (isFormula && cell.getText().matches("#[A-Z/0]+[!?]?"))) {
-            throw withoutValue(cell.getAddress().toString());
+        if (hasNoResult) {
+            throw new SheetException(uncalculated(cell.getAddress().toString()));
+        }
+        if (cell.getType() == CellType.ERROR || (isFormula && cell.getText().matches("#[A-Z/0]+[!?]?"))) {
+            throw new SheetException(
+                    "the cell " + cell.getAddress() + " has no value: correct it and save the workbook again");
         }
         return cell.getValue() instanceof BigDecimal number ? number(cell, number) : unescaped(cell.getText());
     }
 
-    static SheetException withoutValue(String address) {
-        return new SheetException("the cell " + address + " has no value: correct it and save the workbook again");
+    /** Programs that write workbooks store nothing or 0 as the result of a formula. */
+    static String uncalculated(String address) {
+        return "the cell " + address + " has no value, because its formula was not calculated: write the value instead,"
+                + " or open the workbook in a spreadsheet program, recalculate it and save it";
     }
 
-    private static String unescaped(String text) {
+    /** Throws {@link SheetException} if a format hides texts, as {@code ;;;} does. Its fourth section is for them. */
+    static void requireTextShown(String format, String address) {
+        String[] sections = LITERAL.matcher(format).replaceAll("").split(";", -1);
+        if (sections.length > 3 && !sections[3].matches("(?is).*(@|General).*")) {
+            throw new SheetException(
+                    "the format of the cell " + address + " hides its text: choose a plain format, or empty the cell");
+        }
+    }
+
+    static String unescaped(String text) {
         return ESCAPE.matcher(text)
                 .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
     }
@@ -70,12 +86,24 @@ final class CellText {
         if (Math.abs(number.scale()) > MAX_SCALE) {
             return number.toString();
         }
-        String format =
-                LAYOUT.matcher(formatOf(cell).split(";", -1)[0]).replaceAll("").replaceAll("(?i)General", "#");
+        String format = formatOf(cell);
+        String[] sections = format.split(";", -1);
+        String text = number(cell, number, sections[0]);
+        // Conditions choose the section, so the text is certain only if all sections give the same.
+        if (CONDITION.matcher(format).find()
+                && !Arrays.stream(sections)
+                        .allMatch(other -> number(cell, number, other).equals(text))) {
+            throw unclear(cell);
+        }
+        return text;
+    }
+
+    private static String number(Cell cell, BigDecimal number, String section) {
+        String format = LAYOUT.matcher(section).replaceAll("").replaceAll("(?i)General", "#");
         String code = LITERAL.matcher(format)
                 .replaceAll(literal -> " ".repeat(literal.group().length()));
         if (DATE.matcher(code).find()) {
-            return date(cell, code);
+            return date(cell, number, code);
         }
         Matcher digits = PLACEHOLDERS.matcher(code);
         if (!digits.find()) {
@@ -90,8 +118,9 @@ final class CellText {
         return (before + plain(number, digits.group(), (before + after).contains("%")) + after).strip();
     }
 
-    private static String date(Cell cell, String code) {
-        if (!DAY.matcher(code).find()) {
+    private static String date(Cell cell, BigDecimal number, String code) {
+        // Days count from 1, so a smaller number is only a time of day.
+        if (!DAY.matcher(code).find() || number.compareTo(BigDecimal.ONE) < 0) {
             throw unclear(cell);
         }
         LocalDateTime time = cell.asDate();
@@ -115,13 +144,24 @@ final class CellText {
         return "0".repeat(Math.max(0, padding)) + text;
     }
 
-    /** ECMA-376 leaves the codes of some built-in formats to the reader's locale: currencies, and East Asian dates. */
+    /** ECMA-376 leaves the codes of some built-in formats to the reader's locale: currencies, and Asian dates and times. */
     private static String formatOf(Cell cell) {
-        int id = Objects.requireNonNullElse(cell.getDataFormatId(), 0);
-        boolean isDate = (id >= 27 && id <= 36) || (id >= 50 && id <= 58);
-        boolean isCurrency = (id >= 5 && id <= 8) || id == 42 || id == 44;
         String format = Objects.requireNonNullElse(cell.getDataFormatString(), "");
-        return !format.isEmpty() ? format : isDate ? "ymd" : isCurrency ? "0¤" : "#";
+        int id = Objects.requireNonNullElse(cell.getDataFormatId(), 0);
+        if (!format.isEmpty()) {
+            return format;
+        }
+        if (id == 32 || id == 33) {
+            return "h:mm";
+        }
+        if ((id >= 27 && id <= 36) || (id >= 50 && id <= 58)) {
+            return "ymd";
+        }
+        if (id >= 67 && id <= 81) {
+            // Thai percentages, fractions, dates and times.
+            throw unclear(cell);
+        }
+        return (id >= 5 && id <= 8) || id == 42 || id == 44 ? "0¤" : "#";
     }
 
     /** What a part of a format shows, without its quotes and brackets. */

@@ -50,6 +50,11 @@ public final class Columns {
      */
     record Heading(String column, String unit) {
 
+        /** Whether amounts stand below it, of coins or of an asset. */
+        boolean namesNumbers() {
+            return NUMBERS.contains(column) || QUANTITY.contains(column);
+        }
+
         static Heading ofAsset(String cell) {
             if (plain(cell).startsWith(COINS) || plain(cell).startsWith("コイン")) {
                 throw new SheetException("a table of an asset has the column `quantity` or `amount`, and no coins");

@@ -40,7 +40,7 @@ public record Sheet(char separator, Map<String, String> units, List<Row> rows) {
     private static final Pattern DATA =
             Pattern.compile("\\b[a-z]{1,30}1[02-9ac-hj-np-z]{50,}", Pattern.CASE_INSENSITIVE);
 
-    private static final Set<String> TOTALS = Set.of("total", "grand total", "sum", "合計", "総計", "計");
+    private static final Set<String> TOTALS = Set.of("total", "grand total", "sum", "合計", "総計", "集計", "計");
 
     /**
      * A row.

@@ -5,10 +5,9 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.Cell;
@@ -32,10 +31,25 @@ public final class Workbook {
     /** Most cells of a sheet, counting the empty ones between them. */
     private static final int MAX_CELLS = 2_000_000;
 
+    /** Longest number format in characters, four times what Excel allows. It is parsed for each cell. */
+    private static final int MAX_FORMAT = 1_020;
+
     private static final Pattern THREE_DECIMALS = Pattern.compile("(\\.[0-9]{3})(?![0-9])");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[;,|\t\"\r\n]");
 
-    private Workbook() {}
+    private final SheetScan scan;
+    private final MergedCells merged;
+
+    /** The columns with amounts, counted from 1. */
+    private final BitSet amounts = new BitSet();
+
+    private boolean isBelowHeadings;
+
+    /** Each sheet has its own instance. */
+    private Workbook(SheetScan scan) {
+        this.scan = scan;
+        this.merged = scan.mergedCells();
+    }
 
     /** Whether a file comes from a spreadsheet program and is no text. */
     public static boolean isOne(byte[] file) {
@@ -49,10 +63,10 @@ public final class Workbook {
      */
     public static String text(byte[] file) {
         try {
-            WorkbookScan.check(file);
+            WorkbookScan scan = WorkbookScan.of(file);
             try (ReadableWorkbook workbook =
-                    new ReadableWorkbook(new ByteArrayInputStream(file), new ReadingOptions(true, false))) {
-                return onlySheet(workbook);
+                    new ReadableWorkbook(new ByteArrayInputStream(file), new ReadingOptions(scan.hasStyles(), false))) {
+                return onlySheet(workbook, scan);
             }
         } catch (SheetException e) {
             throw e;
@@ -63,14 +77,18 @@ public final class Workbook {
         }
     }
 
-    private static String onlySheet(ReadableWorkbook workbook) throws IOException {
+    private static String onlySheet(ReadableWorkbook workbook, WorkbookScan scan) throws IOException {
+        WorkbookScan.requireSmall(!scan.hasStyles()
+                || workbook.getNumFmtIdToFormat().values().stream().allMatch(code -> code.length() <= MAX_FORMAT));
         String found = "";
         for (var sheet : workbook.getSheets().toList()) {
             if (sheet.getVisibility() != SheetVisibility.VISIBLE) {
                 continue;
             }
+            SheetScan scanned = scan.sheet(sheet.getId());
+            scanned.requireClear(scan.asksForCalculation(), style -> formatOf(workbook, style));
             try (Stream<Row> rows = sheet.openStream()) {
-                String text = lines(rows.iterator());
+                String text = new Workbook(scanned).lines(rows.iterator());
                 if (!found.isEmpty() && !text.isEmpty()) {
                     throw new SheetException(
                             "the workbook has several sheets with content: keep only the one that is to be paid");
@@ -81,24 +99,27 @@ public final class Workbook {
         return found;
     }
 
-    private static String lines(Iterator<Row> rows) {
+    private static String formatOf(ReadableWorkbook workbook, int style) {
+        List<String> ids = workbook.getFormats();
+        return style < ids.size() ? workbook.getNumFmtIdToFormat().getOrDefault(ids.get(style), "") : "";
+    }
+
+    private String lines(Iterator<Row> rows) {
         StringBuilder text = new StringBuilder();
-        Set<Integer> amounts = new HashSet<>();
         int lines = 0;
+        int number = 0;
         long cells = 0;
         while (rows.hasNext()) {
             Row row = rows.next();
             cells += row.getCellCount();
             WorkbookScan.requireSmall(cells <= MAX_CELLS && row.getRowNum() <= MAX_CELLS);
-            String line = line(row, amounts, MAX_CHARACTERS - text.length());
+            // A row need not state its number.
+            number = Math.max(number + 1, row.getRowNum());
+            String line = line(row, number, MAX_CHARACTERS - text.length());
             if (line.isEmpty()) {
                 continue;
             }
-            if (row.isHidden()) {
-                throw new SheetException(
-                        "row " + row.getRowNum() + " is hidden: show it if it is to be paid, or delete it");
-            }
-            int empty = Math.max(0, row.getRowNum() - 1 - lines);
+            int empty = Math.max(0, number - 1 - lines);
             text.repeat('\n', empty).append(line).append('\n');
             lines += empty + 1;
         }
@@ -108,24 +129,33 @@ public final class Workbook {
     /**
      * The cells of a row, without the empty ones at its end.
      *
-     * @param amounts the columns with amounts, to which the headings of this row are added
      * @param room how many characters the line may have
      */
-    private static String line(Row row, Set<Integer> amounts, int room) {
+    private String line(Row row, int number, int room) {
+        boolean namesRecipient = false;
         List<String> cells = new ArrayList<>();
         int left = room;
         for (Cell cell : row) {
-            String text = CellText.of(cell);
+            int column = cells.size() + 1;
+            String text = scan.textWithoutReading(number, column)
+                    .map(CellText::unescaped)
+                    .orElseGet(() -> CellText.of(cell));
+            if (!text.isEmpty()) {
+                merged.requireClear(number, column, isBelowHeadings);
+            }
             left -= text.length() + 1;
             WorkbookScan.requireSmall(left >= 0);
-            if (amounts.contains(cells.size()) && cell != null && cell.getValue() instanceof BigDecimal) {
+            if (!isBelowHeadings) {
+                Columns.Heading heading = Columns.Heading.of(text);
+                namesRecipient |= heading.column().equals(Columns.RECIPIENT);
+                amounts.set(column, heading.namesNumbers());
+            } else if (amounts.get(column) && cell != null && cell.getValue() instanceof BigDecimal) {
                 // A number of the workbook is certain, and a fourth decimal says so in the text.
                 text = THREE_DECIMALS.matcher(text).replaceFirst("$10");
-            } else if (Columns.NUMBERS.contains(Columns.Heading.of(text).column())) {
-                amounts.add(cells.size());
             }
             cells.add(NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text);
         }
+        isBelowHeadings |= namesRecipient;
         while (!cells.isEmpty() && cells.getLast().isEmpty()) {
             cells.removeLast();
         }

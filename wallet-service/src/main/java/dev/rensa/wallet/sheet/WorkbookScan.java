@@ -4,8 +4,10 @@ import com.fasterxml.aalto.stax.InputFactoryImpl;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -17,34 +19,30 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /**
  * Looks through a workbook before the library reads it. The library allocates whatever a row asks for, and does not tell
- * which columns are hidden, or whether an empty result of a formula is a text. The scan uses the library's XML parser, so that both see the same content.
+ * what a sheet hides. The scan uses the library's XML parser, so that both see the same content.
  */
 final class WorkbookScan {
 
     /** Largest size of all parts after unpacking, in bytes: twice that of 10,000 rows with the longest memos. */
     private static final int MAX_UNPACKED_BYTES = 16 << 20;
 
-    /** The last column of a spreadsheet is XFD. */
-    private static final int MAX_COLUMNS = 16_384;
+    private static final String STRICT = "http://purl.oclc.org/ooxml/spreadsheetml/main";
 
-    /** Limit of the number of formulas times the longest one. The library copies a shared formula for each cell. */
-    private static final long MAX_FORMULA_CHARACTERS = 16 << 20;
+    /** By the name of the part, in lower case. */
+    private final Map<String, SheetScan> sheets = new HashMap<>();
 
-    private final BitSet hidden = new BitSet();
-    private String address = "";
-    private boolean isText;
-    private boolean isFormula;
-    private int column;
-    private int depth;
-    private int rowDepth = -1;
-    private int cellsInRow;
-    private long formulas;
-    private int longestFormula;
+    /** For each part with relationships, their targets by id. */
+    private final Map<String, Map<String, String>> targets = new HashMap<>();
+
+    private String mainPart = "";
+    private boolean hasStyles;
+    private boolean asksForCalculation;
 
     private WorkbookScan() {}
 
-    /** Throws {@link SheetException} if the workbook would need too much memory, or has values in hidden columns. */
-    static void check(byte[] file) throws IOException {
+    /** Throws {@link SheetException} if the workbook would need too much memory, or is of the Strict kind. */
+    static WorkbookScan of(byte[] file) throws IOException {
+        WorkbookScan scan = new WorkbookScan();
         try (ZipFile zip = ZipFile.builder()
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(file))
                 .get()) {
@@ -54,10 +52,11 @@ final class WorkbookScan {
                     byte[] part = content.readNBytes(left + 1);
                     left -= part.length;
                     requireSmall(left >= 0);
-                    new WorkbookScan().scan(part);
+                    scan.part(entry.getName().toLowerCase(Locale.ROOT), part);
                 }
             }
         }
+        return scan;
     }
 
     static void requireSmall(boolean isSmall) {
@@ -66,90 +65,75 @@ final class WorkbookScan {
         }
     }
 
-    private void scan(byte[] part) throws IOException {
+    static String attribute(XMLStreamReader xml, String name) {
+        return Objects.requireNonNullElse(xml.getAttributeValue(null, name), "");
+    }
+
+    static boolean isSet(XMLStreamReader xml, String name) {
+        return attribute(xml, name).matches("1|true");
+    }
+
+    boolean hasStyles() {
+        return hasStyles;
+    }
+
+    /** Whether the program that wrote the workbook has left its formulas to the spreadsheet. */
+    boolean asksForCalculation() {
+        return asksForCalculation;
+    }
+
+    /** What was found in the sheet to which the workbook refers by this id. */
+    SheetScan sheet(String id) throws IOException {
+        String folder = mainPart.substring(0, mainPart.lastIndexOf('/') + 1);
+        String relationships = folder + "_rels/" + mainPart.substring(folder.length()) + ".rels";
+        String target = targets.getOrDefault(relationships, Map.of()).getOrDefault(id, "");
+        SheetScan sheet = sheets.get(target.startsWith("/") ? target.substring(1) : folder + target);
+        if (sheet == null) {
+            throw new IOException("no part holds the sheet " + id);
+        }
+        return sheet;
+    }
+
+    /** Every part is scanned as a sheet, because the library reads whichever part the workbook names. */
+    private void part(String name, byte[] content) throws IOException {
         XMLInputFactory parsers = new InputFactoryImpl();
         parsers.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        SheetScan sheet = new SheetScan();
+        sheets.put(name, sheet);
         try {
-            XMLStreamReader xml = parsers.createXMLStreamReader(new ByteArrayInputStream(part));
+            XMLStreamReader xml = parsers.createXMLStreamReader(new ByteArrayInputStream(content));
             while (xml.hasNext()) {
                 if (xml.next() == XMLStreamConstants.START_ELEMENT) {
-                    depth++;
-                    element(xml);
+                    element(name, xml);
+                    sheet.start(xml);
                 }
-                if (xml.isEndElement() && depth-- == rowDepth) {
-                    rowDepth = -1;
+                if (xml.isEndElement()) {
+                    sheet.end(xml);
                 }
             }
         } catch (XMLStreamException notXml) {
             // Pictures and printer settings are no XML. The library would read on in a row that the scan has given up.
-            if (rowDepth >= 0) {
+            if (sheet.isInRow()) {
                 throw new IOException(notXml);
             }
         }
     }
 
-    private void element(XMLStreamReader xml) throws XMLStreamException {
-        // Other parts, such as charts, have elements with the names of those in a row.
-        if (rowDepth < 0 && !xml.getLocalName().matches("col|row")) {
-            return;
-        }
+    private void element(String part, XMLStreamReader xml) {
         switch (xml.getLocalName()) {
-            case "col" -> {
-                if (attribute(xml, "hidden").matches("1|true")) {
-                    hidden.set(columnNumber(xml, "min"), columnNumber(xml, "max") + 1);
+            case "sheets" -> {
+                if (STRICT.equals(xml.getNamespaceURI())) {
+                    throw new SheetException("this workbook has the format `Strict Open XML Spreadsheet`:"
+                            + " save it as `Excel Workbook`, or as `CSV UTF-8`");
                 }
+                mainPart = part;
             }
-            case "row" -> {
-                if (rowDepth < 0) {
-                    rowDepth = depth;
-                    column = 0;
-                    cellsInRow = 0;
-                }
-            }
-            case "c" -> cell(xml);
-            case "f" -> {
-                isFormula = true;
-                longestFormula = Math.max(longestFormula, xml.getElementText().length());
-                requireSmall(++formulas * longestFormula <= MAX_FORMULA_CHARACTERS);
-            }
-            case "v", "is" -> value(xml);
+            case "calcPr" -> asksForCalculation |= isSet(xml, "fullCalcOnLoad");
+            case "styleSheet" -> hasStyles = true;
+            case "Relationship" ->
+                targets.computeIfAbsent(part, _ -> new HashMap<>())
+                        .put(attribute(xml, "Id"), attribute(xml, "Target").toLowerCase(Locale.ROOT));
             default -> {}
         }
-    }
-
-    private void value(XMLStreamReader xml) throws XMLStreamException {
-        if (hidden.get(column)) {
-            throw new SheetException(
-                    "column " + column + " is hidden: show it if it belongs to the payments, or delete it");
-        }
-        // Programs that write workbooks leave the calculation to the spreadsheet.
-        if (isFormula && !isText && xml.getElementText().isEmpty()) {
-            throw CellText.withoutValue(address);
-        }
-    }
-
-    private void cell(XMLStreamReader xml) {
-        address = attribute(xml, "r");
-        isText = attribute(xml, "t").matches("str|inlineStr");
-        isFormula = false;
-        int named = 0;
-        for (int i = 0; i < address.length(); i++) {
-            char letter = address.charAt(i);
-            if (letter != '$' && (letter < '0' || letter > '9')) {
-                requireSmall(letter >= 'A' && letter <= 'Z');
-                named = named * 26 + letter - 'A' + 1;
-                requireSmall(named <= MAX_COLUMNS);
-            }
-        }
-        column = named > 0 ? named : column + 1;
-        requireSmall(++cellsInRow <= MAX_COLUMNS);
-    }
-
-    private static int columnNumber(XMLStreamReader xml, String name) {
-        return Math.clamp(Long.parseLong(attribute(xml, name)), 1, MAX_COLUMNS);
-    }
-
-    private static String attribute(XMLStreamReader xml, String name) {
-        return Objects.requireNonNullElse(xml.getAttributeValue(null, name), "");
     }
 }

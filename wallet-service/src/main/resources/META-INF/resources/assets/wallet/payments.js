@@ -4,7 +4,7 @@ import { exactToUnits, isEither, parseCoins, parseNumber, parseQuantity, sentenc
 
 const MAX_MON_DIGITS = 19;
 const COINS = ["coins", "coin", "コイン"];
-const TOTALS = ["total", "grand total", "sum", "合計", "総計", "計"];
+const TOTALS = ["total", "grand total", "sum", "合計", "総計", "集計", "計"];
 
 /** Yen are coins only on a network whose symbol is one of these. */
 const YEN = ["jpy", "yen", "円", "¥"];

@@ -168,7 +168,7 @@ class PayoutReaderTest {
                 arguments(under("coins", "1.000"), "can mean 1000 or 1.000"),
                 arguments(under("coins", new Cell("<f>C2*2</f>", "General")), "the cell B2 has no value"),
                 arguments(under("coins", 1).hiddenRow(AIKO, 2), "row 3 is hidden"),
-                arguments(under("coins", 1).hiddenColumn(2), "column 2 is hidden"),
+                arguments(under("coins", 1).hiddenColumn(2), "column B is hidden"),
                 arguments(under("coins", new Cell("<f>C2*2</f><v/>", "General")), "the cell B2 has no value"),
                 arguments(under("coins", new Cell("<v>5</v>", "0\",000\"")), "the format of the cell B2"),
                 arguments(under("coins", new Cell("<v>5000</v>", "#,##0,")), "the format of the cell B2"),
