@@ -15,6 +15,9 @@ import dev.rensa.protocol.api.ExplanationView;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +57,16 @@ class AssetExplanationTest {
         assertThat(view.get("recipient")).isEqualTo(view.get("sender"));
         assertThat(view.at("/operations/0/kind").asText()).isEqualTo("redeem");
         assertThat(view.at("/operations/0/amount").asLong()).isEqualTo(120);
+    }
+
+    @Test
+    void shouldKeepTheOperationOfARefusalInItsProblemDocument() {
+        Rejection rejection = new Rejection(RejectionReason.UNKNOWN_ASSET, "no such asset").inOperation(1);
+
+        ProblemException refusal = new ProblemException(rejection);
+
+        assertThat(refusal.problem().operation()).isEqualTo(1);
+        assertThat(refusal.rejection()).isEqualTo(rejection);
     }
 
     @Test

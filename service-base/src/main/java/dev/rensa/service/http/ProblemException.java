@@ -32,7 +32,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     public ProblemException(Rejection rejection) {
-        this(rejection.reason(), rejection.detail());
+        this(Problem.of(RejectionStatus.of(rejection.reason()), rejection));
     }
 
     /** Passes on a finished document, for example a node's. */
@@ -74,6 +74,7 @@ public final class ProblemException extends RuntimeException {
     public Rejection rejection() {
         return new Rejection(
                 RejectionReason.valueOf(problem.code().toUpperCase(Locale.ROOT).replace('-', '_')),
-                Objects.requireNonNullElse(problem.detail(), ""));
+                Objects.requireNonNullElse(problem.detail(), ""),
+                problem.operation());
     }
 }
