@@ -142,6 +142,14 @@ groups:
           runbook: docs/operations.md, RensaMempoolFull
   - name: rensa-services
     rules:
+      - alert: RensaSettingMistyped
+        expr: max by (namespace, rensa, pod) (rensa_settings_mistyped) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: A setting of {{ $labels.pod }} is neither true nor false
+          description: The value counts as false. The first lines of the log name the setting.
+          runbook: docs/operations.md, RensaSettingMistyped
       - alert: RensaWalletWithoutNodes
         expr: max by (namespace, rensa) (rensa_wallet_nodes_usable_nodes) == 0
         for: 2m

@@ -22,6 +22,7 @@ class HouseRulesTest extends PackageRules {
                         Map.entry("output", Set.of()),
                         Map.entry("nativeimage", Set.of()),
                         Map.entry("secret", Set.of()),
+                        Map.entry("setting", Set.of("output")),
                         Map.entry("page", Set.of()),
                         Map.entry("loop", Set.of())));
     }
