@@ -1,7 +1,7 @@
 # Builds the services as native programs and images, and tests them.
 
 # The tests that start services as processes, and together use most of their features.
-NATIVE_TESTS=DemoIT,QuorumDemoIT,ReleasedDataIT,FirstVisitIT,WalletPageIT,SharedExplorerIT,OpenApiIT,DiscoveryIT,StopWithoutNodeIT
+NATIVE_TESTS=DemoIT,QuorumDemoIT,ProductionIT,ReleasedDataIT,FirstVisitIT,WalletPageIT,SharedExplorerIT,OpenApiIT,DiscoveryIT,StopWithoutNodeIT
 
 # The configuration of native programs names only the libraries for Linux.
 NATIVE_MACOS_LIBRARIES='fr/acinq/secp256k1/jni/native/darwin*/*.dylib,librocksdbjni-osx-*.jnilib'

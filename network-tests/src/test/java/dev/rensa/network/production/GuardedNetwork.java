@@ -1,0 +1,148 @@
+package dev.rensa.network.production;
+
+import dev.rensa.client.Rensa;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.fixture.PostgresServer;
+import dev.rensa.fixture.TestCertificate;
+import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.FundedAccount;
+import dev.rensa.network.cluster.LocalExplorer;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.LocalPorts;
+import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.network.cluster.TestGenesis;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A validator, a follower, a wallet on PostgreSQL and an explorer, set up as docs/production.md asks. Each service keeps
+ * its plain port beside the one with TLS, so that a test can compare them. Follower and explorer have typos in their
+ * settings.
+ */
+final class GuardedNetwork implements AutoCloseable {
+
+    static final String ADMIN_KEY = "the-key-of-the-administrator-of-a-test";
+
+    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final List<String> SERVICES = List.of("node", "wallet", "explorer");
+
+    private final FundedAccount owner = new FundedAccount(0);
+    private final Genesis genesis =
+            TestGenesis.ofValidators("production", 1, 100, Block.MAX_TRANSACTION_BYTES / 8, List.of(owner));
+    private final List<Integer> tlsPorts = LocalPorts.free(SERVICES.size());
+    private final HttpClient http;
+    private final PostgresServer postgres;
+    private final LocalNetwork nodes;
+    private final LocalWallet wallet;
+    private final LocalExplorer explorer;
+
+    GuardedNetwork(Path directory) throws IOException, GeneralSecurityException, InterruptedException {
+        TestCertificate tls = TestCertificate.make(directory, "localhost");
+        http = HttpClient.newBuilder().sslContext(tls.trusted()).build();
+        nodes = LocalNetwork.ofValidators(
+                directory,
+                1,
+                2,
+                genesis,
+                Map.of(
+                        "rensa.production", "true",
+                        "rensa.peer.tls.certificate", tls.certificate().toString(),
+                        "rensa.peer.tls.key", tls.key().toString(),
+                        "rensa.peer.tls.trust", tls.certificate().toString()));
+        tls.serving(tlsPort("node")).forEach(follower()::set);
+        follower().set("rensa.lab.enabled", "flase");
+        follower().set("quarkus.http.access-log.enabled", "ture");
+
+        Map<String, String> ofExplorer = new HashMap<>(tls.serving(tlsPort("explorer")));
+        ofExplorer.put("quarkus.http.access-log.enabled", "ture");
+        explorer = new LocalExplorer(nodes, "explorer", ofExplorer);
+
+        postgres = PostgresServer.durable();
+        Map<String, String> ofWallet = new HashMap<>(tls.serving(tlsPort("wallet")));
+        ofWallet.putAll(postgres.settings("wallet"));
+        ofWallet.put(LocalWallet.ADMIN_KEY_SETTING, ADMIN_KEY);
+        wallet = new LocalWallet(nodes, "wallet", ofWallet);
+    }
+
+    void start() {
+        nodes.start(2);
+        wallet.start();
+        explorer.start();
+        wallet.awaitReady();
+        explorer.awaitReady();
+    }
+
+    /** A production network has no faucet, so the owner pays. */
+    void fund(RensaWallet recipient) {
+        PublicKey key =
+                Address.parse(recipient.address(), genesis.addressPrefix()).key();
+        follower()
+                .client()
+                .submit(List.of(owner.transfer(genesis.networkHash(), key, Amount.ofCoins(10), Amount.ZERO)));
+        Await.until(
+                "the coins arrive",
+                BOUND,
+                nodes::summary,
+                () -> recipient.coins().equals(Coins.of(10)));
+    }
+
+    /** Java's default client, which asks for HTTP/2 with and without TLS. It trusts the services' certificate. */
+    HttpClient http() {
+        return http;
+    }
+
+    /** The library on that client, over TLS. */
+    Rensa client(String key) {
+        return Rensa.builder(wallet().toString()).httpClient(http).apiKey(key).build();
+    }
+
+    /** The wallet's URL with TLS. */
+    URI wallet() {
+        return plainAndTls("wallet").getLast();
+    }
+
+    List<URI> plainAndTls(String service) {
+        URI plain = List.of(follower().url(), wallet.url(), explorer.url()).get(SERVICES.indexOf(service));
+        return List.of(plain, URI.create("https://127.0.0.1:" + tlsPort(service)));
+    }
+
+    LocalNode follower() {
+        return nodes.nodes().getLast();
+    }
+
+    LocalExplorer explorer() {
+        return explorer;
+    }
+
+    /** Prepares a second wallet, on SQLite. */
+    LocalWallet emptyWallet() {
+        return new LocalWallet(nodes, "restored", Map.of(LocalWallet.ADMIN_KEY_SETTING, ADMIN_KEY));
+    }
+
+    private int tlsPort(String service) {
+        return tlsPorts.get(SERVICES.indexOf(service));
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+        explorer.close();
+        wallet.close();
+        nodes.close();
+        postgres.close();
+    }
+}

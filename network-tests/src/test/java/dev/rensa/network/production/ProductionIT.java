@@ -1,0 +1,185 @@
+package dev.rensa.network.production;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.client.Rensa;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.receipt.ReceiptVerifier;
+import dev.rensa.client.request.NewAsset;
+import dev.rensa.client.view.AccessKey;
+import dev.rensa.client.view.Payment;
+import dev.rensa.client.view.PayoutSummary;
+import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.LocalWallet;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The rehearsal without a cluster: production mode, TLS, PostgreSQL, API keys, and a client that prefers HTTP/2. It
+ * also leads the native programs through assets, a workbook and both backups.
+ */
+@Tag("postgres")
+class ProductionIT {
+
+    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final String POINT = "POINT";
+    private static final String PASSPHRASE = "a long passphrase of a backup";
+
+    @TempDir
+    static Path directory;
+
+    private static GuardedNetwork network;
+    private static RensaWallet cafe;
+
+    @BeforeAll
+    static void openTheCafe() throws Exception {
+        network = new GuardedNetwork(directory);
+        network.start();
+        cafe = network.client(GuardedNetwork.ADMIN_KEY).wallets().getOrCreate("cafe");
+        network.fund(cafe);
+        cafe.define(NewAsset.of(POINT, "Points")).sendAndWait();
+    }
+
+    @AfterAll
+    static void close() {
+        network.close();
+    }
+
+    @Test
+    void shouldAnswerAClientThatPrefersHttp2OverHttp11() throws Exception {
+        Map<String, String> calls = Map.of("node", "/transactions", "wallet", "/keys", "explorer", "/api/tx");
+        for (var call : calls.entrySet()) {
+            for (URI service : network.plainAndTls(call.getKey())) {
+                HttpResponse<String> answer =
+                        network.http().send(json(service.resolve(call.getValue()), "{}"), BodyHandlers.ofString());
+
+                assertThat(answer.version()).as(answer.toString()).isEqualTo(HttpClient.Version.HTTP_1_1);
+                assertThat(answer.statusCode()).as(answer.toString()).isIn(400, 415);
+                assertThat(answer.body()).contains("urn:rensa:problem:");
+            }
+        }
+    }
+
+    @Test
+    void shouldLetATillRedeemOnceAndOnlyForItsCustomer() {
+        Rensa admin = network.client(GuardedNetwork.ADMIN_KEY);
+        RensaWallet hanako = admin.wallets().getOrCreate("hanako");
+        cafe.issue(Quantity.of(500, POINT), hanako.address()).sendAndWait();
+        Rensa till = network.client(admin.keys()
+                .create("till", AccessKey.Role.SPENDER, List.of(hanako.id()))
+                .secret()
+                .orElseThrow());
+        var sale = till.wallets().get(hanako.id()).redeem(Quantity.of(120, POINT), cafe.address());
+
+        Payment paid = sale.sendAndWait();
+
+        assertThat(sale.sendAndWait().id()).isEqualTo(paid.id());
+        assertThat(hanako.balance(POINT)).isEqualTo(Quantity.of(380, POINT));
+        assertThat(ReceiptVerifier.of(admin.genesis())
+                        .verify(till.payments().receipt(paid.id()))
+                        .operations())
+                .hasSize(1);
+        assertThatThrownBy(() -> till.wallets().get(cafe.id())).isInstanceOf(RefusalException.class);
+        Await.until(
+                "the explorer counts the sale",
+                BOUND,
+                () -> network.explorer().client().get("/api/assets").toString(),
+                () -> network.explorer().client().get("/api/assets").toString().contains("\"redeemed\":120"));
+    }
+
+    @Test
+    void shouldPayAWorkbook() throws Exception {
+        // Two lines, of 30 and 12, for FundedAccount 1.
+        Path workbook =
+                Path.of(ProductionIT.class.getResource("/production/bonus.xlsx").toURI());
+
+        PayoutSummary payout = cafe.payout(workbook).asset(POINT).issuing().sendAndWait();
+
+        assertThat(payout.finalLines()).isEqualTo(2);
+        assertThat(payout.quantity()).contains(Quantity.of(42, POINT));
+    }
+
+    @Test
+    void shouldRestoreTheWalletsBackupIntoAnotherKindOfDatabase() throws Exception {
+        HttpRequest request = json(network.wallet().resolve("/backup"), "{\"passphrase\":\"" + PASSPHRASE + "\"}");
+        byte[] backup = network.http().send(request, BodyHandlers.ofByteArray()).body();
+
+        try (LocalWallet restored = network.emptyWallet()) {
+            restored.start();
+            restored.awaitReady();
+            HttpResponse<String> answer = network.http().send(restore(restored.url(), backup), BodyHandlers.ofString());
+
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+            assertThat(restored.client().wallets().find("cafe").map(RensaWallet::address))
+                    .contains(cafe.address());
+        }
+    }
+
+    @Test
+    void shouldBackUpTheLedger() throws IOException {
+        LocalNode node = network.follower();
+        String folder = directory.resolve("backup").toString();
+        Path output = directory.resolve("backup.log");
+
+        node.command(output, "backup", folder, "--from", node.url().toString()).awaitEnd(BOUND);
+        node.command(output, "verify", folder).awaitEnd(BOUND);
+
+        assertThat(Files.readString(output)).contains("The backup is valid").doesNotContain("Added 0 ");
+    }
+
+    @Test
+    void shouldStartWithMistypedSettingsAndReportThem() {
+        assertThat(network.follower().log())
+                .content()
+                .contains("rensa.lab.enabled is \"flase\", which counts as false")
+                .contains("quarkus.http.access-log.enabled is \"ture\"");
+        assertThat(network.follower().metric("rensa_settings_mistyped")).isEqualTo(2);
+        assertThat(network.explorer().metric("rensa_settings_mistyped")).isEqualTo(1);
+    }
+
+    private static HttpRequest json(URI url, String body) {
+        return administrative(url, "application/json")
+                .POST(BodyPublishers.ofString(body))
+                .build();
+    }
+
+    private static HttpRequest restore(URI wallet, byte[] backup) {
+        String part = "--part\r\nContent-Disposition: form-data; name=";
+        ByteArrayOutputStream form = new ByteArrayOutputStream();
+        form.writeBytes((part + "\"passphrase\"\r\n\r\n" + PASSPHRASE + "\r\n").getBytes(StandardCharsets.UTF_8));
+        form.writeBytes((part + "\"file\"; filename=\"backup\"\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+        form.writeBytes(backup);
+        form.writeBytes("\r\n--part--\r\n".getBytes(StandardCharsets.UTF_8));
+        return administrative(wallet.resolve("/restore"), "multipart/form-data; boundary=part")
+                .POST(BodyPublishers.ofByteArray(form.toByteArray()))
+                .build();
+    }
+
+    private static HttpRequest.Builder administrative(URI url, String type) {
+        return HttpRequest.newBuilder(url)
+                .timeout(BOUND)
+                .header("X-Rensa-Api-Key", GuardedNetwork.ADMIN_KEY)
+                .header("Content-Type", type);
+    }
+}
