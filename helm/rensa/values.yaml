@@ -79,12 +79,12 @@ node:
     existingSecret: ""
     # -- Whether each node has its own admin key in that Secret (`node-0.admin-key` and so on). A node without one refuses administrative calls
     ownAdminKeys: false
-    # -- Arms the validators for this version of the rules; 0 for none. The network switches when all are armed, and no rollback undoes that (docs/quorum.md)
+    # -- Arms the validators for this version of the rules; 0 for none. The network switches when all are armed, and no rollback undoes that (docs/upgrades.md)
     armRules: 0
   # -- Permitted node keys, 64 hexadecimal digits each. If set, all other nodes are refused
   allowedKeys: []
   persistence:
-    # -- Size of each node's volume. docs/benchmarks.md has a sizing table, docs/kubernetes.md how to enlarge it
+    # -- Size of each node's volume. docs/operations-node.md has a sizing table, docs/kubernetes.md how to enlarge it
     size: 10Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -118,7 +118,7 @@ node:
   affinity: {}
   # -- Priority class
   priorityClassName: ""
-  # -- Additional environment variables
+  # -- Additional environment variables. Those that the chart sets are refused
   extraEnv: []
   # -- Additional sources of environment variables
   extraEnvFrom: []
@@ -146,6 +146,9 @@ wallet:
     existingSecret: ""
     # -- Key within the Secret
     key: admin-key
+  tls:
+    # -- Secret with `tls.crt` and `tls.key`. The wallet's port then accepts only TLS. All files of the Secret are in `/etc/rensa/tls`, so settings can name its `ca.crt`
+    existingSecret: ""
   masterSecret:
     # -- Secret with at least 32 bytes that encrypt the wallets' keys. Without it the wallet creates a file beside its database
     existingSecret: ""
@@ -165,7 +168,7 @@ wallet:
     # -- Key within the Secret
     key: password
   persistence:
-    # -- Size of the volume. docs/benchmarks.md has a sizing table
+    # -- Size of the volume. docs/operations-node.md has a sizing table
     size: 1Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -197,7 +200,7 @@ wallet:
   affinity: {}
   # -- Priority class
   priorityClassName: ""
-  # -- Additional environment variables
+  # -- Additional environment variables. Those that the chart sets are refused
   extraEnv: []
   # -- Additional sources of environment variables
   extraEnvFrom: []
@@ -225,6 +228,9 @@ explorer:
     existingSecret: ""
     # -- Key within the Secret
     key: admin-key
+  tls:
+    # -- Secret with `tls.crt` and `tls.key`, as for the wallet
+    existingSecret: ""
   postgresql:
     # -- Whether to store the index in PostgreSQL. This permits several replicas, of which one writes, and none has a volume
     enabled: false
@@ -241,7 +247,7 @@ explorer:
   persistence:
     # -- Whether the index has a volume. It can be rebuilt from the nodes at any time
     enabled: true
-    # -- Size of the volume. docs/benchmarks.md has a sizing table
+    # -- Size of the volume. docs/operations-node.md has a sizing table
     size: 5Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -273,7 +279,7 @@ explorer:
   affinity: {}
   # -- Priority class
   priorityClassName: ""
-  # -- Additional environment variables
+  # -- Additional environment variables. Those that the chart sets are refused
   extraEnv: []
   # -- Additional sources of environment variables
   extraEnvFrom: []
@@ -287,6 +293,8 @@ backup:
   existingClaim: ""
   # -- Schedule of the backup. A restore loses the payments after the last run
   schedule: "*/10 * * * *"
+  # -- Annotations of the pods that back up, verify and restore. Use them to switch off a sidecar that would keep these Jobs running
+  podAnnotations: {}
 
 networkPolicy:
   # -- Whether to block all connections that the services do not need. `kubectl port-forward` is not affected

@@ -219,6 +219,7 @@ groups:
   - name: rensa-storage
     rules:
       - alert: RensaDiskFilling
+        # The chart replaces this pattern with the names of its claims. Do the same if you use this file without it.
         expr: >-
           kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-.*-node-[0-9]+|.*-wallet|.*-explorer"}
           / kubelet_volume_stats_capacity_bytes < 0.15

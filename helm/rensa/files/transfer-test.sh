@@ -2,7 +2,7 @@
 # Sends coins from a fresh account to another one and sees them mined on every node. Needs nothing but bash and sleep, so that
 # every image of ours can run it. WALLET and NODES are host:port; ADMIN_KEY, if it is set, lets nodes mine for the test where there
 # is no faucet; API_KEY is the wallet's. A quorum network without a faucet has no coins for the test, which then waits for a new
-# final block on every node.
+# final block on every node. It does the same without WALLET, because bash cannot call a wallet that uses TLS.
 set -eu
 
 LIMIT_SECONDS=${LIMIT_SECONDS:-180}
@@ -98,7 +98,8 @@ fund() {
         say "The faucet pays A."
         mine '{"blocks":1}'
     elif [ "$consensus" = quorum ]; then
-        check_finality
+        say "This quorum network has no faucet, so the test waits for a block instead of paying."
+        check_new_block
         exit 0
     else
         [ -n "$admin" ] || fail "there is no faucet on this network, and without node.admin.existingSecret no node mines for the test"
@@ -148,29 +149,35 @@ has_block() {
 }
 
 # Validators make a block at least once per heartbeat.
-check_finality() {
-    local node tip next
-    say "This quorum network has no faucet, so the test waits for a block instead of paying."
+check_new_block() {
+    local node tip next kind=block
     until_true "${nodes[0]} did not answer" has_height "${nodes[0]}" 0
     next=$((value + 1))
+    mine '{"blocks":1}'
     # The genesis is read only if the heartbeat may be long, because it can have 100 MB.
     if ! within_limit has_height "${nodes[0]}" "$next"; then
         request GET "${nodes[0]}" /genesis '' ''
         ! field heartbeatMillis "$number" || LIMIT_SECONDS=$((value / 1000))
-        until_true "no block became final" has_height "${nodes[0]}" "$next"
+        until_true "no new block came" has_height "${nodes[0]}" "$next"
     fi
     field tip "$text" && tip=$value
     for node in "${nodes[@]}"; do
         until_true "$node did not get block $tip" has_block "$node" "$tip"
     done
-    say "Every node has the new final block."
+    [ "$consensus" != quorum ] || kind='final block'
+    say "Every node has the new $kind."
 }
 
 read -r -a nodes <<<"$NODES"
-until_true "the wallet did not answer" wallet_answers
 until_true "${nodes[0]} did not answer" has_height "${nodes[0]}" 0
 consensus=work
 ! field consensus "$text" || consensus=$value
+if [ -z "$WALLET" ]; then
+    say "The wallet uses TLS, so the test waits for a block instead of paying."
+    check_new_block
+    exit 0
+fi
+until_true "the wallet did not answer" wallet_answers
 account && a=$address a_id=$id
 say "A $a"
 fund

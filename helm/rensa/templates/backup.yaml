@@ -8,6 +8,10 @@ template:
   metadata:
     labels:
       {{- include "rensa.labels" (dict "root" .root "component" "backup") | nindent 6 }}
+    {{- with $v.backup.podAnnotations }}
+    annotations:
+      {{- toYaml . | nindent 6 }}
+    {{- end }}
   spec:
     {{- /* A restored volume must be where a node may run. The nodes' rules about other pods do not apply. */}}
     {{- include "rensa.podBase" (dict "root" .root "values" (set (omit $v.node "affinity") "affinity" (pick (default dict $v.node.affinity) "nodeAffinity"))) | nindent 4 }}

@@ -76,3 +76,19 @@
 {{- if and $v.httpRoute.enabled (not (.Capabilities.APIVersions.Has "gateway.networking.k8s.io/v1")) }}
 {{- fail "httpRoute.enabled is true, but the cluster does not support gateway.networking.k8s.io/v1: install the Gateway API, or use ingress (with helm template: --api-versions gateway.networking.k8s.io/v1)." }}
 {{- end }}
+{{- /* Helm 4 fails on a variable that is set twice, and with Helm 3 the second one replaces the first without a word. */}}
+{{- range $component, $file := dict "node" "statefulset" "wallet" "deployment" "explorer" "deployment" }}
+{{- if (index $v $component).extraEnv }}
+{{- $workload := include (printf "%s/%s/%s.yaml" $.Template.BasePath $component $file) $ | fromYaml }}
+{{- $names := list }}
+{{- range dig "spec" "template" "spec" "containers" list $workload }}
+{{- range .env }}
+{{- if has .name $names }}
+{{- $instead := eq .name "JAVA_TOOL_OPTIONS" | ternary (printf "add its options to %s.jvmOptions" $component) "use the chart's own value" }}
+{{- fail (printf "%s in %s.extraEnv is already set: remove it, and %s." .name $component $instead) }}
+{{- end }}
+{{- $names = append $names .name }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}

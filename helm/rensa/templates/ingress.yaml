@@ -1,33 +1,40 @@
 {{- $ports := dict "explorer" 8070 "wallet" 8090 "node" 8080 }}
 {{- if .Values.ingress.enabled }}
+{{- /* ingress-nginx has one protocol for all services of an Ingress, so those with TLS get their own. */}}
+{{- $hostsByScheme := dict "http" dict "https" dict }}
+{{- range $component, $host := .Values.ingress.hosts }}
+{{- $scheme := eq $component "node" | ternary "http" (include "rensa.scheme" (index $.Values $component)) }}
+{{- if $host }}{{ $_ := set (get $hostsByScheme $scheme) $component $host }}{{ end }}
+{{- end }}
+{{- range $scheme, $hosts := $hostsByScheme }}
+{{- if $hosts }}
+---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ include "rensa.fullname" . }}
+  name: {{ include "rensa.fullname" $ }}{{ if eq $scheme "https" }}-tls{{ end }}
   labels:
     {{- include "rensa.labels" (dict "root" $) | nindent 4 }}
   annotations:
     {{- /* ingress-nginx refuses more than 1 MB by default. Without buffering, each service applies its own limits. */}}
     {{- $annotations := dict "nginx.ingress.kubernetes.io/proxy-body-size" "4g" "nginx.ingress.kubernetes.io/proxy-request-buffering" "off" }}
-    {{- range $key, $value := .Values.ingress.annotations }}{{ $_ := set $annotations $key $value }}{{ end }}
+    {{- if eq $scheme "https" }}{{ $_ := set $annotations "nginx.ingress.kubernetes.io/backend-protocol" "HTTPS" }}{{ end }}
+    {{- range $key, $value := $.Values.ingress.annotations }}{{ $_ := set $annotations $key $value }}{{ end }}
     {{- toYaml $annotations | nindent 4 }}
 spec:
-  {{- with .Values.ingress.className }}
+  {{- with $.Values.ingress.className }}
   ingressClassName: {{ . }}
   {{- end }}
-  {{- with .Values.ingress.tlsSecret }}
+  {{- with $.Values.ingress.tlsSecret }}
   tls:
     - secretName: {{ . }}
       hosts:
-        {{- range $component, $host := $.Values.ingress.hosts }}
-        {{- if $host }}
-        - {{ $host }}
-        {{- end }}
+        {{- range $hosts }}
+        - {{ . }}
         {{- end }}
   {{- end }}
   rules:
-    {{- range $component, $host := .Values.ingress.hosts }}
-    {{- if $host }}
+    {{- range $component, $host := $hosts }}
     - host: {{ $host }}
       http:
         paths:
@@ -39,7 +46,8 @@ spec:
                 port:
                   name: http
     {{- end }}
-    {{- end }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- if .Values.httpRoute.enabled }}
 {{- range $component, $host := .Values.httpRoute.hosts }}

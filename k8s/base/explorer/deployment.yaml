@@ -12,6 +12,8 @@ metadata:
     app.kubernetes.io/managed-by: kustomize
 spec:
   replicas: 1
+  # Longer than the startup probe. Helm would otherwise report a failure while a pod still migrates.
+  progressDeadlineSeconds: 4200
   strategy:
     # Only one process can use the database file.
     type: Recreate

@@ -8,6 +8,7 @@
   "rensa.explorer.nodes" ""
   "rensa.explorer.dns-names" (printf "%s:8080" (include "rensa.peersName" .)) }}
 {{- with include "rensa.publicUrl" (dict "root" . "component" "wallet") }}{{ $_ := set $set "rensa.explorer.wallet-url" . }}{{ end }}
+{{- include "rensa.tlsSettings" (dict "set" $set "values" .Values.explorer) }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "explorer" "values" .Values.explorer) }}
 {{- include "rensa.properties" (dict "set" $set "more" .Values.explorer.config "where" "explorer.config") }}
 {{- end }}

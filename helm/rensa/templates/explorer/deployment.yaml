@@ -8,6 +8,8 @@ metadata:
     {{- include "rensa.labels" (dict "root" $ "component" "explorer") | nindent 4 }}
 spec:
   replicas: {{ .Values.explorer.replicas }}
+  # Longer than the startup probe. Helm would otherwise report a failure while a pod still migrates.
+  progressDeadlineSeconds: 4200
   strategy:
     {{- include "rensa.strategy" .Values.explorer | nindent 4 }}
   selector:
@@ -76,6 +78,11 @@ spec:
             - name: config
               mountPath: /etc/rensa/config
               readOnly: true
+            {{- if include "rensa.tlsSecret" .Values.explorer }}
+            - name: rensa-tls
+              mountPath: /etc/rensa/tls
+              readOnly: true
+            {{- end }}
             - name: tmp
               mountPath: /tmp
             {{- with .Values.explorer.extraVolumeMounts }}
@@ -96,6 +103,12 @@ spec:
           emptyDir:
             sizeLimit: {{ .Values.explorer.persistence.size }}
           {{- end }}
+        {{- with include "rensa.tlsSecret" .Values.explorer }}
+        - name: rensa-tls
+          secret:
+            secretName: {{ . }}
+            defaultMode: 0440
+        {{- end }}
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi

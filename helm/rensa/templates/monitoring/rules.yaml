@@ -4,6 +4,14 @@
 {{- if or (eq .Values.node.mining.mode "manual") (not .Values.node.mining.enabled) }}
 {{- $left = append $left "RensaChainStalled" }}
 {{- end }}
+{{- /* Others may have claims with similar names in the namespace. */}}
+{{- $name := include "rensa.fullname" . }}
+{{- $claims := list (printf "data-%s-node-[0-9]+" $name) }}
+{{- range $component := list "wallet" "explorer" }}
+{{- $claims = append $claims (default (printf "%s-%s" $name $component) (index $.Values $component).persistence.existingClaim) }}
+{{- end }}
+{{- $claims = append $claims (include "rensa.backupClaim" .) | compact | join "|" | replace "." "[.]" }}
+{{- $alerts := regexReplaceAllLiteral `persistentvolumeclaim=~"[^"]*"` (.Files.Get "files/alerts.yaml") (printf `persistentvolumeclaim=~"%s"` $claims) }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -15,7 +23,7 @@ metadata:
     {{- end }}
 spec:
   groups:
-    {{- range (.Files.Get "files/alerts.yaml" | fromYaml).groups }}
+    {{- range ($alerts | fromYaml).groups }}
     - name: {{ .name }}
       rules:
         {{- range .rules }}

@@ -37,7 +37,8 @@ spec:
       command: [bash, /test/transfer-test.sh]
       env:
         - name: WALLET
-          value: {{ include "rensa.fullname" . }}-wallet:8090
+          {{- /* The script cannot speak TLS. */}}
+          value: {{ empty (include "rensa.tlsSecret" .Values.wallet) | ternary (printf "%s-wallet:8090" (include "rensa.fullname" .)) "" | quote }}
         - name: NODES
           value: {{ join " " $nodes }}
         - name: API_KEY

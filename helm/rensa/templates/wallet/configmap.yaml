@@ -11,6 +11,7 @@
 {{- $_ := set $set "rensa.wallet.master-secret-file" "/etc/rensa/secret/master-secret" }}
 {{- end }}
 {{- with include "rensa.publicUrl" (dict "root" . "component" "explorer") }}{{ $_ := set $set "rensa.wallet.explorer-url" . }}{{ end }}
+{{- include "rensa.tlsSettings" (dict "set" $set "values" .Values.wallet) }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "wallet" "values" .Values.wallet) }}
 {{- include "rensa.properties" (dict "set" $set "more" .Values.wallet.config "where" "wallet.config") }}
 {{- end }}

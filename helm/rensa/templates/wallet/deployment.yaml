@@ -8,6 +8,8 @@ metadata:
     {{- include "rensa.labels" (dict "root" $ "component" "wallet") | nindent 4 }}
 spec:
   replicas: {{ .Values.wallet.replicas }}
+  # Longer than the startup probe. Helm would otherwise report a failure while a pod still migrates.
+  progressDeadlineSeconds: 4200
   strategy:
     {{- include "rensa.strategy" .Values.wallet | nindent 4 }}
   selector:
@@ -74,6 +76,11 @@ spec:
               mountPath: /etc/rensa/secret
               readOnly: true
             {{- end }}
+            {{- if include "rensa.tlsSecret" .Values.wallet }}
+            - name: rensa-tls
+              mountPath: /etc/rensa/tls
+              readOnly: true
+            {{- end }}
             - name: tmp
               mountPath: /tmp
             {{- with .Values.wallet.extraVolumeMounts }}
@@ -99,6 +106,12 @@ spec:
             items:
               - key: {{ $.Values.wallet.masterSecret.key }}
                 path: master-secret
+        {{- end }}
+        {{- with include "rensa.tlsSecret" .Values.wallet }}
+        - name: rensa-tls
+          secret:
+            secretName: {{ . }}
+            defaultMode: 0440
         {{- end }}
         - name: tmp
           emptyDir:

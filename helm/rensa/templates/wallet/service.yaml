@@ -17,7 +17,7 @@ spec:
     - name: http
       port: 8090
       targetPort: http
-      appProtocol: http
+      appProtocol: {{ include "rensa.scheme" .Values.wallet }}
     - name: management
       port: 9000
       targetPort: management

@@ -92,6 +92,11 @@ class ChartHabitsTest {
             int patience = container.at("/startupProbe/periodSeconds").asInt()
                     * container.at("/startupProbe/failureThreshold").asInt();
             assertThat(patience).as("%s, seconds to start in", object).isGreaterThanOrEqualTo(180);
+            if (object.kind().equals("Deployment")) {
+                assertThat(object.at("/spec/progressDeadlineSeconds").asInt(600))
+                        .as("%s, seconds until Helm reports a failure", object)
+                        .isGreaterThan(patience);
+            }
 
             int drain = container.at("/lifecycle/preStop/sleep/seconds").asInt();
             // A pod that is replaced by Recreate has no other pod to which its clients could move.

@@ -102,6 +102,19 @@ class ChartQuorumTest {
     }
 
     @Test
+    void shouldAnnotateThePodsOfAllBackupJobs() {
+        List<Manifest> objects = QUORUM.render("--set-string", "backup.podAnnotations.sidecar=off");
+        JsonNode offered = Scenario.find(objects, "ConfigMap", "rensa-backup").at("/data");
+
+        assertThat(List.of(
+                        Scenario.find(objects, "CronJob", "rensa-backup"),
+                        Scenario.find(Manifest.allOf(offered.path("verify").asText()), "Job", "rensa-verify"),
+                        Scenario.find(Manifest.allOf(offered.path("restore").asText()), "Job", "rensa-restore")))
+                .map(job -> job.pod().at("/metadata/annotations/sidecar").asText())
+                .containsOnly("off");
+    }
+
+    @Test
     void shouldArmTheValidatorsOnlyOnRequest() {
         List<Manifest> armed = QUORUM.render("--set", "node.validators.armRules=2");
 

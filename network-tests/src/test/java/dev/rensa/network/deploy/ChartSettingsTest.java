@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the chart sets are settings that the services have, and what they say fits the pods around them. */
 @Tag("system")
@@ -109,6 +110,32 @@ class ChartSettingsTest {
                 .containsEntry("rensa.wallet.explorer-url", "https://chain.example.com");
         assertThat(Scenario.find(objects, "ConfigMap", "rensa-explorer").settings())
                 .containsEntry("rensa.explorer.wallet-url", "https://pay.example.com");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wallet", "explorer"})
+    void shouldServeOnlyTlsOnTheUsualPort(String service) {
+        var objects = Scenario.DEFAULT.render("--set", service + ".tls.existingSecret=certificate");
+        Manifest deployment = Scenario.find(objects, "Deployment", "rensa-" + service);
+        JsonNode container = deployment.containers().findFirst().orElseThrow();
+
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-" + service).settings())
+                .containsEntry("quarkus.http.ssl-port", port(container, "http"))
+                .containsEntry("quarkus.http.insecure-requests", "disabled")
+                .containsEntry("quarkus.tls.server.key-store.pem.0.key", "/etc/rensa/tls/tls.key");
+        assertThat(container.findValuesAsText("mountPath")).contains("/etc/rensa/tls");
+        assertThat(deployment.pod().findValuesAsText("secretName")).contains("certificate");
+        assertThat(Scenario.find(objects, "Service", "rensa-" + service).tree().findValuesAsText("appProtocol"))
+                .containsExactly("https", "http");
+    }
+
+    @Test
+    void shouldPassFurtherVariablesOn() {
+        var objects =
+                Scenario.DEFAULT.render("--set", "wallet.extraEnv[0].name=TZ,wallet.extraEnv[0].value=Asia/Tokyo");
+
+        assertThat(Scenario.find(objects, "Deployment", "rensa-wallet").pod().findValuesAsText("value"))
+                .contains("Asia/Tokyo");
     }
 
     /** Helm's own functions take each of these for a value that is missing. */

@@ -108,6 +108,9 @@ class ChartTest {
         genesis.document=a,genesis.existingConfigMap=b     | both set: choose one
         networkPolicy.walletClients[0].ipBlock.cidr=10.0.0.0/8 | name it in wallet.admin.existingSecret
         wallet.config.rensa\\.wallet\\.access\\.admin-key=a   | is set by the chart
+        wallet.extraEnv[0].name=JAVA_TOOL_OPTIONS          | remove it, and add its options to wallet.jvmOptions
+        explorer.extraEnv[0].name=SMALLRYE_CONFIG_LOCATIONS | SMALLRYE_CONFIG_LOCATIONS in explorer.extraEnv is already set
+        node.extraEnv[0].name=RENSA_NAME                   | RENSA_NAME in node.extraEnv is already set
         wallet.replicas=2                                  | without PostgreSQL the wallet's database is one SQLite file
         wallet.postgresql.enabled=true,wallet.postgresql.existingSecret=p | all replicas need the same master secret
         wallet.postgresql.enabled=true                     | the Secret with the database's password

@@ -55,6 +55,23 @@ class MonitoringTest {
     }
 
     @Test
+    void shouldWatchOnlyTheClaimsOfItsRelease() {
+        var objects =
+                Scenario.DEFAULT.render("--set", "wallet.persistence.existingClaim=my.keys,backup.existingClaim=vault");
+        Pattern claims = Pattern.compile(
+                Scenario.find(objects, "PrometheusRule", "rensa").tree().findValuesAsText("expr").stream()
+                        .filter(expression -> expression.contains("persistentvolumeclaim"))
+                        .map(expression -> expression.replaceAll("(?s).*persistentvolumeclaim=~\"([^\"]*)\".*", "$1"))
+                        .findFirst()
+                        .orElseThrow());
+
+        assertThat(List.of("data-rensa-node-12", "rensa-explorer", "my.keys", "vault"))
+                .allMatch(claims.asMatchPredicate());
+        assertThat(List.of("file-explorer", "team-wallet", "data-redis-node-0", "my-keys"))
+                .noneMatch(claims.asMatchPredicate());
+    }
+
+    @Test
     void shouldWaitForTheHeartbeatOfAnIdleQuorumNetwork() {
         assertThat(rules())
                 .filteredOn(rule -> rule.path("alert").asText().equals("RensaChainStalled"))

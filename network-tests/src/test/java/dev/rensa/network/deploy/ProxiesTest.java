@@ -61,6 +61,26 @@ class ProxiesTest {
     }
 
     @Test
+    void shouldSpeakTlsOnlyToTheServicesThatHaveIt() {
+        String protocol = "/metadata/annotations/nginx.ingress.kubernetes.io~1backend-protocol";
+        List<Manifest> objects = Scenario.DEFAULT.render(
+                "--set",
+                EXPOSED + ",ingress.hosts.node=n.example,node.tls.existingSecret=peers",
+                "--set",
+                "wallet.tls.existingSecret=certificate,wallet.admin.existingSecret=admin");
+        Manifest encrypted = Scenario.find(objects, "Ingress", "rensa-tls");
+        Manifest plain = Scenario.find(objects, "Ingress", "rensa");
+
+        assertThat(encrypted.tree().findValuesAsText("host")).containsExactly("w.example");
+        assertThat(encrypted.at(protocol).asText()).isEqualTo("HTTPS");
+        assertThat(plain.tree().findValuesAsText("host")).containsExactly("n.example");
+        assertThat(plain.at(protocol).isMissingNode()).isTrue();
+        assertThat(Scenario.find(objects, "Pod", "rensa-test").tree().toString())
+                .as("helm test has no TLS")
+                .doesNotContain("rensa-wallet:8090");
+    }
+
+    @Test
     void shouldRunHelmTestThroughASidecar() throws IOException {
         HttpServer sidecar = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         sidecar.createContext("/", ProxiesTest::answerLikeEnvoy);
