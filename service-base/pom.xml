@@ -103,6 +103,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>org.awaitility</groupId>
+                    <artifactId>awaitility</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>dev.rensa</groupId>
                     <artifactId>rensa-test-fixtures</artifactId>
                     <scope>test</scope>

@@ -2,17 +2,16 @@ package db.migration;
 
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
-import java.sql.Connection;
+import dev.rensa.service.database.StatementMigration;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
-import org.flywaydb.core.api.migration.BaseJavaMigration;
-import org.flywaydb.core.api.migration.Context;
 
 /**
  * Creates the empty tables of packed payments, which the package {@code store.packed} explains. It reads and changes no
  * payment. Only a new database starts with packing switched on, because no older version has used it.
  */
-public class V70__packed_history extends BaseJavaMigration {
+public class V70__packed_history extends StatementMigration {
     /** Every BIGINT that names something is a fingerprint. A place is the height times 2^24, plus the position. */
     private static final String INDEX_COLUMNS = """
         network BIGINT NOT NULL, wallet BIGINT NOT NULL, account BIGINT NOT NULL, place BIGINT NOT NULL,
@@ -48,23 +47,21 @@ public class V70__packed_history extends BaseJavaMigration {
     }
 
     @Override
-    public void migrate(Context context) throws SQLException {
-        Connection connection = context.getConnection();
-        Sql sql = new Sql(connection);
-        for (String statement : TABLES) {
-            sql.execute(statement);
-        }
+    protected List<String> statements(Sql sql, Dialect dialect) throws SQLException {
         boolean isNew = sql.number("SELECT 1 FROM vault UNION ALL SELECT 1 FROM wallet"
                         + " UNION ALL SELECT 1 FROM network UNION ALL SELECT 1 FROM replica LIMIT 1")
                 == 0;
-        sql.update("INSERT INTO packing (id, enabled) VALUES (1, ?)", isNew ? 1 : 0);
-        if (isNew) {
-            sql.execute("CREATE INDEX received_event_by_payment ON received_event (payment_id)");
-        }
-        if (Dialect.ofProduct(connection.getMetaData().getDatabaseProductName()) == Dialect.SQLITE) {
+        List<String> statements = new ArrayList<>(TABLES);
+        statements.add("INSERT INTO packing (id, enabled) VALUES (1, " + (isNew ? 1 : 0) + ")");
+        if (dialect == Dialect.SQLITE) {
             // SQLite adds such a column only to an empty table. Its one process has ended.
-            sql.update("DELETE FROM replica");
+            statements.add("DELETE FROM replica");
         }
-        sql.execute("ALTER TABLE replica ADD COLUMN format INTEGER DEFAULT 1 REFERENCES replica_format (format)");
+        statements.add("ALTER TABLE replica ADD COLUMN format INTEGER DEFAULT 1 REFERENCES replica_format (format)");
+        // It comes last, so that no statement changes its position if an interrupted migration finds the database used.
+        if (isNew) {
+            statements.add("CREATE INDEX received_event_by_payment ON received_event (payment_id)");
+        }
+        return statements;
     }
 }

@@ -17,6 +17,11 @@ public final class ExplorerDatabase extends Database {
     /** Commits need not wait for the disk. Data lost in a server crash is fetched from the nodes again. */
     private static final String ASYNCHRONOUS_COMMIT = "SET LOCAL synchronous_commit = off";
 
+    /** The last migration of release 0.1. */
+    private static final String FIRST_RELEASE = "5";
+
+    private static final String NO_ADDITIONS = "0";
+
     public ExplorerDatabase(DataSource source) {
         super(source, "explorer", Map.of(Dialect.SQLITE, LARGE_CACHE, Dialect.POSTGRESQL, ASYNCHRONOUS_COMMIT));
     }
@@ -31,15 +36,15 @@ public final class ExplorerDatabase extends Database {
                 + " except the history can be rebuilt from the nodes: " + remedy
                 + ", and start the explorer again; it rebuilds its index.";
         Schema.requireNotNewer(flyway, incompatible);
-        Schema.migrate(flyway, incompatible);
-        Schema.migrate(additions(flyway), incompatible);
+        Schema.migrate(flyway, FIRST_RELEASE, incompatible);
+        Schema.migrate(additions(flyway), NO_ADDITIONS, incompatible);
     }
 
     /**
      * Migrations that older versions can ignore. They have their own history table, because a released version refuses
      * to start if it finds an unknown migration in its table, and a rollback would fail.
      */
-    private static Flyway additions(Flyway flyway) {
+    static Flyway additions(Flyway flyway) {
         Map<String, String> placeholders =
                 new HashMap<>(flyway.getConfiguration().getPlaceholders());
         placeholders.put(
@@ -50,7 +55,7 @@ public final class ExplorerDatabase extends Database {
                 .sqlMigrationSuffixes(".ddl")
                 .placeholders(placeholders)
                 .baselineOnMigrate(true)
-                .baselineVersion("0")
+                .baselineVersion(NO_ADDITIONS)
                 .load();
     }
 

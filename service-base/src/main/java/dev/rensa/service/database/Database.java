@@ -56,7 +56,7 @@ public class Database {
         this.source = source;
         this.name = "the " + service + "'s database";
         try (Connection connection = source.getConnection()) {
-            this.dialect = Dialect.ofProduct(connection.getMetaData().getDatabaseProductName());
+            this.dialect = Dialect.of(connection);
         } catch (SQLException e) {
             throw readFailed(e);
         }

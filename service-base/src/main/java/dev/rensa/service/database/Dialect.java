@@ -1,5 +1,6 @@
 package dev.rensa.service.database;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 
 /** The differences between SQLite and PostgreSQL. */
@@ -19,8 +20,8 @@ public enum Dialect {
         this.truncate = truncate;
     }
 
-    public static Dialect ofProduct(String name) {
-        return name.startsWith("PostgreSQL") ? POSTGRESQL : SQLITE;
+    public static Dialect of(Connection connection) throws SQLException {
+        return connection.getMetaData().getDatabaseProductName().startsWith("PostgreSQL") ? POSTGRESQL : SQLITE;
     }
 
     /** An expression for the milliseconds since 1970 by the database's own clock. */

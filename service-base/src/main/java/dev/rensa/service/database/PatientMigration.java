@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 import org.flywaydb.core.Flyway;
 
 /**
- * Migrates a PostgreSQL database without time limits. The connections of a pool end a statement that is silent for too
- * long, but rewriting a large table can take many minutes. Replicas that start meanwhile wait for the migration to end.
+ * Gives migrations their own connections to PostgreSQL. The connections of a pool end a statement that is silent for too
+ * long, but indexing a large table can take many minutes.
  */
 public final class PatientMigration {
 
-    /** Flyway needs one for its lock, one for its work and others for a moment. */
-    private static final int CONNECTIONS = 4;
+    /** One holds the lock of the schema. Flyway needs one for its own lock, one for its work and others for a moment. */
+    private static final int CONNECTIONS = 5;
 
     private static final int NO_LIMIT = -1;
 
@@ -40,11 +40,9 @@ public final class PatientMigration {
                         connections -> connections.maxSize(CONNECTIONS).connectionFactoryConfiguration(connection));
         // Not by AgroalDataSource.from, which finds the class by its name: native images do not contain that.
         try (AgroalDataSource source = new DataSource(configuration.get())) {
-            migrate.accept(Flyway.configure()
+            migrate.accept(Flyway.configure(flyway.getConfiguration().getClassLoader())
                     .configuration(flyway.getConfiguration())
                     .dataSource(source)
-                    // The connection that holds the lock is idle until the migration ends.
-                    .initSql("SET idle_in_transaction_session_timeout = 0")
                     .lockRetryCount(NO_LIMIT)
                     .load());
         }

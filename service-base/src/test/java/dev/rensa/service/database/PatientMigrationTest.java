@@ -37,13 +37,11 @@ class PatientMigrationTest {
         }
     }
 
-    /** As the services have it, with shorter limits. */
+    /** As the services have it, with a shorter limit. */
     private static AgroalDataSource impatient(String url) throws SQLException {
         return AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
                 .connectionPoolConfiguration(pool -> pool.maxSize(4)
-                        .connectionFactoryConfiguration(connections -> connections
-                                .jdbcUrl(url)
-                                .jdbcProperty("socketTimeout", "1")
-                                .jdbcProperty("options", "-c idle_in_transaction_session_timeout=1s"))));
+                        .connectionFactoryConfiguration(
+                                connections -> connections.jdbcUrl(url).jdbcProperty("socketTimeout", "1"))));
     }
 }

@@ -22,6 +22,9 @@ public final class WalletDatabase extends Database {
     /** The constraint with which a migration refuses wallets that it cannot convert. */
     private static final String UNCONVERTIBLE = "wallets_of_a_former_form_stay_untouched";
 
+    /** The last migration of release 0.1. */
+    private static final String FIRST_RELEASE = "44";
+
     private final Fence fence = new Fence(this);
 
     public WalletDatabase(DataSource source) {
@@ -42,6 +45,7 @@ public final class WalletDatabase extends Database {
                         .configuration(flyway.getConfiguration())
                         .ignoreMigrationPatterns(ignored.toArray(ValidatePattern[]::new))
                         .load(),
+                FIRST_RELEASE,
                 "could not migrate the wallet's database; no data was lost. If another version of the wallet created it,"
                         + " keep it and start that version to move the funds, or set " + fresh
                         + " and import the mnemonics there",

@@ -3,7 +3,9 @@ package dev.rensa.wallet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.MigrationRules;
 import dev.rensa.fixture.TableColumns;
+import dev.rensa.service.database.MigrationScript;
 import dev.rensa.wallet.store.JdbcWebhookStore;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.store.packed.PaymentKind;
@@ -70,7 +72,7 @@ class SchemaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"44", "46"})
+    @ValueSource(strings = {"44", "46", "70"})
     void shouldTakeNothingFromTheReleasedVersion(String lastReleasedMigration) throws SQLException {
         flyway().target(lastReleasedMigration).load().migrate();
         TableColumns released = new TableColumns(source());
@@ -78,6 +80,25 @@ class SchemaTest {
         flyway().load().migrate();
 
         new TableColumns(source()).assertUsableBy(released);
+    }
+
+    /** The exceptions change few rows: those of former chains, and those of running replicas. */
+    @Test
+    void shouldHaveNoStatementThatBlocksTheFormerRelease() throws SQLException {
+        flyway().target("44").load().migrate();
+        Flyway flyway = flyway().load();
+        List<String> blocking = new ArrayList<>();
+
+        for (MigrationInfo migration : flyway.info().pending()) {
+            if (!MigrationRules.blocking(MigrationScript.statements(flyway.getConfiguration(), migration))
+                    .isEmpty()) {
+                blocking.add(migration.getDescription());
+            }
+        }
+
+        assertThat(blocking)
+                .as("migrations with statements that MigrationRules does not permit")
+                .containsExactly("former chain", "packed history");
     }
 
     /** A payment that was packed earlier lacks such a column. It must read the same before and after it is unpacked. */

@@ -1,11 +1,10 @@
 package dev.rensa.wallet.store.packed;
 
 import dev.rensa.service.database.Dialect;
+import dev.rensa.service.database.SchemaEditor;
 import dev.rensa.service.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
 /**
@@ -23,12 +22,9 @@ public final class PackingSwitch {
     public static final String MARK_PATTERN = "repeatable:missing";
 
     private static final String MARK = "packed history";
-    private static final String EVENT_INDEX = "received_event_by_payment";
 
-    /** "packix" in ASCII. */
-    private static final long INDEX_LOCK = 0x7061636b6978L;
-
-    private static final Duration LOCK_PAUSE = Duration.ofMillis(500);
+    /** Finds the events of a received payment. */
+    private static final String EVENT_INDEX = "received_event_by_payment ON received_event (payment_id)";
 
     private PackingSwitch() {}
 
@@ -41,42 +37,16 @@ public final class PackingSwitch {
         try (Connection connection = source.getConnection()) {
             Sql sql = new Sql(connection);
             if (enabled && !isEnabled(sql)) {
-                indexEvents(sql, Dialect.ofProduct(connection.getMetaData().getDatabaseProductName()));
+                if (Dialect.of(connection) == Dialect.SQLITE) {
+                    sql.execute("CREATE INDEX IF NOT EXISTS " + EVENT_INDEX);
+                } else {
+                    SchemaEditor.edit(source, editor -> editor.execute("CREATE INDEX " + EVENT_INDEX));
+                }
             }
             sql.update("UPDATE packing SET enabled = ?", enabled ? 1 : 0);
         } catch (SQLException e) {
             throw new IllegalStateException("could not apply rensa.wallet.packing.enabled: " + e.getMessage(), e);
         }
-    }
-
-    /** Finds the events of a received payment. Other replicas go on paying while it is built. */
-    private static void indexEvents(Sql sql, Dialect dialect) throws SQLException {
-        String index = "IF NOT EXISTS " + EVENT_INDEX + " ON received_event (payment_id)";
-        if (dialect == Dialect.SQLITE) {
-            sql.execute("CREATE INDEX " + index);
-            return;
-        }
-        // Two builds can deadlock, and so can a build and a statement that waits for this lock.
-        while (sql.number("SELECT 1 WHERE pg_try_advisory_lock(" + INDEX_LOCK + ")") == 0) {
-            if (hasIndex(sql)) {
-                return;
-            }
-            LockSupport.parkNanos(LOCK_PAUSE.toNanos());
-        }
-        try {
-            sql.execute("CREATE INDEX CONCURRENTLY " + index);
-            if (!hasIndex(sql)) {
-                sql.execute("REINDEX INDEX CONCURRENTLY " + EVENT_INDEX);
-            }
-        } finally {
-            sql.execute("SELECT pg_advisory_unlock(" + INDEX_LOCK + ")");
-        }
-    }
-
-    /** An interrupted build leaves an index that is not valid. */
-    private static boolean hasIndex(Sql sql) throws SQLException {
-        return sql.number("SELECT 1 FROM pg_index WHERE indexrelid = to_regclass('" + EVENT_INDEX + "') AND indisvalid")
-                == 1;
     }
 
     static boolean isEnabled(Sql sql) throws SQLException {
