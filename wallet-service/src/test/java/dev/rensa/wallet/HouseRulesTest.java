@@ -1,5 +1,8 @@
 package dev.rensa.wallet;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import dev.rensa.fixture.PackageRules;
@@ -94,5 +97,19 @@ class HouseRulesTest extends PackageRules {
                             parts.stream().skip(index + 1L).map(API::concat).toArray(String[]::new))
                     .check(ours());
         }
+    }
+
+    /** The feed reads the events of both kinds of payments in one pass. Anyone may use the switch. */
+    @Test
+    void shouldKeepPackingBehindOneClassForEachKindOfPayment() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("..store.packed", "..store.search", "..wallet.app..")
+                .and()
+                .haveNameNotMatching(".*\\.(SentPayments|ReceivedPayments|JdbcTransferFeed|JdbcArchive)(\\$.*)?")
+                .should()
+                .dependOnClassesThat(resideInAPackage("..store.packed").and(not(simpleName("PackingSwitch"))))
+                .because("each further class must remember both kinds of table, and one that forgets can pay twice")
+                .check(ours());
     }
 }

@@ -182,6 +182,15 @@ public class Database {
         return first(statement, row -> row.getLong(1), parameters).orElse(0L);
     }
 
+    /** Runs a query that ends with {@code IN} for any number of values, and returns its first column. */
+    public List<String> textsAmong(String query, List<String> first, List<String> values) {
+        List<String> found = new ArrayList<>();
+        for (List<String> chunk : Sql.chunks(values)) {
+            found.addAll(query(query + Sql.placeholders(chunk.size()), row -> row.getString(1), first, chunk));
+        }
+        return found;
+    }
+
     /** Classifies and remembers the failure of a write. */
     public DatabaseException writeFailed(SQLException e) {
         String message = name + " cannot be written: " + e.getMessage();

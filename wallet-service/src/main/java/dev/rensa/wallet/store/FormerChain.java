@@ -3,7 +3,6 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
@@ -45,7 +44,7 @@ final class FormerChain {
 
     /** The network was reset: all that ended before belongs to its former chain. */
     static void leave(Sql sql, Dialect dialect, BlockHash network) throws SQLException {
-        new Segments(sql, dialect).unpackNetwork(network.toHex());
+        unpack(sql, dialect, network);
         for (String step : LEAVE) {
             sql.update(step, network.toHex());
         }
@@ -64,7 +63,7 @@ final class FormerChain {
             return;
         }
         // A packed transfer may have reused a key.
-        new Segments(sql, dialect).unpackNetwork(network.toHex());
+        unpack(sql, dialect, network);
         String payouts = "chain < 0 AND id IN (SELECT payout_id FROM payout_line WHERE transfer_id IN"
                 + " (SELECT id FROM transfer WHERE " + returned + "))";
         for (String step : List.of(
@@ -80,5 +79,10 @@ final class FormerChain {
                         + " chain = 0 WHERE " + returned)) {
             sql.update(step, parameters);
         }
+    }
+
+    private static void unpack(Sql sql, Dialect dialect, BlockHash network) throws SQLException {
+        SentPayments.unpackAll(sql, dialect, network);
+        ReceivedPayments.unpackAll(sql, dialect, network);
     }
 }

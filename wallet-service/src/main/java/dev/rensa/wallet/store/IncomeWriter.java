@@ -7,14 +7,10 @@ import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.received.SearchProgress;
-import dev.rensa.wallet.store.packed.PackedPayment;
-import dev.rensa.wallet.store.packed.PackedRow;
-import dev.rensa.wallet.store.packed.PaymentKind;
-import dev.rensa.wallet.store.packed.Segments;
+import dev.rensa.wallet.store.ReceivedPayments.Known;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,7 +25,7 @@ final class IncomeWriter {
             "seq, network, payment_id, at, height, position, block, block_at, state, version, untimed");
 
     private final Sql sql;
-    private final Segments segments;
+    private final Dialect dialect;
     private final BlockHash network;
     private final Income income;
 
@@ -37,7 +33,7 @@ final class IncomeWriter {
     private long deepEnough = -1;
 
     IncomeWriter(Sql sql, Dialect dialect, BlockHash network, Income income) {
-        this.segments = new Segments(sql, dialect);
+        this.dialect = dialect;
         this.sql = sql;
         this.network = network;
         this.income = income;
@@ -45,8 +41,7 @@ final class IncomeWriter {
 
     /** Writes payments from newly connected blocks. */
     void write(long forkHeight, List<FollowedBlock> connected) throws SQLException {
-        if (hasPaymentsAbove(forkHeight)) {
-            segments.unpackAbove(PaymentKind.RECEIVED, network.toHex(), forkHeight);
+        if (ReceivedPayments.unpackAbove(sql, dialect, network, forkHeight)) {
             step(
                     ReceivedState.ORPHANED,
                     "network = ? AND height > ? AND state <> 'orphaned'" + " AND block <> ?".repeat(connected.size()),
@@ -58,18 +53,6 @@ final class IncomeWriter {
                 ReceivedState.FINAL,
                 "network = ? AND state = 'mined' AND height <= ?",
                 List.of(network.toHex(), finalHeight));
-    }
-
-    /** One statement, so that a payment is seen also while it is packed or unpacked. */
-    private boolean hasPaymentsAbove(long height) throws SQLException {
-        return sql.number(
-                        "SELECT 1 WHERE (SELECT MAX(height) FROM received_payment WHERE network = ?) > ?"
-                                + " OR (SELECT MAX(place) FROM packed_received WHERE network = ?) >= ?",
-                        network.toHex(),
-                        height,
-                        PackedPayment.fingerprint(network.toHex()),
-                        PackedPayment.placeAbove(height))
-                == 1;
     }
 
     /** Writes payments from older blocks. Those that are already final cause no events. */
@@ -91,7 +74,7 @@ final class IncomeWriter {
 
     /** New payments, and undone payments that were mined again. */
     private void mine(List<ReceivedPayment> payments) throws SQLException {
-        Map<String, Known> known = known(payments);
+        Map<String, Known> known = ReceivedPayments.known(sql, dialect, network, payments);
         List<ReceivedPayment> inserted = new ArrayList<>();
         List<ReceivedPayment> updated = new ArrayList<>();
         List<ReceivedPayment> announced = new ArrayList<>();
@@ -108,48 +91,16 @@ final class IncomeWriter {
                 announced.add(again);
             }
         }
-        if (!updated.isEmpty()) {
-            segments.unpack(
-                    PaymentKind.RECEIVED,
-                    updated.stream().map(payment -> payment.id().toHex()).toList());
-        }
         long now = income.atMillis();
         sql.batch(ReceivedRows.INSERT, inserted, payment -> ReceivedRows.insertValues(payment, now));
         OperationRows.insertReceived(sql, inserted);
-        sql.batch(ReceivedRows.UPDATE, updated, payment -> ReceivedRows.updateValues(payment, now));
+        ReceivedPayments.update(sql, dialect, updated, now);
         JdbcTransferFeed.append(
                 sql,
                 INSERT_EVENT,
                 announced,
                 (payment, sequence) -> Sql.values(
                         sequence, network.toHex(), payment.id().toHex(), now, ReceivedRows.mutable(payment), 1));
-    }
-
-    private record Known(ReceivedState state, String block, int version) {
-        boolean isIn(BlockHash other) {
-            return state != ReceivedState.ORPHANED && block.equals(other.toHex());
-        }
-    }
-
-    private Map<String, Known> known(List<ReceivedPayment> payments) throws SQLException {
-        Map<String, Known> known = new HashMap<>();
-        List<String> ids =
-                payments.stream().map(payment -> payment.id().toHex()).toList();
-        sql.forEach(
-                "SELECT id, state, block, version FROM received_payment WHERE network = ? AND id IN "
-                        + Sql.placeholders(payments.size()),
-                row -> known.put(
-                        row.getString(1),
-                        new Known(ReceivedState.ofCode(row.getString(2)), row.getString(3), row.getInt(4))),
-                network.toHex(),
-                ids);
-        for (PackedPayment packed : segments.find(PaymentKind.RECEIVED, ids)) {
-            PackedRow row = packed.row();
-            if (row.text("network").equals(network.toHex())) {
-                known.put(packed.id(), new Known(ReceivedState.FINAL, row.text("block"), row.integer("version")));
-            }
-        }
-        return known;
     }
 
     /**

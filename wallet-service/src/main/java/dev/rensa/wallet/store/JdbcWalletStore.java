@@ -10,7 +10,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.store.books.BookCoverage;
-import dev.rensa.wallet.store.packed.Segments;
+import dev.rensa.wallet.store.search.WalletSearch;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class JdbcWalletStore implements WalletStore {
 
-    static final String SELECT = "SELECT id, label, reference, created_at,"
+    private static final String SELECT = "SELECT id, label, reference, created_at,"
             + " (SELECT 1 FROM wallet_secret WHERE wallet_id = wallet.id) AS has_secret FROM wallet";
     static final String SELECT_ACCOUNT = "SELECT wallet_id, account_index, public_key, created_at, label FROM account";
 
@@ -90,7 +90,7 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public List<Wallet> list(WalletQuery query) {
-        return Sql.chunks(new WalletSearch(database, query).page()).stream()
+        return Sql.chunks(new WalletSearch(database, query, SELECT, JdbcWalletStore::read).page()).stream()
                 .flatMap(chunk -> withAccounts(chunk).stream())
                 .toList();
     }
@@ -112,7 +112,7 @@ public final class JdbcWalletStore implements WalletStore {
                 "UPDATE account SET label = ? WHERE wallet_id = ? AND account_index = ?", label, id.value(), index);
     }
 
-    static Wallet read(ResultSet row) throws SQLException {
+    private static Wallet read(ResultSet row) throws SQLException {
         return new Wallet(
                 new WalletId(row.getString("id")),
                 row.getString("label"),
@@ -176,12 +176,7 @@ public final class JdbcWalletStore implements WalletStore {
             return;
         }
         sql.update("DELETE FROM account WHERE public_key = ?", key);
-        new Segments(sql, database.dialect()).unpackReceivedBy(key);
-        sql.update(
-                "UPDATE received_payment SET wallet_id = ?, account_index = ? WHERE recipient = ?",
-                account.wallet().value(),
-                account.index(),
-                key);
+        ReceivedPayments.reassign(sql, database.dialect(), key, account.wallet(), account.index());
         String id = watcher.get();
         String unlessItWatchesMore = " AND NOT EXISTS (SELECT 1 FROM account WHERE account.wallet_id = ?)";
         for (String table : List.of("policy_recipient", "policy_spend", "policy")) {

@@ -5,11 +5,10 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.database.Row;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.store.packed.PackedRow;
-import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
@@ -152,7 +151,7 @@ final class TransferRows {
         return of(Row.of(row));
     }
 
-    static List<Transfer> of(List<PackedRow> rows) throws SQLException {
+    static List<Transfer> of(List<? extends Row> rows) throws SQLException {
         List<Transfer> transfers = new ArrayList<>();
         for (Row row : rows) {
             transfers.add(of(row));

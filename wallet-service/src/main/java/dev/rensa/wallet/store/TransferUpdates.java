@@ -1,9 +1,8 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.TransferRows.Change;
-import dev.rensa.wallet.store.packed.PaymentKind;
-import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.List;
@@ -40,7 +39,7 @@ final class TransferUpdates {
         return List.of(change.after().state().isOpen() ? 1 : 0, change.firstVersion() - 1);
     }
 
-    static void write(Sql sql, Segments segments, List<Change> changes) throws SQLException {
+    static void write(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
         int written = 0;
         for (int start = 0; start < changes.size(); ) {
             int end = start + 1;
@@ -49,13 +48,13 @@ final class TransferUpdates {
                 end++;
             }
             if (end - start >= MIN_TOGETHER) {
-                writeEach(sql, segments, changes.subList(written, start));
-                writeTogether(sql, segments, changes.subList(start, end));
+                writeEach(sql, dialect, changes.subList(written, start));
+                writeTogether(sql, dialect, changes.subList(start, end));
                 written = end;
             }
             start = end;
         }
-        writeEach(sql, segments, changes.subList(written, changes.size()));
+        writeEach(sql, dialect, changes.subList(written, changes.size()));
     }
 
     private static boolean isSameStep(Change first, Change other) {
@@ -68,27 +67,28 @@ final class TransferUpdates {
                 && Objects.equals(one.minedIn(), two.minedIn());
     }
 
-    private static void writeTogether(Sql sql, Segments segments, List<Change> changes) throws SQLException {
+    private static void writeTogether(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
         int changed = updateTogether(sql, changes);
         if (changed < changes.size()) {
-            unpack(segments, changes);
+            unpack(sql, dialect, changes);
             changed += updateTogether(sql, changes);
         }
         requireCurrent(changed == changes.size());
     }
 
-    private static void writeEach(Sql sql, Segments segments, List<Change> changes) throws SQLException {
+    private static void writeEach(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
         List<Change> missed = updateEach(sql, changes);
         if (!missed.isEmpty()) {
-            unpack(segments, missed);
+            unpack(sql, dialect, missed);
             requireCurrent(updateEach(sql, missed).isEmpty());
         }
     }
 
     /** A final transfer changes if the chain loses its block, and it may be packed by then. */
-    private static void unpack(Segments segments, List<Change> changes) throws SQLException {
-        segments.unpack(
-                PaymentKind.TRANSFER,
+    private static void unpack(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
+        SentPayments.unpack(
+                sql,
+                dialect,
                 changes.stream().map(change -> change.after().id().value()).toList());
     }
 

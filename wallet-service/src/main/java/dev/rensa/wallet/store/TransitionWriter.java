@@ -2,7 +2,6 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
@@ -22,9 +21,7 @@ final class TransitionWriter {
         List<TransferRows.Change> changes = TransferRows.changes(transitions);
         // Existing transfers are written first, because one may release a nonce that a new transfer uses.
         TransferUpdates.write(
-                sql,
-                new Segments(sql, dialect),
-                changes.stream().filter(change -> !change.isNew()).toList());
+                sql, dialect, changes.stream().filter(change -> !change.isNew()).toList());
         insert(sql, dialect, changes.stream().filter(TransferRows.Change::isNew).toList());
         for (Transition transition : transitions) {
             String approval = transition.approval();

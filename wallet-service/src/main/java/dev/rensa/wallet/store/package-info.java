@@ -8,13 +8,15 @@
 /// appear before its position. Each transaction therefore takes its numbers from one row as its last step, and
 /// commits of several replicas wait for each other there.
 ///
-/// **Old final payments are packed.** A query for final rows of `transfer` or `received_payment`, or for their events,
-/// must also ask the package `packed`, and a statement that changes them must unpack them first.
+/// **Old final payments are packed.** `SentPayments` and `ReceivedPayments` hide that. Every query for final rows of
+/// `transfer` or `received_payment` belongs into them, and they unpack such rows before a statement changes them. Only
+/// the feed of events, the search and the archive also read packed payments; `HouseRulesTest` keeps the others out.
 ///
 /// **No text contains U+0000.** PostgreSQL cannot store it and SQLite can. The API rejects it, so that every
 /// wallet can move between them.
 ///
-/// **A released migration is never edited.** A test compares each with its checksum.
+/// **A released migration is never edited.** A test compares each with its checksum. Another test permits only
+/// statements that do not block the former release on PostgreSQL.
 @NullMarked
 package dev.rensa.wallet.store;
 

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store.packed;
 
+import dev.rensa.service.database.Row;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

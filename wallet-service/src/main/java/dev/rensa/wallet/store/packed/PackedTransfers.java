@@ -74,19 +74,6 @@ public final class PackedTransfers {
         return rows(found, network, "network", network);
     }
 
-    /** Of each kind, a payment in the highest block up to a height that has one. */
-    public List<PackedRow> highestUpTo(String network, long height) throws SQLException {
-        List<PackedPayment> found = new ArrayList<>();
-        for (PaymentKind kind : PaymentKind.values()) {
-            found.addAll(segments.select(
-                    kind,
-                    "network = ? AND place < ? ORDER BY place DESC LIMIT 1",
-                    fingerprint(network),
-                    PackedPayment.placeAbove(height)));
-        }
-        return rows(found, network, "network", network);
-    }
-
     /** A transfer of assets, with the fingerprint of its asset. */
     public record AssetUse(Segments.Entry entry, long asset) {}
 

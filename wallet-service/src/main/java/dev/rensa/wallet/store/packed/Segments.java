@@ -99,6 +99,15 @@ public final class Segments {
                 .toList();
     }
 
+    /** A payment in the highest block up to a height that has one, or none. */
+    public List<PackedRow> highestUpTo(PaymentKind kind, String network, long height) throws SQLException {
+        String condition = "network = ? AND place < ? ORDER BY place DESC LIMIT 1";
+        return select(kind, condition, PackedPayment.fingerprint(network), PackedPayment.placeAbove(height)).stream()
+                .map(PackedPayment::row)
+                .filter(row -> row.text("network").equals(network))
+                .toList();
+    }
+
     List<PackedPayment> read(int segment, Predicate<String> wanted) throws SQLException {
         return sql.first(
                         "SELECT kind, data FROM packed_segment WHERE id = ?",
@@ -164,10 +173,8 @@ public final class Segments {
                 PackedPayment.placeAbove(height));
     }
 
-    public void unpackNetwork(String network) throws SQLException {
-        for (PaymentKind kind : PaymentKind.values()) {
-            unpackWhere(kind, "network = ?", PackedPayment.fingerprint(network));
-        }
+    public void unpackNetwork(PaymentKind kind, String network) throws SQLException {
+        unpackWhere(kind, "network = ?", PackedPayment.fingerprint(network));
     }
 
     public void unpackReceivedBy(String account) throws SQLException {

@@ -4,7 +4,10 @@ import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Runs the queries of one search. */
 public final class IndexReader {
@@ -44,5 +47,19 @@ public final class IndexReader {
     /** A stored plan would suit only some values, such as a small wallet or a rare memo. */
     <T> List<T> query(String select, Conditions where, String end, Sql.RowMapper<T> mapper) throws SQLException {
         return sql.queryWithFreshPlan(select + where.where() + end, mapper, where.parameters());
+    }
+
+    /** The rows in the order of their ids. The query ends with the column of the id. */
+    public <T> List<T> rows(String query, List<String> first, List<String> ids, Sql.RowMapper<T> mapper)
+            throws SQLException {
+        Map<String, T> rows = new HashMap<>();
+        for (List<String> chunk : Sql.chunks(ids)) {
+            sql.forEach(
+                    query + " IN " + Sql.placeholders(chunk.size()),
+                    row -> rows.put(row.getString("id"), mapper.map(row)),
+                    first,
+                    chunk);
+        }
+        return ids.stream().map(id -> Objects.requireNonNull(rows.get(id))).toList();
     }
 }

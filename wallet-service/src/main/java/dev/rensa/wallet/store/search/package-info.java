@@ -1,4 +1,4 @@
-/// Finds the ids of a page of payments from indexes.
+/// Finds pages of payments and wallets from indexes.
 ///
 /// **The search chooses the index.** SQLite has no statistics, and would read all payments of a shop to find one memo.
 /// The most selective filter picks the index, and all filters are checked on its rows. A wallet with few payments is

@@ -1,12 +1,11 @@
-package dev.rensa.wallet.store.packed;
+package dev.rensa.service.database;
 
-import dev.rensa.service.database.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A row of a query or of a packed payment, so that one mapper reads both. */
+/** A row of a query or in memory, so that one mapper reads both. */
 public interface Row {
 
     @Nullable

@@ -1,9 +1,9 @@
-package dev.rensa.wallet.store;
+package dev.rensa.wallet.store.search;
 
 import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
-import dev.rensa.wallet.store.search.Conditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -12,26 +12,30 @@ import java.util.Objects;
  * Runs one {@link WalletQuery}, and returns wallets without their accounts. A page is read in the order of an index, so
  * its cost does not depend on the number of wallets.
  */
-final class WalletSearch {
+public final class WalletSearch {
 
     /** Sorts after every character that follows a prefix. */
     private static final String LAST_CHARACTER = Character.toString(Character.MAX_CODE_POINT);
 
     private final Database database;
     private final WalletQuery query;
+    private final String selectWallets;
+    private final Sql.RowMapper<Wallet> mapper;
     private final String reference;
     private final String label;
     private final String givenLabel;
 
-    WalletSearch(Database database, WalletQuery query) {
+    public WalletSearch(Database database, WalletQuery query, String selectWallets, Sql.RowMapper<Wallet> mapper) {
         this.database = database;
         this.query = query;
+        this.selectWallets = selectWallets;
+        this.mapper = mapper;
         this.reference = database.dialect().bytewise("reference");
         this.label = "lower(" + database.dialect().bytewise("label") + ")";
         this.givenLabel = "lower(" + database.dialect().bytewise("?") + ")";
     }
 
-    List<Wallet> page() {
+    public List<Wallet> page() {
         String prefix = query.prefix();
         if (prefix != null) {
             return byPrefix(prefix);
@@ -95,8 +99,7 @@ final class WalletSearch {
     }
 
     private List<Wallet> select(Conditions where, String order, int limit, int offset) {
-        String select = JdbcWalletStore.SELECT + where.where() + " ORDER BY " + order + " LIMIT ? OFFSET ?";
-        return database.snapshot(
-                sql -> sql.queryWithFreshPlan(select, JdbcWalletStore::read, where.parameters(), limit, offset));
+        String select = selectWallets + where.where() + " ORDER BY " + order + " LIMIT ? OFFSET ?";
+        return database.snapshot(sql -> sql.queryWithFreshPlan(select, mapper, where.parameters(), limit, offset));
     }
 }
