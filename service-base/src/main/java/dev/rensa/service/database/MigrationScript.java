@@ -46,8 +46,10 @@ public final class MigrationScript {
     }
 
     private static List<String> ofFile(Configuration flyway, String name) throws IOException {
+        // Quarkus names a file with its folder, and Flyway alone without it.
+        String path = name.startsWith(FOLDER) ? name : FOLDER + name;
         String text;
-        try (InputStream file = flyway.getClassLoader().getResourceAsStream(FOLDER + name)) {
+        try (InputStream file = flyway.getClassLoader().getResourceAsStream(path)) {
             text = new String(Objects.requireNonNull(file, name).readAllBytes(), StandardCharsets.UTF_8);
         }
         for (Map.Entry<String, String> placeholder : flyway.getPlaceholders().entrySet()) {
