@@ -184,7 +184,9 @@ public final class NodeCore implements PeerEvents {
     /** The progress of synchronisation. From any thread. */
     public SyncProgress progress() {
         SyncProgress progress = synchroniser.progress();
-        return join.isActive() || clock().isWrong() || chain.needsNewerRules() ? progress.notReady() : progress;
+        // The search for a trusted block stores no headers, so the synchroniser sees no gap meanwhile.
+        boolean isBehind = join.isActive() || progress.height() < chain.trustedHeight();
+        return isBehind || clock().isWrong() || chain.needsNewerRules() ? progress.notReady() : progress;
     }
 
     /** The state of this node's clock. From any thread. */

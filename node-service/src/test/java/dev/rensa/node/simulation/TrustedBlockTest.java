@@ -6,6 +6,7 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
@@ -47,6 +48,20 @@ class TrustedBlockTest {
 
         assertThat(node.chain().bestHeader()).isEqualTo(real.node.chain().head());
         assertThat(fresh.peer.points()).isZero();
+    }
+
+    @Test
+    void shouldBeReadyOnlyWithTheTrustedBlock() {
+        grow(real, 1, 0);
+        Block first = real.node.chain().block(real.node.chain().head().hash()).orElseThrow();
+        node.trust(new TrustedBlock(1, first.hash()));
+        fresh.world.runFor(2_000);
+        assertThat(node.core().progress().ready()).isFalse();
+
+        fresh.announce(first);
+        fresh.world.runFor(2_000);
+
+        assertThat(node.core().progress().ready()).isTrue();
     }
 
     private static void grow(LoneValidator scene, int blocks, long aheadMillis) {
