@@ -331,13 +331,16 @@ final class Validator {
         return candidate.verdict == Verdict.VALID;
     }
 
-    /** Whether there is work to decide on. Only then does this validator wait for the leader. */
+    /**
+     * Whether there is work to decide on. Only then does this validator wait for the leader. A vote to notarize counts
+     * only from the leader, or any validator could let the timeouts of idle leaders expire.
+     */
     private boolean isBusy() {
         SlotVotes current = slots().at(slots().current());
         return node.hasWork()
                 || timer.isHeartbeatDue()
                 || slots().undecided().isPresent()
-                || current.count(VoteKind.NOTARIZE) > 0
+                || slots().proposal().isPresent()
                 || current.count(VoteKind.SKIP) > 0;
     }
 

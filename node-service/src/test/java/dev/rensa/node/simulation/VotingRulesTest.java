@@ -56,6 +56,24 @@ class VotingRulesTest {
     }
 
     @Test
+    void shouldWaitForAnIdleLeaderWhateverAnotherValidatorNotarizes() {
+        BlockHash unknown = scene.block().hash();
+        ScriptedValidator other = scene.others.stream()
+                .filter(validator -> validator != scene.leader())
+                .findFirst()
+                .orElseThrow();
+
+        scene.tell(other, ConsensusMessages.votes(other.sign(scene.statement(slot, NOTARIZE, unknown))));
+        scene.world.runFor(TIMEOUT_MILLIS);
+        assertThat(scene.hasVoted(slot, SKIP, BlockHash.ZERO)).isFalse();
+
+        scene.tell(
+                scene.leader(), ConsensusMessages.votes(scene.leader().sign(scene.statement(slot, NOTARIZE, unknown))));
+        scene.world.runFor(TIMEOUT_MILLIS);
+        assertThat(scene.hasVoted(slot, SKIP, BlockHash.ZERO)).isTrue();
+    }
+
+    @Test
     void shouldNotVoteForABlockThatWasMadeForAnotherSlot() {
         Block block = scene.propose(scene.peer.block(node, new Proposal(slot + 1, false), 0, List.of()));
 
