@@ -8,8 +8,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * The ledger clock of a node: the machine's clock, corrected by the validators and moved by a lab. The writer thread
- * adjusts it, and any thread reads it.
+ * The ledger clock of a node: the machine's clock, which only a lab can move. The writer thread adjusts it, and any
+ * thread reads it.
  */
 public final class AdjustedClock implements LedgerClock {
 
@@ -18,7 +18,6 @@ public final class AdjustedClock implements LedgerClock {
 
     private final ChainView chain;
     private final InstantSource machine;
-    private volatile long correctionMillis;
     private volatile long labAheadMillis;
 
     public AdjustedClock(ChainView chain, InstantSource machine) {
@@ -40,14 +39,9 @@ public final class AdjustedClock implements LedgerClock {
         return realMillis() + labAheadMillis;
     }
 
-    /** The corrected time without the lab's share. */
+    /** The time without the lab's share. */
     public long realMillis() {
-        return machine.millis() + correctionMillis;
-    }
-
-    /** Sets how far the validators' clocks are ahead of the machine's. */
-    public void correctBy(long millis) {
-        correctionMillis = millis;
+        return machine.millis();
     }
 
     /** How far a lab has moved this clock. */

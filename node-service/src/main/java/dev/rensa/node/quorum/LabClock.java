@@ -76,7 +76,7 @@ public final class LabClock {
      * To be called every few milliseconds.
      *
      * @param nowMillis monotonic time
-     * @param isClockConfirmed whether a quorum has compared clocks. A wrong clock would otherwise pass for a move
+     * @param isClockConfirmed whether the clocks of a quorum agree with this one. A wrong clock would otherwise pass for a move
      */
     void tick(long nowMillis, boolean isClockConfirmed) {
         // After a restore, only the blocks know of a move.

@@ -35,7 +35,7 @@ final class ProposalRules {
     private final VotingConsensus consensus;
     private final Mempool mempool;
     private final SignatureChecks checks;
-    private final ValidatorClock clock;
+    private final AdjustedClock clock;
     private final RulesSwitch rules;
     private final Timers timers;
 
@@ -44,7 +44,7 @@ final class ProposalRules {
             VotingConsensus consensus,
             Mempool mempool,
             SignatureChecks checks,
-            ValidatorClock clock,
+            AdjustedClock clock,
             RulesSwitch rules,
             Timers timers) {
         this.rules = rules;

@@ -51,7 +51,6 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final PeerEvents node;
     private final Consumer<Block> finalBlocks;
     private final Self self;
-    private final ValidatorClock clock;
     private final LongSupplier monotonicMillis;
     private final Timers timers;
     private final Pacemaker pacemaker;
@@ -91,7 +90,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     /**
      * Clocks.
      *
-     * @param clock the ledger clock, which this consensus adjusts
+     * @param clock the ledger clock
      * @param monotonicMillis a clock that never goes back
      */
     public record Time(AdjustedClock clock, LongSupplier monotonicMillis, Timers timers) {}
@@ -118,13 +117,12 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.chain = chain;
         this.consensus = consensus;
         this.mempool = mempool;
-        this.clock = new ValidatorClock(time.clock());
         this.peers = new QuorumPeers(chain, consensus);
         SwitchHost host = new SwitchHost(self, consensus, peers, time.monotonicMillis());
         this.rules = new RulesSwitch(chain, time.clock(), new ArmingOrder(storage, self.armedRules()), host);
         this.labClock =
                 self.hasLab() ? Optional.of(new LabClock(chain, storage, time.clock(), peers)) : Optional.empty();
-        this.blocks = new ProposalRules(chain, consensus, mempool, checks, clock, rules, time.timers());
+        this.blocks = new ProposalRules(chain, consensus, mempool, checks, time.clock(), rules, time.timers());
         this.node = node;
         this.finalBlocks = finalBlocks;
         this.self = self;
@@ -173,9 +171,9 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         timers.after(TICK_MILLIS, this::tick);
         Validators validators = consensus.state().validators();
         List<PeerLink> others = peers.validators();
-        clock.compare(others, validators);
+        ClockComparison clocks = ClockComparison.of(others, validators);
         rules.tick();
-        labClock.ifPresent(lab -> lab.tick(nowMillis(), clock.isConfirmed()));
+        labClock.ifPresent(lab -> lab.tick(nowMillis(), clocks.isConfirmed()));
         step();
         boolean isDue = !chain.isImporting() && hasWork();
         Optional<String> stall = stalls.look(nowMillis(), height(), isDue, validators, others);
@@ -184,7 +182,12 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 validator.isVoting() && !restores.isAbandoned() && !chain.needsNewerRules(),
                 restores.isAbandoned(),
                 validator.slots().current(),
-                RulesStanding.outdated(chain).or(restores::problem).or(() -> stall));
+                RulesStanding.outdated(chain)
+                        .or(restores::problem)
+                        .or(() -> stall)
+                        .or(() -> validator.isActive()
+                                ? clocks.problem(chain.head().header())
+                                : Optional.empty()));
     }
 
     private void step() {

@@ -14,6 +14,7 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.money.Amount;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,52 @@ class LedgerTimeTest {
         assertThat(scene.votesFor(new Block(header, List.of()))).isEqualTo(votes);
         assertThat(scene.leader().points()).isEqualTo(points);
         assertThat(scene.node.ledgerClock().problem()).get().asString().contains("ledger time stands still");
+    }
+
+    @Test
+    void shouldNeverTakeItsTimeFromTheOtherValidators() {
+        World world = fourValidators();
+        SimulatedNode right = world.nodes().getFirst();
+        world.nodes().getLast().kill();
+        world.nodes().subList(1, 3).forEach(node -> node.setClock(HALF_YEAR_MILLIS));
+
+        world.transferEvery(500).runFor(30_000);
+
+        assertThat(right.ledgerClock().millis()).isCloseTo(world.schedule().nowMillis(), Offset.offset(5_000L));
+        assertThat(right.chain().head().header().timestampMillis())
+                .isLessThan(world.schedule().nowMillis());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"540000,s ahead of", "-540000,s behind"})
+    void shouldGoOnWithoutAValidatorWhoseClockIsWrong(long aheadMillis, String direction) {
+        World world = fourValidators();
+        SimulatedNode wrong = world.nodes().getLast();
+        wrong.setClock(aheadMillis);
+
+        world.transferEvery(500);
+        for (int block = 0; block < 8; block++) {
+            world.awaitFinalBlocks(1);
+            assertThat(world.nodes().getFirst().chain().head().header().timestampMillis())
+                    .isCloseTo(world.schedule().nowMillis(), Offset.offset(10_000L));
+        }
+
+        assertThat(problemOf(wrong)).get().asString().contains(direction, "votes for no new block");
+        assertThat(problemOf(world.nodes().getFirst())).isEmpty();
+        wrong.setClock(0);
+        world.runFor(100);
+        assertThat(problemOf(wrong)).isEmpty();
+    }
+
+    private static World fourValidators() {
+        World world = World.ofValidators(1, 4, ASSETS);
+        world.network().mesh().start();
+        world.addNodes(4).runFor(3_000);
+        return world;
+    }
+
+    private static Optional<String> problemOf(SimulatedNode node) {
+        return node.quorum().orElseThrow().standing().problem();
     }
 
     @Test

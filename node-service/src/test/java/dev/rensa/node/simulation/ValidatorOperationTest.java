@@ -78,19 +78,6 @@ class ValidatorOperationTest {
     }
 
     @Test
-    void shouldDateBlocksByTheOtherValidatorsIfItsClockIsWrong() {
-        start(4).setClock(540_000);
-        world.runFor(100);
-
-        world.transferEvery(500);
-        for (int block = 0; block < 8; block++) {
-            world.awaitFinalBlocks(1);
-            assertThat(first().chain().head().header().timestampMillis())
-                    .isLessThan(world.schedule().nowMillis() + 5_000);
-        }
-    }
-
-    @Test
     void shouldNameTheValidatorsThatCauseAStall() {
         start(4);
         world.transferEvery(500).awaitFinalBlocks(2);
