@@ -2,6 +2,7 @@ package dev.rensa.wallet.asset;
 
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.AssetTotals;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.RulesVersion;
@@ -32,6 +33,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -299,15 +301,19 @@ public final class OperationPlanner {
                                 + snapshot.maxBytes() + " bytes, and each lot takes one operation: split the request"));
     }
 
+    /** Anybody can leave expired lots in an account. Clearing those would put a stranger's asset into the receipt. */
     private void addClearing(List<AssetOperation> planned) {
-        for (int cleared = 0; cleared < MAX_CLEARED && !expired.isEmpty(); cleared++) {
-            LotKey lot = expired.getFirst();
+        Set<AssetId> named = planned.stream().map(AssetOperation::asset).collect(Collectors.toSet());
+        for (LotKey lot : expired.stream()
+                .filter(each -> named.contains(each.asset()))
+                .limit(MAX_CLEARED)
+                .toList()) {
             Clear clear = new Clear(lot.asset(), lot.holder(), lot.lastDay(), "");
             if (checkRoom(planned, List.of(clear)).isPresent()) {
                 return;
             }
             planned.add(clear);
-            expired.removeFirst();
+            expired.remove(lot);
         }
     }
 }

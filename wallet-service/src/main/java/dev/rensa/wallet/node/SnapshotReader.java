@@ -70,8 +70,14 @@ final class SnapshotReader {
         readOthers(sender, wanted, withRecipients);
 
         LotsView own = page(sender, null, null);
+        List<LotKey> expired = new ArrayList<>();
         for (AssetId asset : assets.keySet()) {
-            add(new StandingKey(sender, asset), own.next() == null ? own : lots(sender, asset));
+            // The lots of other assets can fill the first page.
+            LotsView view = own.next() == null ? own : lots(sender, asset);
+            add(new StandingKey(sender, asset), view);
+            view.lots().stream()
+                    .filter(lot -> lot.expired() && lot.asset().equals(asset.toHex()))
+                    .forEach(lot -> expired.add(Assets.key(sender, lot)));
         }
         long nextNonce = own.next() == null
                 ? own.nextNonce()
@@ -81,10 +87,6 @@ final class SnapshotReader {
                 readTotals(certify, own.timeMillis());
             }
         }
-        List<LotKey> expired = own.lots().stream()
-                .filter(LotsView.LotView::expired)
-                .map(lot -> Assets.key(sender, lot))
-                .toList();
         return new AssetSnapshot(
                 sender,
                 nextNonce,

@@ -3,6 +3,7 @@ package dev.rensa.wallet.asset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.AssetState;
@@ -19,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,6 +98,22 @@ class OperationPlannerTest {
         }
     }
 
+    @Test
+    void shouldClearOnlyLotsOfTheAssetsThatARequestNames() {
+        AssetId junk = OutsideIssuer.definition(FRIEND, "JUNK").id();
+        List<LotKey> expired = Stream.concat(Collections.nCopies(20, junk).stream(), Stream.of(POINT.id()))
+                .map(asset -> new LotKey(HOLDER, asset, new Day(0)))
+                .toList();
+        AssetOrder order = AssetOrder.of(Map.of(POINT.id(), POINT), List.of(send(1, "")), 0);
+
+        assertThat(planner(Transaction.LARGEST_BYTES, 1, _ -> 5, expired)
+                        .plan(order)
+                        .operations())
+                .containsExactly(
+                        new Send(POINT.id(), FRIEND, new Day(0), 1, ""),
+                        new AssetOperation.Clear(POINT.id(), HOLDER, new Day(0), ""));
+    }
+
     private static AssetOperation send(long amount, String memo) {
         return new Send(POINT.id(), FRIEND, Day.NEVER, amount, memo);
     }
@@ -105,6 +123,11 @@ class OperationPlannerTest {
     }
 
     private static OperationPlanner planner(int maxBytes, int lotCount, IntToLongFunction amounts) {
+        return planner(maxBytes, lotCount, amounts, List.of());
+    }
+
+    private static OperationPlanner planner(
+            int maxBytes, int lotCount, IntToLongFunction amounts, List<LotKey> expired) {
         NavigableMap<LotKey, Long> lots = new TreeMap<>();
         IntStream.range(0, lotCount)
                 .forEach(day -> lots.put(new LotKey(HOLDER, POINT.id(), new Day(day)), amounts.applyAsLong(day)));
@@ -120,7 +143,7 @@ class OperationPlannerTest {
                         lots,
                         Map.of(),
                         Map.of(),
-                        List.of()),
+                        expired),
                 new OpenOperations());
     }
 }
