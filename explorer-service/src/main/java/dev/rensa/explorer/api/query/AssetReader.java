@@ -23,13 +23,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Assets, for the API and the pages. Totals and statements come from a node, holders and history from the index. */
@@ -132,17 +128,8 @@ public class AssetReader {
             String after = pages.isEmpty() ? null : pages.getLast().next();
             pages.add(nodes.ask(node -> node.lots(checked, null, after, LOTS_PAGE)));
         } while (pages.getLast().next() != null && pages.size() < MAX_LOT_PAGES);
-        Map<String, List<LotsView.LotView>> lots = pages.stream()
-                .flatMap(page -> page.lots().stream())
-                .filter(lot -> !lot.expired())
-                .collect(Collectors.groupingBy(LotsView.LotView::asset));
-        Map<String, LotsView.StandingView> standings = new HashMap<>();
-        pages.forEach(page -> page.standings().forEach(standing -> standings.put(standing.asset(), standing)));
-        List<AccountAssetsInfo.HeldInfo> held = Stream.concat(lots.keySet().stream(), standings.keySet().stream())
-                .distinct()
-                .map(id -> held(
-                        standings.getOrDefault(id, new LotsView.StandingView(id, false, false)),
-                        lots.getOrDefault(id, List.of())))
+        List<AccountAssetsInfo.HeldInfo> held = AccountLots.of(pages).stream()
+                .map(each -> held(each.standing(), each.lots()))
                 .sorted(Comparator.comparing(AccountAssetsInfo.HeldInfo::symbol))
                 .toList();
         return new AccountAssetsInfo(

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The assets of an account, as a node has them now.
  *
  * @param assets those of which it has unexpired lots or a standing, by symbol
- * @param whole false if the account has more lots than one response reads; the node's API lists all
+ * @param whole false if the account has more lots than one response reads. Assets are missing then, but each
+ *     listed one has its true amount. The node's API lists all
  */
 public record AccountAssetsInfo(String address, List<HeldInfo> assets, boolean whole, long height) {
 
