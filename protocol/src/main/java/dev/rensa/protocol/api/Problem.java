@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param detail what was wrong in this request, which limit or setting applies, and what to do
  * @param code the reason code, for programs
  * @param operation position of the operation that caused it, from 0; absent if no single operation did
+ * @param cause the detail without the position of its operation; absent without {@code operation}
+ * @param neededMon the coins that a refused payment needs, with its fee; absent if the refusal is not about coins
+ * @param availableMon the coins that the account could pay, if they are too few
+ * @param reservedMon the further coins that its open payments reserve
+ * @param limitMon the limit in coins that the payment would exceed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Problem(
@@ -21,7 +26,12 @@ public record Problem(
         int status,
         @Nullable String detail,
         String code,
-        @Nullable Integer operation) {
+        @Nullable Integer operation,
+        @Nullable String cause,
+        @Nullable Long neededMon,
+        @Nullable Long availableMon,
+        @Nullable Long reservedMon,
+        @Nullable Long limitMon) {
 
     /** Media type of a problem document. */
     public static final String MEDIA_TYPE = "application/problem+json";
@@ -33,13 +43,28 @@ public record Problem(
 
     /** The same with the position of the operation that caused it. */
     public Problem inOperation(@Nullable Integer index) {
-        return new Problem(type, title, status, detail, code, index);
+        String bare = index != null && detail != null && detail.startsWith("operation " + index)
+                ? detail.substring(detail.indexOf(':') + 1).strip()
+                : null;
+        return new Problem(
+                type, title, status, detail, code, index, bare, neededMon, availableMon, reservedMon, limitMon);
+    }
+
+    /** The same with the figures of an account that has too few coins. */
+    public Problem withShortage(long needed, long available, long reserved) {
+        return new Problem(type, title, status, detail, code, operation, cause, needed, available, reserved, null);
+    }
+
+    /** The same with the figures of a limit in coins. */
+    public Problem withLimit(long needed, long limit) {
+        return new Problem(type, title, status, detail, code, operation, cause, needed, null, null, limit);
     }
 
     /** A problem document with a code of a service's own. */
     public static Problem of(int status, String code, String detail) {
         String words = code.replace('-', ' ');
         String title = Character.toUpperCase(words.charAt(0)) + words.substring(1);
-        return new Problem("urn:rensa:problem:" + code, title, status, detail, code, null);
+        return new Problem(
+                "urn:rensa:problem:" + code, title, status, detail, code, null, null, null, null, null, null);
     }
 }

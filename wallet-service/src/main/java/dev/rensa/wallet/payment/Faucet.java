@@ -88,10 +88,10 @@ public final class Faucet {
     /** Counts a request, or refuses it. */
     private void take(String client, PublicKey recipient, Amount amount) {
         if (maximum.isLessThan(amount)) {
-            throw new ProblemException(
-                    WalletProblem.FAUCET_LIMIT,
-                    "the limit per request is " + maximum + " (rensa.wallet.faucet.max-amount), but " + amount
-                            + " was requested");
+            throw new ProblemException(WalletProblem.FAUCET_LIMIT
+                    .problem("the limit per request is " + maximum + " (rensa.wallet.faucet.max-amount), but " + amount
+                            + " was requested")
+                    .withLimit(amount.mon(), maximum.mon()));
         }
         if (!clients.take(client, 1)) {
             throw new ProblemException(
@@ -101,10 +101,10 @@ public final class Faucet {
         }
         if (!recipients.take(recipient.toHex(), amount.mon())) {
             clients.giveBack(client, 1);
-            throw new ProblemException(
-                    WalletProblem.FAUCET_RECIPIENT_LIMIT,
-                    "this recipient would get more than " + recipients.limit()
-                            + " mon within a day (rensa.wallet.faucet.recipient-per-day): ask for less, or later");
+            throw new ProblemException(WalletProblem.FAUCET_RECIPIENT_LIMIT
+                    .problem("this recipient would get more than " + recipients.limit()
+                            + " mon within a day (rensa.wallet.faucet.recipient-per-day): ask for less, or later")
+                    .withLimit(amount.mon(), recipients.limit()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.policy;
 
+import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.Sha256;
@@ -47,10 +48,10 @@ public final class SpendingRules {
         }
         Long most = policy.maxTransfer();
         if (most != null && payment.cost() > most) {
+            String detail = "amount and fee of " + payment.cost() + " mon are more than this wallet's limit of " + most
+                    + " mon for one transfer";
             throw new ProblemException(
-                    WalletProblem.TRANSFER_LIMIT,
-                    "amount and fee of " + payment.cost() + " are more than this wallet's limit of " + most
-                            + " mon for one transfer");
+                    WalletProblem.TRANSFER_LIMIT.problem(detail).withLimit(payment.cost(), most));
         }
         for (AssetSpending asset : payment.assets()) {
             requireAllowed(policy, asset);
@@ -167,10 +168,9 @@ public final class SpendingRules {
         }
         String amount = asset == null ? "amount and fee of " + claim.amount() + " mon" : asset.format(claim.amount());
         String limit = asset == null ? claim.maxDay() + " mon" : asset.format(claim.maxDay());
-        return new ProblemException(
-                WalletProblem.DAY_LIMIT,
-                amount + " exceed the rest of this wallet's limit of " + limit
-                        + " within 24 hours: wait, or ask an administrator to change the policy");
+        Problem problem = WalletProblem.DAY_LIMIT.problem(amount + " exceed the rest of this wallet's limit of " + limit
+                + " within 24 hours: wait, or ask an administrator to change the policy");
+        return new ProblemException(asset == null ? problem.withLimit(claim.amount(), claim.maxDay()) : problem);
     }
 
     private static void requireNoApproval(String wallet, Policy policy, Spending payment) {

@@ -17,9 +17,14 @@ public final class TransferRefusedException extends RuntimeException {
     private final transient Problem document;
 
     public TransferRefusedException(WalletProblem problem, String message) {
-        super(message);
+        this(problem, problem.problem(message));
+    }
+
+    /** Takes a document of that problem with further fields. */
+    public TransferRefusedException(WalletProblem problem, Problem document) {
+        super(document.detail());
         this.problem = problem;
-        this.document = problem.problem(message);
+        this.document = document;
     }
 
     /** An operation breaks a rule of the ledger. */

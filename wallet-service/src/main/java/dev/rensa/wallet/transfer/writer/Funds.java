@@ -44,11 +44,14 @@ final class Funds {
     static void requirePayable(long cost, AccountView view, long reservedMon) {
         long available = view.balance() - reservedMon;
         if (cost > available) {
+            String detail = "amount and fee total " + cost + " mon, but the account's balance of " + view.balance()
+                    + " mon has only " + Math.max(0, available) + " mon available: " + reservedMon
+                    + " mon are reserved for open transfers";
             throw new TransferRefusedException(
                     WalletProblem.INSUFFICIENT_FUNDS,
-                    "amount and fee total " + cost + " mon, but the account's balance of " + view.balance()
-                            + " mon has only " + Math.max(0, available) + " mon available: " + reservedMon
-                            + " mon are reserved for open transfers");
+                    WalletProblem.INSUFFICIENT_FUNDS
+                            .problem(detail)
+                            .withShortage(cost, Math.max(0, available), reservedMon));
         }
     }
 }
