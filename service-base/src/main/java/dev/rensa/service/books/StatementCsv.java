@@ -6,6 +6,9 @@ import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,25 +19,44 @@ public final class StatementCsv {
 
     private final StatementView statement;
     private final CsvTable table;
+    private final @Nullable Map<String, String> names;
 
-    private StatementCsv(StatementView statement, CsvTable table) {
+    private StatementCsv(StatementView statement, CsvTable table, @Nullable Map<String, String> names) {
+        this.names = names;
         this.statement = statement;
         this.table = table;
     }
 
     /** A response that a browser saves as {@code POINT-2027-03-01-2027-03-31.csv}. */
     public static Response response(StatementView statement) {
+        return response(statement, null);
+    }
+
+    /**
+     * The same with a last column {@code shop_name}.
+     *
+     * @param names of shops by their addresses; null for a service that knows none
+     */
+    public static Response response(StatementView statement, @Nullable Map<String, String> names) {
         String name = statement.definition().symbol() + "-" + statement.from() + "-" + statement.to();
-        return Response.ok(toBytes(statement), CsvTable.MEDIA_TYPE)
+        return Response.ok(toBytes(statement, names), CsvTable.MEDIA_TYPE)
                 .header(HttpHeaders.CONTENT_DISPOSITION, CsvTable.attachment(name))
                 .build();
     }
 
     public static byte[] toBytes(StatementView statement) {
+        return toBytes(statement, null);
+    }
+
+    private static byte[] toBytes(StatementView statement, @Nullable Map<String, String> names) {
+        List<String> columns = new ArrayList<>(List.of("asset", "from", "to", "period", "item", "shop", "quantity"));
+        if (names != null) {
+            columns.add("shop_name");
+        }
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            CsvTable table = new CsvTable(out, "asset", "from", "to", "period", "item", "shop", "quantity");
-            new StatementCsv(statement, table).writeRows();
+            CsvTable table = new CsvTable(out, columns.toArray(String[]::new));
+            new StatementCsv(statement, table, names).writeRows();
             table.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -63,7 +85,10 @@ public final class StatementCsv {
                 .text(statement.closed() ? "closed" : "open")
                 .text(item)
                 .text(shop)
-                .amount(units, statement.definition().decimals())
-                .endRow();
+                .amount(units, statement.definition().decimals());
+        if (names != null) {
+            table.text(shop == null ? null : names.get(shop));
+        }
+        table.endRow();
     }
 }

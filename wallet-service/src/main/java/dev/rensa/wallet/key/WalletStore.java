@@ -3,6 +3,7 @@ package dev.rensa.wallet.key;
 import dev.rensa.protocol.crypto.PublicKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Stores wallets. Secrets reach it sealed. Thread-safe. */
@@ -35,6 +36,9 @@ public interface WalletStore {
 
     /** A page of wallets: in creation order, or with a prefix in the order of their names. */
     List<Wallet> list(WalletQuery query);
+
+    /** Reads the names of all wallets. The time grows with their number. */
+    void forEachName(BiConsumer<WalletId, WalletName> reader);
 
     /** The sealed secret of a wallet. */
     Optional<String> sealedSecret(WalletId id);

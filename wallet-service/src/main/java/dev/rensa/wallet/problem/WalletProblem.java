@@ -42,6 +42,7 @@ public enum WalletProblem implements ProblemCode {
     DECIDED(409),
     FIRST_KEY_MUST_BE_ADMIN(409),
     LAST_ADMIN_KEY(409),
+    NAME_TAKEN(409),
     NO_ASSETS(409),
     NO_RECEIPT(409),
     NOT_CHANGEABLE(409),

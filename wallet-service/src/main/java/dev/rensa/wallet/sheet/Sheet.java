@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * character separates cells. Titles may stand above that line; empty rows are left out. The wallet's page reads tables by the
  * same rules ({@code csv.js}).
  *
- * @param separator comma, semicolon, tab or vertical bar
+ * @param pointIsDecimal whether a single point certainly stands before decimals, as it does between commas
  * @param units by column, what its heading has in brackets
  */
-public record Sheet(char separator, Map<String, String> units, List<Row> rows) {
+public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row> rows) {
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
@@ -97,11 +97,16 @@ public record Sheet(char separator, Map<String, String> units, List<Row> rows) {
                     rows.add(row(line, cells, names, head.separator, table));
                 }
             }
-            return new Sheet(head.separator, units(headings), rows);
+            return new Sheet(head.separator == ',', units(headings), rows);
         } catch (IOException | UncheckedIOException e) {
             throw new SheetException("the quotes of the cell that begins in line " + line
                     + " do not match: a cell in quotes ends with one, and a quote inside it is written twice");
         }
+    }
+
+    /** The same table, in which a number such as 25.000 has two meanings. */
+    public Sheet doubtingPoints() {
+        return new Sheet(false, units, rows);
     }
 
     /**
@@ -113,7 +118,7 @@ public record Sheet(char separator, Map<String, String> units, List<Row> rows) {
     public @Nullable WrittenAmount amount(Row row, String column, String symbol) {
         String cell = row.cells.get(column);
         String unit = units.getOrDefault(column, WrittenAmount.unitOf(column));
-        return cell == null ? null : WrittenAmount.read(cell, unit, symbol, separator == ',');
+        return cell == null ? null : WrittenAmount.read(cell, unit, symbol, pointIsDecimal);
     }
 
     private static Map<String, String> units(List<Heading> headings) {

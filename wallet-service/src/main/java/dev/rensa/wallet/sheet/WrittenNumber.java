@@ -1,5 +1,6 @@
 package dev.rensa.wallet.sheet;
 
+import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.regex.Pattern;
 
@@ -49,8 +50,9 @@ public final class WrittenNumber {
         if (EITHER.matcher(plain).matches() && !(pointIsDecimal && plain.indexOf('.') >= 0)) {
             String digits = plain.replaceAll("[.,]", "");
             String fraction = plain.replace(',', '.');
+            String shortest = new BigDecimal(fraction).stripTrailingZeros().toPlainString();
             throw new SheetException("`" + text + "` can mean " + digits + " or " + fraction + ": write " + digits
-                    + " or " + fraction + "0");
+                    + " or " + (shortest.equals(fraction) ? fraction + "0" : shortest));
         }
         if (PLAIN.matcher(plain).matches()) {
             return plain.replace(',', '.');

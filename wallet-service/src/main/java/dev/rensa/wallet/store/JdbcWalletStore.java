@@ -7,6 +7,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.store.books.BookCoverage;
@@ -17,6 +18,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +95,17 @@ public final class JdbcWalletStore implements WalletStore {
         return Sql.chunks(new WalletSearch(database, query, SELECT, JdbcWalletStore::read).page()).stream()
                 .flatMap(chunk -> withAccounts(chunk).stream())
                 .toList();
+    }
+
+    @Override
+    public void forEachName(BiConsumer<WalletId, WalletName> reader) {
+        database.snapshot(sql -> {
+            sql.forEach(
+                    "SELECT id, label, reference FROM wallet",
+                    row -> reader.accept(
+                            new WalletId(row.getString(1)), new WalletName(row.getString(2), row.getString(3))));
+            return true;
+        });
     }
 
     @Override

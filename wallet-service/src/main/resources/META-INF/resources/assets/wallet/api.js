@@ -1,5 +1,6 @@
 // The wallet's public API. The key lives in this tab's session storage alone and travels in a header alone.
 import { say } from "./dom.js";
+import { grouped } from "./money.js";
 import { addressOf } from "./place.js";
 
 const KEY = "rensa.api-key";
@@ -21,14 +22,17 @@ const NO_CONTENT = 204;
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 const EXACT_DIGITS = 15;
 
+/** The headers of a call with a name that a person has typed. The wallet then refuses one that looks like another. */
+export const DISTINCT_NAME = { Prefer: "handling=strict, names=distinct" };
+
 /** An answer that says no, as RFC 9457 writes it. */
 export class Problem extends Error {
   constructor(status, document) {
-    super(document.detail ?? document.title ?? `HTTP ${status}`);
     // The position of an operation helps programs. A form has only one or two, and the sentence names the asset.
-    this.message = this.message.replace(/^operation \d+( \([\w-]+\))?: /, "");
+    super(document.cause ?? document.detail ?? document.title ?? `HTTP ${status}`);
     this.status = status;
     this.code = document.code ?? "";
+    this.document = document;
   }
 
   /** Whether what was asked for may have happened all the same: a proxy on the way says no without knowing. */
@@ -78,7 +82,10 @@ export function post(path, body, headers) {
 /** Calls the API with a body that is JSON already, or what the headers say. */
 export async function call(method, path, body, headers = {}) {
   const type = body === undefined ? {} : { "Content-Type": "application/json" };
-  const read = async (answer) => (answer.status === NO_CONTENT ? null : readExact(await answer.text()));
+  const read = async (answer) => {
+    const content = answer.status === NO_CONTENT ? null : readExact(await answer.text());
+    return answer.headers.get("Idempotency-Replayed") === "true" ? { ...content, repeated: true } : content;
+  };
   return ask(method, path, body, { ...type, ...headers }, LONGEST_MILLIS, read);
 }
 
@@ -163,6 +170,11 @@ export function freshName() {
 /** Says in an element what went wrong: in the reader's language where the code is known, with the wallet's own words. */
 export function explain(element, failure) {
   element.hidden = false;
+  if (failure.document?.availableMon !== undefined) {
+    const { neededMon, availableMon } = failure.document;
+    element.textContent = say("coinsShort", grouped(neededMon), grouped(availableMon));
+    return;
+  }
   const own = failure instanceof NoAnswer ? say("noAnswer") : asSentence(failure.message);
   const known = translated(failure.code);
   if (!known) {

@@ -15,7 +15,13 @@ const DECISIONS = {
 };
 
 export async function loadWaiting() {
-  return (await get(`/approvals${query({ state: "awaiting-approval", asset: everything() })}`)).approvals;
+  const waiting = [];
+  let page = {};
+  do {
+    page = await get(`/approvals${query({ state: "awaiting-approval", asset: everything(), before: page.next })}`);
+    waiting.push(...page.approvals);
+  } while (page.next);
+  return waiting;
 }
 
 export async function approvalsView() {

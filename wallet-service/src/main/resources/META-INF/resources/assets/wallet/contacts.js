@@ -1,7 +1,7 @@
 // The address book.
-import { call, explain } from "./api.js";
+import { call, DISTINCT_NAME, explain, query } from "./api.js";
 import { announce, ask, copy, fillList, once, say, setOptional, setShort, setText } from "./dom.js";
-import { loadNames } from "./names.js";
+import { contactOf, loadNames } from "./names.js";
 
 export async function contactsView() {
   const parts = copy("view-contacts");
@@ -28,7 +28,7 @@ function makeItem(contact, parts, refresh) {
   item.remove.setAttribute("aria-label", `${item.remove.textContent}: ${contact.name}`);
   item.remove.addEventListener("click", async () => {
     if (await ask(say("removeAsk", contact.name), contact.address, item.remove.textContent)) {
-      await change(parts, refresh, () => call("DELETE", `/contacts/${encodeURIComponent(contact.name)}`));
+      await change(parts, refresh, () => call("DELETE", pathOf(contact.name)));
     }
   });
   return item;
@@ -41,10 +41,20 @@ async function save(parts, refresh) {
     parts.name.focus();
     return;
   }
-  const body = JSON.stringify({ address: parts.address.value.trim(), note: parts.note.value.trim() });
-  if (await change(parts, refresh, () => call("PUT", `/contacts/${encodeURIComponent(name)}`, body))) {
+  const address = parts.address.value.trim();
+  const former = contactOf(name);
+  if (former && former.address !== address && !(await ask(say("replaceAsk", name), former.address, say("replace")))) {
+    return;
+  }
+  const body = JSON.stringify({ address, note: parts.note.value.trim() });
+  if (await change(parts, refresh, () => call("PUT", pathOf(name), body, DISTINCT_NAME))) {
     parts.form.reset();
   }
+}
+
+/** Proxies decode a path, so a name with a slash or a semicolon would arrive there as another one. */
+function pathOf(name) {
+  return `/contacts${query({ name })}`;
 }
 
 async function change(parts, refresh, work) {

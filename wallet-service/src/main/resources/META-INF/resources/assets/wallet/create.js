@@ -1,5 +1,5 @@
 // A new wallet: fresh words, words that exist, or addresses to watch. Fresh words are held in this view's memory alone.
-import { explain, get, post, query } from "./api.js";
+import { DISTINCT_NAME, explain, get, post, query } from "./api.js";
 import { announce, ask, copy, once, say } from "./dom.js";
 
 const WORDS_ASKED = 3;
@@ -38,7 +38,7 @@ async function make(parts, view) {
     if (existing) {
       throw new Error(say("referenceTaken", existing.label));
     }
-    wallet = await post("/wallets", { ...request, reference });
+    wallet = await post("/wallets", { ...request, reference }, DISTINCT_NAME);
   } catch (failure) {
     explain(parts.error, failure);
     return;

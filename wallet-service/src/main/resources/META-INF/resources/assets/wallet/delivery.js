@@ -1,7 +1,7 @@
 // Sends a request that moves value exactly once. Until an answer comes the tab keeps it with its idempotency key, so that
 // even a reload cannot make it two. Meanwhile the view offers a retry instead of its form.
 import { explain, freshName } from "./api.js";
-import { announce, once, say } from "./dom.js";
+import { announce, once, say, timeText } from "./dom.js";
 
 /**
  * Returns the function that sends a request.
@@ -45,9 +45,14 @@ export function deliveryOf(parts, place, { send, describe, done }) {
   return (request) => deliver({ ...request, name: freshName() });
 }
 
+/** The words for an answer to a request that the wallet had accepted before; undefined for a new one. */
+export function repetitionOf(answer) {
+  return answer.repeated ? say("repeated", timeText(answer.createdAtMillis)) : undefined;
+}
+
 /** Leads to an accepted transfer, or to its wallet if it waits for approval. */
 export function follow(answer) {
   const waits = answer.state === "awaiting-approval";
-  announce(say(waits ? "nowWaits" : "accepted"));
+  announce(repetitionOf(answer) ?? say(waits ? "nowWaits" : "accepted"));
   location.hash = waits ? `#/wallets/${encodeURIComponent(answer.walletId)}` : `#/transfers/${encodeURIComponent(answer.id)}`;
 }

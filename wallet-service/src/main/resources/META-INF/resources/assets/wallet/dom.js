@@ -26,7 +26,7 @@ export function copy(name) {
 export function say(key, ...values) {
   const find = (name) => document.getElementById("texts").content.querySelector(`[data-text="${name}"]`);
   const entry = (String(values[0]) === "1" && find(`${key}One`)) || find(key);
-  return entry.textContent.replace(/%([123])/g, (_, place) => values[place - 1]);
+  return entry.textContent.replace(/%([1-4])/g, (_, place) => values[place - 1]);
 }
 
 /** Sets a text only if it is another one, so that a screen reader does not hear it twice. */

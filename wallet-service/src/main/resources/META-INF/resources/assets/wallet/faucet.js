@@ -1,5 +1,6 @@
 // Test coins of the development network.
 import { explain, freshName, post } from "./api.js";
+import { repetitionOf } from "./delivery.js";
 import { announce, once, say } from "./dom.js";
 
 const COINS = "10";
@@ -12,9 +13,9 @@ export function offerFaucet(button, error, choose) {
       error.replaceChildren();
       try {
         const wallet = await choose();
-        await post("/faucet", { address: wallet.address, coins: COINS }, { "Idempotency-Key": name });
+        const answer = await post("/faucet", { address: wallet.address, coins: COINS }, { "Idempotency-Key": name });
         name = freshName();
-        announce(say("faucetComing"));
+        announce(repetitionOf(answer) ?? say("faucetComing"));
         location.hash = `#/wallets/${encodeURIComponent(wallet.id)}`;
       } catch (failure) {
         explain(error, failure);

@@ -8,6 +8,11 @@ import { symbol } from "./network.js";
 import { showPayoutState, totalOf } from "./payouts.js";
 import { isDone, isUnpaid, showReceivedState, showState } from "./states.js";
 
+/** A payment in a block has that block's time, as it has for its recipient and in statements. */
+export function timeOfSent(sent) {
+  return sent.blockAtMillis ?? sent.createdAtMillis;
+}
+
 export function fillTransfer(parts, transfer) {
   parts.link.href = `#/transfers/${encodeURIComponent(transfer.id)}`;
   if (transfer.kind === "assets") {
@@ -23,7 +28,7 @@ export function fillTransfer(parts, transfer) {
   showState(parts.state, transfer);
   parts.amount.classList.toggle("gone", isUnpaid(transfer.state));
   linkTransfer(parts.explorer, transfer);
-  setTime(parts.time, transfer.createdAtMillis);
+  setTime(parts.time, timeOfSent(transfer));
   setOptional(parts.memo, transfer.memo || transfer.operations?.find(({ memo }) => memo)?.memo);
 }
 

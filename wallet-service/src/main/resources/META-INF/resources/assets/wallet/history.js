@@ -2,7 +2,7 @@
 import { get, query } from "./api.js";
 import { copy, fillList, say, setOptional, setText } from "./dom.js";
 import { clicks } from "./forms.js";
-import { fillPayout, fillReceived, fillTransfer } from "./history-rows.js";
+import { fillPayout, fillReceived, fillTransfer, timeOfSent } from "./history-rows.js";
 import { searchOf } from "./history-search.js";
 import { incomingOf } from "./incoming.js";
 import { sentence } from "./money.js";
@@ -58,7 +58,7 @@ async function readLists(path, filter, most) {
   const all = { ...filter, asset: filter?.asset === "coin" ? "" : (filter?.asset ?? everything()) };
   const list = (kind, parameters, wanted) => (wanted && status().network ? read(path, kind, parameters, most) : NONE);
   const [sent, received, payouts] = await Promise.all([
-    list("transfers", { ...all, payouts: Boolean(filter) }, all.state !== "orphaned"),
+    list("transfers", { ...all, payouts: Boolean(filter), time: all.from || all.to ? "block" : "" }, all.state !== "orphaned"),
     list("received", all, !all.state || RECEIVED_STATES.includes(all.state)),
     list("payouts", { asset: all.asset }, !filter),
   ]);
@@ -88,7 +88,7 @@ function showHistory(parts, path, history) {
   const out = [...rows("out", sent.items, fillTransfer), ...rows("payout", payouts.items, fillPayout)];
   const all = [
     ...rows("in", wanted === "sent" || history.filter ? [] : pending, fillReceived),
-    ...merge(out.sort((a, b) => b.item.createdAtMillis - a.item.createdAtMillis), rows("in", received.items, fillReceived)),
+    ...merge(out.sort((a, b) => timeOfSent(b.item) - timeOfSent(a.item)), rows("in", received.items, fillReceived)),
   ];
   fillList(parts.history, all.slice(0, history.most), (row) => row.key, () => copy("item-transfer"), (item, row) =>
     row.fill(item, row.item, path),
@@ -109,7 +109,7 @@ function merge(sent, received) {
 /** Requests carry the wallet's time and blocks the ledger's. Where a lab has moved the latter ahead, heights decide. */
 function isLater(sent, received) {
   const isAhead = received.atMillis > status().timeMillis + 60_000;
-  return isAhead && sent.height !== undefined ? sent.height >= received.height : sent.createdAtMillis >= received.atMillis;
+  return isAhead && sent.height !== undefined ? sent.height >= received.height : timeOfSent(sent) >= received.atMillis;
 }
 
 function showProgress(parts, { scan, incoming }, pending) {

@@ -14,31 +14,36 @@ const FORMS = [
   [/^\d{1,3}(?:\.\d{3})+(?:,\d+)?$/, /\./g, ","],
 ];
 
-/** Whether a number can mean two things. A single point is certain in a field of the page, and not in every file. */
-export function isEither(text, pointIsDecimal = true) {
+/** Whether a number can mean two things. */
+export function isEither(text) {
+  return EITHER.test(plainOf(text));
+}
+
+/** Both meanings of such a number, each written so that it has only one. */
+export function meaningsOf(text) {
   const plain = plainOf(text);
-  return EITHER.test(plain) && !(pointIsDecimal && plain.includes("."));
+  return [plain.replace(/[.,]/, ""), typed(exact(plain.replace(",", ".")))];
 }
 
 /**
  * A number as people write it, with a point before its decimals and without groups; null for anything else, and for one that
  * can mean two things. The wallet reads the numbers of files by the same rules (WrittenNumber).
  */
-export function parseNumber(text, pointIsDecimal = true) {
+export function parseNumber(text) {
   const plain = plainOf(text);
   const form = FORMS.find(([pattern]) => pattern.test(plain));
-  return !form || isEither(text, pointIsDecimal) ? null : plain.replace(form[1], "").replace(form[2], ".");
+  return !form || isEither(text) ? null : plain.replace(form[1], "").replace(form[2], ".");
 }
 
 /** Coins as people write them, as mon; null for anything else. */
-export function parseCoins(text, pointIsDecimal = true) {
-  return parseQuantity(text, DECIMALS, pointIsDecimal);
+export function parseCoins(text) {
+  return parseQuantity(text, DECIMALS);
 }
 
 /** The same for an asset with so many decimals. Without any, the comma of 1,000 can only set thousands apart. */
-export function parseQuantity(text, decimals, pointIsDecimal = true) {
+export function parseQuantity(text, decimals) {
   const plain = plainOf(text);
-  const number = parseNumber(decimals === 0 && EITHER.test(plain) ? plain.replace(",", "") : plain, pointIsDecimal && decimals > 0);
+  const number = parseNumber(decimals === 0 && EITHER.test(plain) ? plain.replace(",", "") : plain);
   if (!/^\d{1,20}(\.\d{1,8})?$/.test(number ?? "")) {
     return null;
   }
@@ -61,9 +66,9 @@ export function exactToUnits(amount, decimals) {
   return amount / 10n ** BigInt(DECIMALS - decimals);
 }
 
-/** The key of the page's words for an amount that cannot be read. */
+/** The key of the page's words for an amount that cannot be read, and the values in them. */
 export function amountProblem(text) {
-  return isEither(text) ? "amountEither" : "amountWrong";
+  return isEither(text) ? ["amountEither", ...meaningsOf(text)] : ["amountWrong"];
 }
 
 function plainOf(text) {
@@ -72,7 +77,7 @@ function plainOf(text) {
 
 /** The amount of a request as the API keeps it: in mon, or as decimal text of coins. */
 export function requested(transfer) {
-  return transfer.amount === undefined || transfer.amount === null ? parseCoins(transfer.coins) : BigInt(transfer.amount);
+  return transfer.amount === undefined || transfer.amount === null ? exact(transfer.coins) : BigInt(transfer.amount);
 }
 
 /** Mon as the shortest exact decimal text of coins, as the API takes it. */
@@ -80,6 +85,12 @@ export function coins(mon) {
   const [whole, decimals] = split(BigInt(mon));
   const short = decimals.replace(/0+$/, "");
   return short ? `${whole}.${short}` : whole;
+}
+
+/** The same for a field that the page reads again. A fourth decimal gives a number such as 1.125 one meaning. */
+export function typed(mon) {
+  const text = coins(mon);
+  return isEither(text) ? `${text}0` : text;
 }
 
 /** The same for people, as the explorer writes it: 999,200 or −1.5. */

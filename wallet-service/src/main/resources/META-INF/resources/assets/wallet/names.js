@@ -68,7 +68,7 @@ export async function learnTexts(texts) {
   const wanted = texts.map((text) => text.trim()).filter((text) => text.length <= MAX_NAME_CHARACTERS && /^\P{Cc}+$/u.test(text));
   const { addresses = [], names = [] } = Object.groupBy(wanted, (text) => (isAddress(text, prefixOf(text)) ? "addresses" : "names"));
   await learnNames(addresses.slice(0, MAX_ASKED));
-  await lookUp("names", names.flatMap((name) => [name, name.normalize("NFKC"), name.split(OF_ACCOUNT)[0]]));
+  await lookUp("names", names.flatMap((name) => [name, name.normalize("NFKC"), name.normalize("NFD"), name.split(OF_ACCOUNT)[0]]));
 }
 
 /** Learns some wallets whose label or reference begins with a text. */
@@ -99,7 +99,7 @@ function fits(batch, value) {
 }
 
 function folded(name) {
-  return name.normalize("NFKC").trim().toLowerCase();
+  return name.replace(/\p{Default_Ignorable_Code_Point}/gu, "").normalize("NFKC").replace(/\s+/g, " ").trim().toLowerCase();
 }
 
 function prefixOf(text) {
@@ -109,6 +109,10 @@ function prefixOf(text) {
 /** Each known address once, with its name and its wallet's reference. */
 export function namedAddresses() {
   return Array.from(byAddress.values(), ([first]) => first);
+}
+
+export function contactOf(name) {
+  return contacts.find((contact) => contact.name === name);
 }
 
 export function isName(text) {

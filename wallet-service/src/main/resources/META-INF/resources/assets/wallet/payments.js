@@ -1,6 +1,6 @@
 // The payments of a table, and the text that the wallet gets of them: what the reader has seen is what is paid.
 import { nameOf, readTable, Unclear } from "./csv.js";
-import { exactToUnits, isEither, parseCoins, parseNumber, parseQuantity, sentence, unitsToExact } from "./money.js";
+import { exactToUnits, isEither, meaningsOf, parseCoins, parseNumber, parseQuantity, sentence, unitsToExact } from "./money.js";
 
 const MAX_MON_DIGITS = 19;
 const COINS = ["coins", "coin", "コイン"];
@@ -18,12 +18,12 @@ const YEN = ["jpy", "yen", "円", "¥"];
  */
 export function readPayments(text, symbol, isName = () => false, decimals = undefined) {
   const written = decimals === undefined ? "coins" : "quantity";
-  const { separator, names, units, rows } = readTable(text, isName, written);
+  const { names, units, rows } = readTable(text, isName, written);
   const column = names.includes(written) ? written : "amount";
   if (names.includes(written) === names.includes("amount")) {
     throw new Unclear(decimals === undefined ? "payoutColumns" : "payoutAssetColumns");
   }
-  const payments = rows.map((row) => readPayment(row, column, { units, symbol, decimals, isPoint: separator === "," }));
+  const payments = rows.map((row) => readPayment(row, column, { units, symbol, decimals }));
   if (payments.length < 2 || !isTotal(payments.at(-1), isName)) {
     return payments;
   }
@@ -56,7 +56,7 @@ function readPayment({ line, cells, problem }, column, table) {
 }
 
 /** The mon of a cell. Its unit stands in the cell, or else in the heading (WrittenAmount). */
-function readAmount(cell, column, line, { units, symbol, isPoint }) {
+function readAmount(cell, column, line, { units, symbol }) {
   const [number, given] = splitUnit(cell);
   const unit = given || units.get(column) || (column === "coins" ? column : "");
   const coin = nameOf(symbol);
@@ -64,24 +64,24 @@ function readAmount(cell, column, line, { units, symbol, isPoint }) {
   if (inCoins === (unit === "" || unit === "mon")) {
     throw new Unclear("payoutUnit", line, unit, symbol);
   }
-  return inCoins ? known(parseCoins(number, isPoint), number, line, isPoint) : wholeMon(number, line);
+  return inCoins ? known(parseCoins(number), number, line) : wholeMon(number, line);
 }
 
 /** The amount of an asset in a cell. No unit but the asset's own symbol is certain. */
-function readQuantity(cell, column, line, { units, symbol, decimals, isPoint }) {
+function readQuantity(cell, column, line, { units, symbol, decimals }) {
   const [number, given] = splitUnit(cell);
   const unit = given || units.get(column);
   if (unit && (unit !== nameOf(symbol) || (column === "amount" && decimals > 0))) {
     throw new Unclear("payoutAssetUnit", line, unit, symbol);
   }
   if (column === "amount") {
-    return unitsToExact(known(/^\d{1,19}$/.test(number) ? number : null, number, line, false), decimals);
+    return unitsToExact(known(/^\d{1,19}$/.test(number) ? number : null, number, line), decimals);
   }
-  const amount = parseQuantity(number, decimals, isPoint);
-  if (amount === null && parseNumber(number, isPoint) && !isEither(number, false)) {
+  const amount = parseQuantity(number, decimals);
+  if (amount === null && parseNumber(number)) {
     throw new Unclear("payoutAssetDecimals", line, number, decimals);
   }
-  return known(amount, number, line, isPoint && decimals > 0);
+  return known(amount, number, line);
 }
 
 function splitUnit(cell) {
@@ -101,19 +101,21 @@ export function writePayments(lines, decimals) {
 
 /** Mon have no decimals, so a separator before three digits is never certain. */
 function wholeMon(text, line) {
-  const number = parseNumber(text, false);
+  const number = parseNumber(text);
   // Programs print whole numbers with one decimal. Two or more are a sum of money with cents.
   const digits = /^(\d+)(?:\.0)?$/.exec(number ?? "")?.[1];
   if (number && !digits) {
     throw new Unclear("payoutDecimals", line, text);
   }
-  return known(digits && digits.length <= MAX_MON_DIGITS ? BigInt(digits) : null, text, line, false);
+  return known(digits && digits.length <= MAX_MON_DIGITS ? BigInt(digits) : null, text, line);
 }
 
-function known(mon, text, line, pointIsDecimal) {
+function known(mon, text, line) {
+  if (mon === null && isEither(text)) {
+    throw new Unclear("payoutEither", line, text, ...meaningsOf(text));
+  }
   if (mon === null) {
-    const words = isEither(text, pointIsDecimal) ? "payoutEither" : "payoutWrong";
-    throw text ? new Unclear(words, line, text) : new Unclear("payoutAmountMissing", line);
+    throw text ? new Unclear("payoutWrong", line, text) : new Unclear("payoutAmountMissing", line);
   }
   return mon;
 }

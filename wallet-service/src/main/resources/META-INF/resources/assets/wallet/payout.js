@@ -1,9 +1,9 @@
 // Many payments from one text: what is in it, a last look, and one request that is paid once however often it is sent.
 import { call, explain, get, query } from "./api.js";
-import { loadAsset, loadAssets, loadHoldings, maySend } from "./asset/catalog.js";
+import { loadAsset, loadAssets, loadHoldingList, maySend } from "./asset/catalog.js";
 import { offerLastDay, readLastDay } from "./asset/tasks.js";
 import { Unclear } from "./csv.js";
-import { deliveryOf } from "./delivery.js";
+import { deliveryOf, repetitionOf } from "./delivery.js";
 import { announce, ask, copy, fillList, say, setText, setTime } from "./dom.js";
 import { loadFees } from "./fees.js";
 import { focusInvalid, forgiveEdits, offerAccounts, submits, whenTyped } from "./forms.js";
@@ -48,7 +48,7 @@ export async function payoutView(id, issued) {
     choice.addEventListener("change", () => choose(form));
   }
   const refresh = async () => {
-    [form.wallet, form.fees, form.holdings] = await Promise.all([get(path), loadFees(), loadHoldings(path), showEarlier(parts, path)]);
+    [form.wallet, form.fees, form.held] = await Promise.all([get(path), loadFees(), loadHoldingList(path), showEarlier(parts, path)]);
     parts.review.disabled = !form.fees;
   };
   await refresh();
@@ -58,7 +58,8 @@ export async function payoutView(id, issued) {
 
 /** The wallet can pay coins, send the assets that it holds, and issue its own. */
 async function offerChoices(form, issued) {
-  const { parts, wallet, holdings } = form;
+  const { parts, wallet } = form;
+  const holdings = form.held.assets;
   const assets = issued ? [await loadAsset(issued)] : (await loadAssets()).assets;
   const held = new Map(holdings.filter((holding) => maySend(holding, assets)).map((holding) => [holding.asset, holding]));
   const own = assets.filter((asset) => asset.issuerWalletId === wallet.id);
@@ -144,11 +145,11 @@ async function preview(form) {
 }
 
 /** Undefined if it is unknown, or if the payout issues. */
-function availableOf({ parts, wallet, holdings }, choice) {
+function availableOf({ parts, wallet, held }, choice) {
   const { index, pendingBalance } = wallet.accounts[parts.account.selectedIndex];
   if (choice.kind === "transfer") {
-    const holding = holdings.find((each) => each.account === index && each.symbol === choice.symbol);
-    return unitsToExact(holding?.available ?? 0, choice.decimals);
+    const holding = held.assets.find((each) => each.account === index && each.symbol === choice.symbol);
+    return holding || held.complete ? unitsToExact(holding?.available ?? 0, choice.decimals) : undefined;
   }
   return choice.kind ? undefined : pendingBalance;
 }
@@ -221,7 +222,7 @@ function deliveryFor(parts, id, path) {
       ),
     describe: (request) => setText(parts.unfinishedSum, sumOf(request)),
     done: (answer) => {
-      announce(say("payoutAccepted"));
+      announce(repetitionOf(answer) ?? say("payoutAccepted"));
       location.hash = `#${path}/payouts/${encodeURIComponent(answer.id)}`;
     },
   });

@@ -27,13 +27,13 @@ export async function receiveView(id) {
   showAccount();
   const loadIncoming = incomingOf(path);
   const refresh = async () => {
-    const { payments } = await loadIncoming();
+    const { payments, complete } = await loadIncoming();
     wallet = await get(path);
     showBalance(parts, account());
     const sum = payments
       .filter((payment) => payment.account === account().index && !payment.missingSince)
       .reduce((total, payment) => total + BigInt(payment.amount), 0n);
-    setOptional(parts.incoming, sum ? say("incoming", sentence(sum, symbol())) : "");
+    setOptional(parts.incoming, sum ? say(complete ? "incoming" : "incomingAtLeast", sentence(sum, symbol())) : "");
   };
   await refresh();
   return { root: parts.root, refresh, poll: refresh };

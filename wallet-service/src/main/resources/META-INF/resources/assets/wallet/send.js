@@ -5,7 +5,7 @@ import { copy, decide, say, setText, setWhole } from "./dom.js";
 import { fillAddress } from "./facts.js";
 import { feeFor, loadFees, timeFor } from "./fees.js";
 import { accountName, focusInvalid, forgiveEdits, judge, memoProblem, offerAccounts, submits } from "./forms.js";
-import { amountProblem, coins, parseCoins, sentence, show } from "./money.js";
+import { amountProblem, coins, parseCoins, sentence, show, typed } from "./money.js";
 import { labelOf, nameOf } from "./names.js";
 import { symbol } from "./network.js";
 import { offerRecipients, readRecipient } from "./recipients.js";
@@ -70,7 +70,7 @@ function showCost(form) {
   const time = (mon) => (fees && mon !== null ? timeFor(fees, mon, parts.memo.value) : "–");
   if (form.sendsAll && known) {
     const rest = BigInt(pendingBalance) - (fee ?? 0n);
-    parts.amount.value = coins(rest > 0n ? rest : 0n);
+    parts.amount.value = typed(rest > 0n ? rest : 0n);
   }
   const mon = parseCoins(parts.amount.value);
   setText(parts.available, known ? say("available", text(pendingBalance)) : say("unknownBalance"));
@@ -112,7 +112,7 @@ async function read(form) {
   const valid = [
     Boolean(address),
     judge(parts.amount, sumProblem(form, mon, fee ?? 0n)),
-    judge(parts.fee, fee === null ? say(amountProblem(parts.fee.value)) : ""),
+    judge(parts.fee, fee === null ? say(...amountProblem(parts.fee.value)) : ""),
     judge(parts.memo, memoProblem(memo)),
   ];
   return valid.includes(false) ? null : { recipient: address, mon, fee, memo };
@@ -123,7 +123,7 @@ function sumProblem(form, mon, fee) {
     return say("amountMissing");
   }
   if (mon === null) {
-    return say(amountProblem(form.parts.amount.value));
+    return say(...amountProblem(form.parts.amount.value));
   }
   if (mon === 0n) {
     return say("amountNone");

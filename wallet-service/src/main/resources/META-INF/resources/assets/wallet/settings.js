@@ -1,9 +1,9 @@
 // A wallet's names, accounts and limits.
-import { call, get, post, query } from "./api.js";
+import { call, DISTINCT_NAME, get, post, query } from "./api.js";
 import { LIMITS, assetLimitsOf } from "./asset/limits.js";
 import { announce, ask, copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
 import { clicks, submits } from "./forms.js";
-import { amountProblem, coins, parseCoins } from "./money.js";
+import { amountProblem, parseCoins, typed } from "./money.js";
 import { getNamed, labelOf, learnNames, learnTexts, nameOf, resolve } from "./names.js";
 import { hasAssets, status } from "./network.js";
 
@@ -17,7 +17,7 @@ export async function settingsView(id) {
   parts.add.hidden = wallet.watchOnly;
   parts.policy.hidden = wallet.watchOnly;
   saves(parts.rename, parts.renameError, async () => {
-    const renamed = await call("PATCH", path, JSON.stringify({ label: parts.label.value.trim() }));
+    const renamed = await call("PATCH", path, JSON.stringify({ label: parts.label.value.trim() }), DISTINCT_NAME);
     setText(parts.wallet, renamed.label);
   });
   setOptional(parts.reference, wallet.reference && say("referenceIs", wallet.reference));
@@ -93,7 +93,7 @@ function showWallet(parts, wallet, path) {
 
 function showPolicy(parts, policy) {
   for (const limit of LIMITS) {
-    parts[limit].value = policy[limit] === undefined ? "" : coins(policy[limit]);
+    parts[limit].value = policy[limit] === undefined ? "" : typed(policy[limit]);
   }
   parts.assetLimit.show(policy.assets ?? []);
   parts.recipients.value = (policy.recipients ?? []).join("\n");
@@ -108,7 +108,7 @@ function policyOf(parts) {
       const mon = parseCoins(parts[limit].value);
       if (mon === null) {
         parts[limit].focus();
-        throw new Error(say(amountProblem(parts[limit].value)));
+        throw new Error(say(...amountProblem(parts[limit].value)));
       }
       fields.push(`"${limit}":${mon}`);
     }

@@ -99,7 +99,8 @@ function showSteps(parts, transfer) {
     if (at === reached) {
       item.root.setAttribute("aria-current", "step");
     }
-    const time = at <= reached ? times.get(step) : undefined;
+    const ofBlock = step === "mined" || step === "final" ? transfer.blockAtMillis : undefined;
+    const time = at <= reached ? (ofBlock ?? times.get(step)) : undefined;
     setText(item.when, time === undefined ? "" : clockText(time));
   });
 }
@@ -120,6 +121,9 @@ function facts(transfer) {
   }
   if (transfer.height !== undefined) {
     all.push([say("inBlock"), (element) => fillBlock(element, transfer)]);
+  }
+  if (transfer.blockAtMillis !== undefined) {
+    all.push([say("blockTime"), text(timeText(transfer.blockAtMillis))]);
   }
   if (transfer.transactionId) {
     all.push([say("transactionId"), (element) => fillCode(element, transfer.transactionId)]);
@@ -148,7 +152,7 @@ function raiseFee(transfer, refresh) {
     once(parts.form.querySelector("button"), async () => {
       const fee = parseCoins(parts.fee.value);
       if (fee === null) {
-        parts.error.textContent = say(amountProblem(parts.fee.value));
+        parts.error.textContent = say(...amountProblem(parts.fee.value));
         return;
       }
       try {

@@ -1,6 +1,6 @@
 // All wallets with their balances, and the nodes that the balances come from.
 import { get, post, query } from "./api.js";
-import { loadHoldings } from "./asset/catalog.js";
+import { loadHoldingList } from "./asset/catalog.js";
 import { copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
 import { offerFaucet } from "./faucet.js";
 import { clicks, whenTyped } from "./forms.js";
@@ -73,8 +73,14 @@ async function showWallets(parts, place) {
 
 async function withBalances({ id }) {
   const path = `/wallets/${encodeURIComponent(id)}`;
-  const [wallet, holdings] = await Promise.all([get(path), loadHoldings(path)]);
-  return { ...wallet, holdings };
+  const [wallet, { assets, complete }] = await Promise.all([get(path), loadHoldingList(path)]);
+  if (complete || wallet.accounts.length === 1) {
+    return { ...wallet, holdings: assets };
+  }
+  // The list may have an asset for one account and lack it for another, so the sums need their own questions.
+  const symbols = [...new Set(assets.map(({ symbol }) => symbol))].slice(0, MAX_AMOUNTS);
+  const lists = await Promise.all(symbols.map((each) => loadHoldingList(path, each)));
+  return { ...wallet, holdings: lists.flatMap((list) => list.assets) };
 }
 
 function fillWallet(parts, wallet) {

@@ -111,7 +111,10 @@ class AssetsApiTest {
                             .jsonPath();
                     assertThat(problem.getString("code")).as(problem.prettify()).isEqualTo(code);
                     assertThat(problem.getInt("operation")).isEqualTo(1);
-                    assertThat(problem.getString("detail")).startsWith("operation 1 (");
+                    assertThat(problem.getString("detail"))
+                            .startsWith("operation 1 (")
+                            .endsWith("): " + problem.getString("cause"));
+                    assertThat(problem.getMap("$")).doesNotContainKey("availableMon");
                 });
         assertThat(given().get("/assets/NOTHING").statusCode()).isEqualTo(404);
     }
@@ -178,7 +181,7 @@ class AssetsApiTest {
         assertThat(get("/assets/" + points + "/statement").getInt("closing.outstanding"))
                 .isEqualTo(380);
         assertThat(given().get("/assets/" + points + "/statement.csv").asString())
-                .contains("380");
+                .contains("380", "shop,quantity,shop_name\r\n", ",120,\"cafe\"\r\n");
     }
 
     private static JsonPath get(String path) {

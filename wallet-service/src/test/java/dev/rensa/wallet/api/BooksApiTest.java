@@ -96,8 +96,15 @@ class BooksApiTest {
                     .then()
                     .body("transfers.walletId", contains(id));
             when().get(list + "?to=2020-01").then().body("transfers.size()", equalTo(0));
+            when().get(list + "?time=block&to=2020-01").then().body("transfers.size()", equalTo(0));
             when().get(list + "?state=lost").then().statusCode(400);
         }
+        long mined = when().get(wallet + "/transfers").jsonPath().getLong("transfers[0].height");
+        when().get(wallet + "/transfers?time=block&from=2020-01")
+                .then()
+                .body(
+                        "transfers.blockAtMillis",
+                        contains(chain.block(mined).orElseThrow().header().timestampMillis()));
         when().get(wallet + "/received?asset=all&state=final").then().body("received.coins", contains("10"));
         when().get("/received?memo=nobody wrote this").then().body("received.size()", equalTo(0));
         when().get(wallet + "/balance?at=" + start)

@@ -192,6 +192,8 @@ final class GoodRequests {
 
     private void others() throws IOException, InterruptedException {
         good("PUT /contacts/{name}", Map.of("name", "Aiko"), "{\"address\":\"" + ADDRESS + "\",\"note\":\"Fridays\"}");
+        good("PUT /contacts?name=Ren", Map.of(), "{\"address\":\"" + ADDRESS + "\"}");
+        good("DELETE /contacts?name=Ren", Map.of(), null);
         good("GET /contacts", Map.of(), null);
         good("DELETE /contacts/{name}", Map.of("name", "Aiko"), null);
         String key = good("POST /keys", Map.of(), "{\"name\":\"shop\",\"role\":\"reader\"}");
@@ -226,7 +228,7 @@ final class GoodRequests {
             refused.add(answer + " for " + request);
             return "none";
         }
-        served.put(operation, request);
+        served.put(request.operation(), request);
         JsonNode made = answer.body().startsWith("{") ? JSON.readTree(answer.body()) : JSON.nullNode();
         String id = made.path("id").asText("none");
         if (made.has("id")) {
@@ -246,6 +248,6 @@ final class GoodRequests {
             headers.put("Content-Type", "application/json");
             headers.put("Idempotency-Key", UUID.randomUUID().toString());
         }
-        return new Request(operation, parts[0], filled, headers, body);
+        return new Request(operation.replaceFirst("\\?.*", ""), parts[0], filled, headers, body);
     }
 }

@@ -107,7 +107,7 @@ public class GuardedAccessTest {
         "spender, PATCH /wallets/faucet; POST /wallets/faucet/accounts; PATCH /wallets/faucet/accounts/0;"
                 + " POST /wallets/faucet/transfers; POST /wallets/faucet/transfers/x/fee;"
                 + " POST /wallets/faucet/transfers/x/cancel; POST /wallets/faucet/payouts; PUT /contacts/x;"
-                + " DELETE /contacts/x; POST /approvals/x/withdraw",
+                + " DELETE /contacts/x; PUT /contacts?name=x; DELETE /contacts?name=x; POST /approvals/x/withdraw",
         "approver, POST /approvals/x/approve; POST /approvals/x/refuse"
     })
     void shouldLetNoOtherRoleCall(String role, String calls) {

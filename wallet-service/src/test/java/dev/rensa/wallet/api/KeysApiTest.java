@@ -18,7 +18,10 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
+import io.restassured.specification.RequestSpecification;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +121,57 @@ class KeysApiTest {
     }
 
     @Test
+    void shouldKeepTheNameOfAContactWhole() {
+        String contact = "{\"address\":\"" + when().get("/status").path("faucetAddress") + "\"}";
+
+        given().urlEncodingEnabled(false)
+                .contentType(ContentType.JSON)
+                .body(contact)
+                .put("/contacts/Mori;Osaka")
+                .then()
+                .statusCode(400);
+        given().queryParam("name", "Mori;A/B")
+                .contentType(ContentType.JSON)
+                .body(contact)
+                .put("/contacts")
+                .then()
+                .body("name", equalTo("Mori;A/B"));
+
+        problem(given().delete("/contacts/Mori"), 404, "unknown-contact");
+        given().queryParam("name", "Mori;A/B").delete("/contacts").then().statusCode(204);
+    }
+
+    @Test
+    void shouldRefuseATypedNameThatLooksLikeAnother() {
+        String address = when().get("/status").path("faucetAddress");
+        String contact = "{\"address\":\"" + address + "\"}";
+        String id = post("/wallets", "{\"label\":\"Sato\",\"reference\":\"card-7\"}")
+                .extract()
+                .path("id");
+        put("/contacts/Roastery", contact).statusCode(200);
+
+        for (String name : List.of("sato", "ＣＡＲＤ－７", "Roas\u200btery", id, address, "\u200b")) {
+            problem(typed(Map.of("label", "Ito", "reference", name)).post("/wallets"), 409, "name-taken");
+            problem(typed(Map.of("label", name, "reference", "card-8")).post("/wallets"), 409, "name-taken");
+        }
+        problem(typed(Map.of("label", "Sato")).post("/wallets"), 409, "name-taken");
+        problem(typed(contact).put("/contacts?name=SATO"), 409, "name-taken");
+        problem(typed(Map.of("label", "roastery")).patch("/wallets/" + id), 409, "name-taken");
+
+        typed(Map.of("label", "SATO")).patch("/wallets/" + id).then().statusCode(200);
+        typed(Map.of("label", "SATO", "reference", "card-8"))
+                .post("/wallets")
+                .then()
+                .statusCode(201);
+        typed(Map.of("label", "SATO", "reference", "card-8"))
+                .post("/wallets")
+                .then()
+                .statusCode(200);
+        post("/wallets", "{\"label\":\"sato\",\"reference\":\"CARD-7\"}").statusCode(201);
+        given().delete("/contacts/Roastery").then().statusCode(204);
+    }
+
+    @Test
     void shouldSignNothingWhileLocked() {
         String id = post("/wallets", "{\"label\":\"safe\"}").extract().path("id");
         String address = when().get("/status").path("faucetAddress");
@@ -181,5 +235,11 @@ class KeysApiTest {
 
     private static void problem(Response answer, int status, String code) {
         answer.then().statusCode(status).contentType("application/problem+json").body("code", equalTo(code));
+    }
+
+    private static RequestSpecification typed(Object body) {
+        return given().header("Prefer", "names=distinct")
+                .contentType("application/json; charset=utf-8")
+                .body(body);
     }
 }

@@ -75,6 +75,17 @@ class AssetPageTest extends PageTestBase {
         button(page, "Review").click();
         confirm(page, "Confirm");
 
+        // Strangers can fill the list, so the form must ask for its own asset.
+        Pattern holdings = Pattern.compile("/wallets/[^/]+/assets$");
+        page.route(
+                holdings,
+                route -> route.fulfill(new Route.FulfillOptions().setBody("{\"assets\":[],\"complete\":false}")));
+        page.navigate("/#/wallets/" + guest + "/0/redeem/" + points);
+        assertThat(page.locator("#spend-" + points + "-hint")).containsText("500 " + points);
+        page.unroute(holdings);
+        page.navigate("/#/vault");
+        assertThat(heading(page)).containsText("Vault");
+
         page.navigate("/#/wallets/" + guest + "/0/redeem/" + points);
         assertThat(page.getByLabel("Shop")).hasValue("Corner café");
         page.getByLabel("Amount").fill("120");

@@ -110,6 +110,7 @@ class WalletPageTest extends PageTestBase {
         assertThat(page.getByLabel("Recipient")).isHidden();
         button(page, "Retry").click();
 
+        assertThat(page.locator("#said")).containsText("This request was already accepted on ");
         assertThat(heading(page)).containsText("Payment");
         Assertions.assertThat(WalletSteps.payments(wallet)).hasSize(1);
         Assertions.assertThat(page.evaluate("Object.keys(sessionStorage).length"))
@@ -160,6 +161,9 @@ class WalletPageTest extends PageTestBase {
         page.getByLabel("Amount").fill("1,000");
         button(page, "Review").click();
         assertThat(page.getByText("This can mean thousands or decimals")).isVisible();
+        page.getByLabel("Amount").fill("1.125");
+        button(page, "Review").click();
+        assertThat(page.getByText("Write 1125 or 1.1250.")).isVisible();
         page.getByLabel("Amount").fill("11");
         button(page, "Review").click();
         assertThat(page.getByText("more than the account has: 10 RNS")).isVisible();

@@ -60,6 +60,7 @@ public class AssetResource {
     private final Presenter presenter;
     private final AuditLog audit;
     private final Caller caller;
+    private final ShopNames shops;
 
     AssetResource(
             Assets assets,
@@ -68,7 +69,9 @@ public class AssetResource {
             ReceivedStore accounts,
             Presenter presenter,
             AuditLog audit,
-            Caller caller) {
+            Caller caller,
+            ShopNames shops) {
+        this.shops = shops;
         this.assets = assets;
         this.lookup = lookup;
         this.validities = validities;
@@ -163,7 +166,8 @@ public class AssetResource {
             @PathParam("asset") @NodeParameters.AssetName String asset,
             @QueryParam("from") @NodeParameters.FromDay @Nullable String from,
             @QueryParam("to") @NodeParameters.ToDay @Nullable String to) {
-        return StatementCsv.response(getAssetStatement(asset, from, to));
+        StatementView statement = getAssetStatement(asset, from, to);
+        return StatementCsv.response(statement, shops.of(statement));
     }
 
     private AssetViews.WalletAssetView view(AssetView asset) {

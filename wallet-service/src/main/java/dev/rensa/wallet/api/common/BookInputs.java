@@ -46,4 +46,10 @@ public final class BookInputs {
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(description = "Whether to include the lines of payouts")
     public @interface WithPayouts {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description = "Which time of a transfer lies in the period: `accepted` (the default), or `block` where it"
+                    + " has one. With `block`, a page before the last may be short or empty")
+    public @interface PeriodTime {}
 }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.payment;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.RequestReader;
@@ -13,9 +14,11 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +31,16 @@ public final class PaymentPages {
     private final Nodes nodes;
     private final TransferPresenter presenter;
     private final ReceivedPresenter received;
+    private final BlockTimes times;
 
     PaymentPages(
             PaymentLists lists,
             AssetLookup assets,
             Nodes nodes,
             TransferPresenter presenter,
-            ReceivedPresenter received) {
+            ReceivedPresenter received,
+            BlockTimes times) {
+        this.times = times;
         this.lists = lists;
         this.assets = assets;
         this.nodes = nodes;
@@ -43,23 +49,36 @@ public final class PaymentPages {
     }
 
     public PaymentViews.TransferPage transfers(
-            List<String> wallets, ListQuery query, @Nullable String idempotencyKey, boolean withPayouts) {
+            List<String> wallets,
+            ListQuery query,
+            @Nullable String idempotencyKey,
+            boolean withPayouts,
+            @Nullable String time) {
+        BlockTimes.Span span = "block".equals(time) ? times.span(query.period()) : null;
         List<Transfer> page = lists.transfers(
-                filter(wallets, query),
+                filter(wallets, query, span == null ? query.period() : span.accepted()),
                 idempotencyKey,
                 withPayouts,
                 Optional.ofNullable(query.before()).map(TransferId::new).orElse(null),
                 query.limit());
+        Map<TransferId, Long> blockTimes = times.of(page);
         return new PaymentViews.TransferPage(
                 page.stream()
-                        .map(transfer -> presenter.transfer(transfer, null))
+                        .filter(each -> span == null
+                                || span.contains(each.request().createdAtMillis(), blockTimes.get(each.id())))
+                        .map(each -> presenter.transfer(each, null, blockTimes.get(each.id())))
                         .toList(),
                 page.size() < query.limit() ? null : page.getLast().id().value());
     }
 
+    /** One transfer with the time of its block. */
+    PaymentViews.TransferView transfer(Transfer transfer, List<TransferEvent> history) {
+        return presenter.transfer(transfer, history, times.of(transfer));
+    }
+
     public ReceivedViews.ReceivedPage received(List<String> wallets, @Nullable PublicKey account, ListQuery query) {
         List<ReceivedPayment> page = lists.received(
-                filter(wallets, query),
+                filter(wallets, query, query.period()),
                 account,
                 query.before() == null ? null : findReceived(wallets, query.before()),
                 query.limit());
@@ -87,18 +106,12 @@ public final class PaymentPages {
                 "this wallet has received no payment with this id: see GET /wallets/{id}/received");
     }
 
-    private PaymentFilter filter(List<String> wallets, ListQuery query) {
+    private PaymentFilter filter(List<String> wallets, ListQuery query, BookPeriod period) {
         Network network = nodes.requireNetwork();
         PublicKey other = query.counterparty() == null
                 ? null
                 : RequestReader.address(query.counterparty(), "counterparty", network.addressPrefix());
         return new PaymentFilter(
-                network.hash(),
-                wallets,
-                assets.choice(query.asset()),
-                query.memo(),
-                query.state(),
-                other,
-                query.period());
+                network.hash(), wallets, assets.choice(query.asset()), query.memo(), query.state(), other, period);
     }
 }

@@ -32,6 +32,8 @@ public final class PaymentViews {
      * @param expiresAtMillis of coins with the default deadline of a quorum network: when the wallet cancels it
      * @param operations of assets. Such a transfer has the amount 0, and its sender as the recipient
      * @param leftOut the lines of a payout that its transaction does not pay
+     * @param blockAtMillis the time of its block, as in statements. Lists of transfers have it, and a single one that is
+     *     read without a wait, once the books have read that block
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record TransferView(
@@ -65,7 +67,8 @@ public final class PaymentViews {
             @Nullable Long validUntilMillis,
             @Nullable Long expiresAtMillis,
             @Nullable List<AssetViews.WalletOperationView> operations,
-            @Nullable List<AssetViews.WalletOperationView> leftOut) {}
+            @Nullable List<AssetViews.WalletOperationView> leftOut,
+            @Nullable Long blockAtMillis) {}
 
     /**
      * A payout.

@@ -70,7 +70,7 @@ public final class PayoutPresenter {
         return Stream.concat(all.operations().stream(), leftOut.stream())
                 .filter(line -> number(line) >= from)
                 .sorted(Comparator.comparingInt(PayoutPresenter::number))
-                .map(line -> presenter.view(transfer, outcome(transfer, line, leftOut.contains(line)), null));
+                .map(line -> presenter.view(transfer, outcome(transfer, line, leftOut.contains(line)), null, null));
     }
 
     private static TransferPresenter.Outcome outcome(

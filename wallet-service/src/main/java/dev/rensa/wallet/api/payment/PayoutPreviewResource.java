@@ -70,9 +70,8 @@ public class PayoutPreviewResource {
             @NotNull byte[] body) {
         lookup.wallet(id);
         AssetDefinition definition = asset == null ? null : assets.definition(asset);
-        List<PayoutReader.Line> lines = definition == null
-                ? PayoutReader.table(body, charset, nodes.requireNetwork().coinSymbol())
-                : PayoutReader.table(body, charset, definition);
+        List<PayoutReader.Line> lines =
+                PayoutReader.typedTable(body, charset, nodes.requireNetwork().coinSymbol(), definition);
         int decimals = definition == null ? Amount.COIN_DECIMALS : definition.decimals();
         return new Preview(lines.stream().map(line -> view(line, decimals)).toList());
     }

@@ -65,22 +65,33 @@ public final class PayoutReader {
      * @param symbol of the network's coin
      */
     public static List<Line> table(byte[] file, @Nullable String charset, String symbol) {
-        return table(file, charset, symbol, Amount.COIN_DECIMALS, false);
+        return table(file, charset, symbol, null, false);
     }
 
     /** The same for an asset. The column {@code quantity} takes the place of {@code coins}. */
     public static List<Line> table(byte[] file, @Nullable String charset, AssetDefinition asset) {
-        return table(file, charset, asset.symbol(), asset.decimals(), true).stream()
-                .map(line -> new Line(line.transfer().ofAsset(), line.textLine(), line.problem()))
-                .toList();
+        return table(file, charset, asset.symbol(), asset, false);
+    }
+
+    /**
+     * The same for a table of a person, who may write 25.000 for thousands also between commas.
+     *
+     * @param asset null for coins
+     */
+    public static List<Line> typedTable(
+            byte[] file, @Nullable String charset, String coinSymbol, @Nullable AssetDefinition asset) {
+        return table(file, charset, asset == null ? coinSymbol : asset.symbol(), asset, true);
     }
 
     private static List<Line> table(
-            byte[] file, @Nullable String charset, String symbol, int decimals, boolean ofAsset) {
+            byte[] file, @Nullable String charset, String symbol, @Nullable AssetDefinition asset, boolean isTyped) {
+        int decimals = asset == null ? Amount.COIN_DECIMALS : asset.decimals();
         try {
             String text = Workbook.isOne(file) ? Workbook.text(file) : SavedText.decode(file, charset);
             // One more row may be the total.
-            Sheet sheet = Sheet.read(text, Payout.MAX_LINES + 1, ofAsset);
+            Sheet read = Sheet.read(text, Payout.MAX_LINES + 1, asset != null);
+            // A program writes three decimals only for a unit that has them.
+            Sheet sheet = isTyped || decimals < 3 ? read.doubtingPoints() : read;
             List<Sheet.Row> rows = sheet.rows();
             boolean hasTotal = rows.size() > 1 && rows.getLast().isTotal();
             List<Sheet.Row> payments = hasTotal ? rows.subList(0, rows.size() - 1) : rows;
@@ -90,7 +101,11 @@ public final class PayoutReader {
             if (hasTotal && lines.stream().allMatch(line -> line.problem() == null)) {
                 wrongTotal(sheet, payments, symbol, decimals).ifPresent(lines::add);
             }
-            return lines;
+            return asset == null
+                    ? lines
+                    : lines.stream()
+                            .map(line -> new Line(line.transfer().ofAsset(), line.textLine(), line.problem()))
+                            .toList();
         } catch (SheetException e) {
             throw ProblemException.malformed(String.valueOf(e.getMessage()));
         }

@@ -22,30 +22,33 @@ public final class TransferPresenter {
 
     /** The transfer in its current state. */
     public PaymentViews.TransferView transfer(Transfer transfer, @Nullable List<TransferEvent> history) {
+        return transfer(transfer, history, null);
+    }
+
+    /** The same with the time of its block. */
+    PaymentViews.TransferView transfer(
+            Transfer transfer, @Nullable List<TransferEvent> history, @Nullable Long blockAtMillis) {
         return view(
                 transfer,
-                transfer.state(),
+                outcome(transfer),
                 history == null
                         ? null
-                        : history.stream().map(TransferPresenter::event).toList());
+                        : history.stream().map(TransferPresenter::event).toList(),
+                blockAtMillis);
     }
 
     /** The transfer as it was accepted. A repeated request always gets this response. */
     public PaymentViews.TransferView accepted(Transfer transfer) {
-        return view(transfer.asRequested(), TransferState.REQUESTED, null);
+        return transfer(transfer.asRequested(), null);
     }
 
-    private PaymentViews.TransferView view(
-            Transfer transfer, TransferState state, @Nullable List<PaymentViews.EventView> history) {
-        return view(
-                transfer,
-                new Outcome(
-                        state,
-                        transfer.reasonCode(),
-                        transfer.reason(),
-                        transfer.order().memo(),
-                        operations(transfer)),
-                history);
+    private Outcome outcome(Transfer transfer) {
+        return new Outcome(
+                transfer.state(),
+                transfer.reasonCode(),
+                transfer.reason(),
+                transfer.order().memo(),
+                operations(transfer));
     }
 
     /** What differs between a transfer of assets and one line of it. */
@@ -67,7 +70,11 @@ public final class TransferPresenter {
                                 transfer.signing().obstacles());
     }
 
-    PaymentViews.TransferView view(Transfer transfer, Outcome outcome, @Nullable List<PaymentViews.EventView> history) {
+    PaymentViews.TransferView view(
+            Transfer transfer,
+            Outcome outcome,
+            @Nullable List<PaymentViews.EventView> history,
+            @Nullable Long blockAtMillis) {
         OperationPresenter.Shown shown = outcome.shown();
         return new PaymentViews.TransferView(
                 transfer.id().value(),
@@ -106,7 +113,8 @@ public final class TransferPresenter {
                         ? null
                         : transfer.order().expiresAtMillis(),
                 shown == null ? null : shown.operations(),
-                shown == null ? null : shown.leftOut());
+                shown == null ? null : shown.leftOut(),
+                blockAtMillis);
     }
 
     private static PaymentViews.EventView event(TransferEvent event) {

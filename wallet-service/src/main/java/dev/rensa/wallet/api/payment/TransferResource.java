@@ -47,25 +47,18 @@ public class TransferResource {
 
     private final TransferStore store;
     private final TransferLookup lookup;
-    private final TransferPresenter presenter;
 
     private final Assets assets;
     private final PaymentPages pages;
     private final Caller caller;
 
-    TransferResource(
-            TransferStore store,
-            TransferLookup lookup,
-            TransferPresenter presenter,
-            Assets assets,
-            PaymentPages pages,
-            Caller caller) {
+    TransferResource(TransferStore store, TransferLookup lookup, Assets assets, PaymentPages pages, Caller caller) {
+
         this.pages = pages;
         this.caller = caller;
         this.assets = assets;
         this.store = store;
         this.lookup = lookup;
-        this.presenter = presenter;
     }
 
     @GET
@@ -83,10 +76,11 @@ public class TransferResource {
             @QueryParam("to") @PeriodTo @Nullable String to,
             @QueryParam("zone") @PeriodZone @Nullable String zone,
             @QueryParam("idempotencyKey") @ByRequestKey @Nullable String idempotencyKey,
-            @QueryParam("payouts") @DefaultValue("true") @WithPayouts boolean payouts) {
+            @QueryParam("payouts") @DefaultValue("true") @WithPayouts boolean payouts,
+            @QueryParam("time") @Pattern(regexp = "^(accepted|block)$") @BookInputs.PeriodTime @Nullable String time) {
         ListQuery query =
                 new ListQuery(asset, memo, state, counterparty, BookPeriod.parse(from, to, zone), before, limit);
-        return pages.transfers(caller.scope().sorted(), query, idempotencyKey, payouts);
+        return pages.transfers(caller.scope().sorted(), query, idempotencyKey, payouts, time);
     }
 
     @GET
@@ -98,7 +92,7 @@ public class TransferResource {
     @APIResponse(responseCode = "404", description = "unknown-transfer")
     public PaymentViews.TransferView getTransfer(@PathParam("transferId") String transferId) {
         Transfer transfer = lookup.transfer(transferId);
-        return presenter.transfer(transfer, store.history(transfer.id()));
+        return pages.transfer(transfer, store.history(transfer.id()));
     }
 
     @GET

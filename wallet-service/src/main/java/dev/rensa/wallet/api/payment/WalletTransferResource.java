@@ -136,10 +136,11 @@ public class WalletTransferResource {
             @QueryParam("to") @PeriodTo @Nullable String to,
             @QueryParam("zone") @PeriodZone @Nullable String zone,
             @QueryParam("idempotencyKey") @ByRequestKey @Nullable String idempotencyKey,
-            @QueryParam("payouts") @DefaultValue("true") @WithPayouts boolean payouts) {
+            @QueryParam("payouts") @DefaultValue("true") @WithPayouts boolean payouts,
+            @QueryParam("time") @Pattern(regexp = "^(accepted|block)$") @BookInputs.PeriodTime @Nullable String time) {
         ListQuery query =
                 new ListQuery(asset, memo, state, counterparty, BookPeriod.parse(from, to, zone), before, limit);
-        return pages.transfers(List.of(lookup.wallet(id).id().value()), query, idempotencyKey, payouts);
+        return pages.transfers(List.of(lookup.wallet(id).id().value()), query, idempotencyKey, payouts, time);
     }
 
     @GET
@@ -152,7 +153,7 @@ public class WalletTransferResource {
     public PaymentViews.TransferView getWalletTransfer(
             @PathParam("id") String id, @PathParam("transferId") String transferId) {
         Transfer transfer = find(id, transferId);
-        return presenter.transfer(transfer, store.history(transfer.id()));
+        return pages.transfer(transfer, store.history(transfer.id()));
     }
 
     @POST

@@ -15,6 +15,7 @@ import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.core.http.HttpServerRequest;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -25,6 +26,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.lang.annotation.Retention;
@@ -54,8 +56,16 @@ public class ContactResource {
     private final AuditLog audit;
     private final Caller caller;
     private final Clock clock;
+    private final DistinctNames names;
 
-    public ContactResource(ContactStore contacts, Presenter presenter, AuditLog audit, Caller caller, Clock clock) {
+    public ContactResource(
+            ContactStore contacts,
+            Presenter presenter,
+            AuditLog audit,
+            Caller caller,
+            Clock clock,
+            DistinctNames names) {
+        this.names = names;
         this.audit = audit;
         this.caller = caller;
         this.contacts = contacts;
@@ -79,14 +89,33 @@ public class ContactResource {
     @RolesAllowed("spender")
     @Operation(summary = "Creates or replaces a contact")
     @APIResponse(responseCode = "200", description = "The entry")
-    @APIResponse(responseCode = "409", description = "too-many-contacts")
+    @APIResponse(responseCode = "409", description = "too-many-contacts or name-taken")
     public WalletViews.ContactView putContact(
-            @PathParam("name") @DisplayName @ContactName String name, @NotNull @Valid WalletBodies.NewContact body) {
+            @PathParam("name") @DisplayName @ContactName String name,
+            @NotNull @Valid WalletBodies.NewContact body,
+            HttpServerRequest request) {
+        requireWholeName(request);
+        return putNamedContact(name, body, request);
+    }
+
+    @PUT
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed("spender")
+    @Operation(summary = "Creates or replaces a contact, whose name may have characters that proxies change in a path")
+    @APIResponse(responseCode = "200", description = "The entry")
+    @APIResponse(responseCode = "409", description = "too-many-contacts or name-taken")
+    public WalletViews.ContactView putNamedContact(
+            @QueryParam("name") @NotNull @DisplayName @ContactName String name,
+            @NotNull @Valid WalletBodies.NewContact body,
+            HttpServerRequest request) {
         String label = name.strip();
         PublicKey key = RequestReader.address(body.address(), "address", presenter.prefix());
         String note = Objects.requireNonNullElse(body.note(), "");
 
         Optional<Contact> former = contacts.find(label);
+        if (former.isEmpty()) {
+            names.checkNewContact(request, label, key);
+        }
         long createdAt = former.map(Contact::createdAtMillis).orElseGet(clock::millis);
         Contact contact = new Contact(label, key, note, createdAt);
         boolean written = audit.order(
@@ -110,11 +139,28 @@ public class ContactResource {
     @Operation(summary = "Removes an entry of the address book")
     @APIResponse(responseCode = "204", description = "The contact was removed")
     @APIResponse(responseCode = "404", description = "unknown-contact")
-    public Response deleteContact(@PathParam("name") @ContactName String name) {
+    public Response deleteContact(@PathParam("name") @ContactName String name, HttpServerRequest request) {
+        requireWholeName(request);
+        return deleteNamedContact(name);
+    }
+
+    @DELETE
+    @RolesAllowed("spender")
+    @Operation(summary = "Removes an entry, whose name may have characters that proxies change in a path")
+    @APIResponse(responseCode = "204", description = "The contact was removed")
+    @APIResponse(responseCode = "404", description = "unknown-contact")
+    public Response deleteNamedContact(@QueryParam("name") @NotNull @ContactName String name) {
         if (!audit.order(caller.actor(), "contact-removed", name, () -> contacts.remove(name))) {
             throw new ProblemException(WalletProblem.UNKNOWN_CONTACT, "no contact has this name");
         }
         return Response.noContent().build();
+    }
+
+    /** The framework drops a semicolon and the rest of its segment, and would act on another contact. */
+    private static void requireWholeName(HttpServerRequest request) {
+        if (request.path().contains(";")) {
+            throw ProblemException.malformed("a name with a semicolon cannot stand in the path: use /contacts?name=");
+        }
     }
 
     private WalletViews.ContactView view(Contact contact) {

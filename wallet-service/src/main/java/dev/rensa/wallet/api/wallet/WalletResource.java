@@ -19,6 +19,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.core.http.HttpServerRequest;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -63,6 +64,7 @@ public class WalletResource {
     private final ReceivedStore received;
     private final AuditLog audit;
     private final Caller caller;
+    private final DistinctNames names;
 
     WalletResource(
             WalletLookup lookup,
@@ -72,7 +74,9 @@ public class WalletResource {
             Nodes nodes,
             ReceivedStore received,
             AuditLog audit,
-            Caller caller) {
+            Caller caller,
+            DistinctNames names) {
+        this.names = names;
         this.lookup = lookup;
         this.nodes = nodes;
         this.received = received;
@@ -94,9 +98,10 @@ public class WalletResource {
             description = "The wallet that has this `reference` already, without its mnemonic",
             content = @Content(schema = @Schema(implementation = WalletViews.WalletView.class)))
     @APIResponse(responseCode = "400", description = "invalid-mnemonic or malformed-request")
-    @APIResponse(responseCode = "409", description = "wallet-exists or reference-taken")
+    @APIResponse(responseCode = "409", description = "wallet-exists, reference-taken or name-taken")
     @APIResponse(responseCode = "423", description = "locked")
-    public Response createWallet(@NotNull @Valid WalletBodies.NewWallet body) {
+    public Response createWallet(@NotNull @Valid WalletBodies.NewWallet body, HttpServerRequest request) {
+        names.checkNewWallet(request, body.label().strip(), body.reference());
         String actor = caller.actor();
         boolean hasPast = body.mnemonic() != null || body.addresses() != null;
         return maker.answer(
@@ -188,10 +193,13 @@ public class WalletResource {
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(summary = "Renames a wallet")
+    @APIResponse(responseCode = "409", description = "name-taken")
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
-    public WalletViews.WalletView renameWallet(@PathParam("id") String id, @NotNull @Valid WalletBodies.NewLabel body) {
+    public WalletViews.WalletView renameWallet(
+            @PathParam("id") String id, @NotNull @Valid WalletBodies.NewLabel body, HttpServerRequest request) {
         Wallet wallet = lookup.wallet(id);
+        names.checkLabel(request, wallet, body.label().strip());
         wallets.rename(wallet.id(), body.label().strip());
         return presenter.wallet(lookup.wallet(id), (String) null);
     }

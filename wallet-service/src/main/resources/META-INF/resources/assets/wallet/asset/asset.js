@@ -6,7 +6,7 @@ import { fillFacts } from "../facts.js";
 import { clicks, forgiveEdits, submits } from "../forms.js";
 import { sentence, show, unitsToExact } from "../money.js";
 import { getNamed } from "../names.js";
-import { loadAssets, pathOf, requireAssets } from "./catalog.js";
+import { loadAssetPage, pathOf, requireAssets } from "./catalog.js";
 import { fillAssets } from "./holdings.js";
 import { addressFact, textFact } from "./order.js";
 import { offerValidity, readValidity } from "./validity.js";
@@ -19,7 +19,7 @@ export async function assetsView() {
     const assets = [];
     let page = {};
     for (let read = 0; read < pages && (read === 0 || page.next); read++) {
-      page = await loadAssets(page.next);
+      page = await loadAssetPage(page.next);
       assets.push(...page.assets);
     }
     fillAssets(parts.list, assets.toSorted((a, b) => !a.issuerWalletId - !b.issuerWalletId));

@@ -5,9 +5,20 @@ import { getFromNode, hasAssets } from "../network.js";
 
 const PAGE = 100;
 
-export async function loadAssets(after) {
+export async function loadAssetPage(after) {
   const none = { assets: [] };
   return hasAssets() ? getFromNode(`/assets${query({ limit: PAGE, after })}`, none) : none;
+}
+
+/** All pages, because a wallet's own asset can be on any of them. */
+export async function loadAssets() {
+  const assets = [];
+  let page = {};
+  do {
+    page = await loadAssetPage(page.next);
+    assets.push(...page.assets);
+  } while (page.next);
+  return { assets };
 }
 
 export function loadAsset(symbol) {
@@ -15,16 +26,22 @@ export function loadAsset(symbol) {
 }
 
 /** One entry for each account and asset of the wallet at a path, and whether the list is `complete`. */
-export async function loadHoldingList(path) {
+export async function loadHoldingList(path, asset) {
   const none = { assets: [], complete: true };
-  return hasAssets() ? getFromNode(`${path}/assets`, none) : none;
+  return hasAssets() ? getFromNode(`${path}/assets${query({ asset })}`, none) : none;
 }
 
-export async function loadHoldings(path) {
-  return (await loadHoldingList(path)).assets;
+/** The same entries. The list may lack some, but never those of the `needed` symbols. */
+export async function loadHoldings(path, needed = []) {
+  const { assets, complete } = await loadHoldingList(path);
+  if (complete) {
+    return assets;
+  }
+  const exactly = await Promise.all(needed.map((symbol) => loadHoldingList(path, symbol)));
+  return [...exactly.flatMap((list) => list.assets), ...assets.filter(({ symbol }) => !needed.includes(symbol))];
 }
 
-/** False if the loaded assets show that a holding is not transferable. The wallet checks the others. */
+/** False if the asset of a holding is not transferable. */
 export function maySend(holding, assets) {
   return !assets.some(({ id, definition }) => id === holding.asset && !definition.transferable);
 }

@@ -4,7 +4,7 @@ import { deliveryOf, follow } from "../delivery.js";
 import { copy, decide, say, setOptional, setText } from "../dom.js";
 import { fillAddress, fillFacts } from "../facts.js";
 import { judge } from "../forms.js";
-import { coins, isEither, parseQuantity, sentence, showAll } from "../money.js";
+import { coins, isEither, meaningsOf, parseQuantity, sentence, showAll } from "../money.js";
 import { status, symbol } from "../network.js";
 import { sizesOf, summaryOf } from "./operations.js";
 
@@ -29,10 +29,11 @@ export function unreadable(text, { symbol, decimals }) {
   if (!text.trim()) {
     return say("amountMissing");
   }
-  if (decimals === 0) {
-    return say("quantityWhole", symbol);
+  const meanings = isEither(text) ? meaningsOf(text) : [];
+  if (meanings.length > 0 && parseQuantity(meanings[1], decimals) !== null) {
+    return say("amountEither", ...meanings);
   }
-  return isEither(text) ? say("amountEither") : say("quantityDecimals", symbol, decimals);
+  return decimals === 0 ? say("quantityWhole", symbol) : say("quantityDecimals", symbol, decimals);
 }
 
 /**

@@ -2,7 +2,7 @@
 import { get } from "../api.js";
 import { copy, say, setText } from "../dom.js";
 import { focusInvalid, forgiveEdits, judge, memoProblem, submits } from "../forms.js";
-import { coins, sentence, unitsToExact } from "../money.js";
+import { sentence, typed, unitsToExact } from "../money.js";
 import { labelOf, learnNames, nameOf, resolve } from "../names.js";
 import { offerRecipients, readRecipient } from "../recipients.js";
 import { loadAsset, loadAssets, loadHoldings, maySend } from "./catalog.js";
@@ -16,8 +16,9 @@ const WORDS = {
 export async function spendView(id, index, kind, symbol) {
   const path = `/wallets/${encodeURIComponent(id)}`;
   const parts = copy("view-spend");
-  const load = async () => (await loadHoldings(path)).filter((holding) => holding.account === Number(index));
-  const [wallet, asset, holdings, { assets }] = await Promise.all([get(path), loadAsset(symbol), load(), loadAssets()]);
+  const load = async (symbols) => (await loadHoldings(path, symbols)).filter((holding) => holding.account === Number(index));
+  const [wallet, asset, { assets }] = await Promise.all([get(path), loadAsset(symbol), loadAssets()]);
+  const holdings = await load([asset.definition.symbol]);
   const form = { parts, wallet, kind, holdings, assets, lines: [], account: Number(index) };
   setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#${path}`;
@@ -33,7 +34,7 @@ export async function spendView(id, index, kind, symbol) {
   const order = orderOf(parts, id);
   submits(parts.form, parts.error, () => review(form, order));
   const refresh = async () => {
-    form.holdings = await load();
+    form.holdings = await load(form.lines.map((line) => line.definition.symbol));
     showAvailable(form);
   };
   return { root: parts.root, refresh };
@@ -53,7 +54,7 @@ function addLine(form, definition) {
   line.amount.setAttribute("aria-describedby", `${id}-hint ${id}-error`);
   setText(line.symbol, `(${definition.symbol})`);
   line.all.addEventListener("click", () => {
-    line.amount.value = coins(availableOf(form, definition));
+    line.amount.value = typed(availableOf(form, definition));
     judge(line.amount, "");
   });
   form.lines.push(line);

@@ -10,6 +10,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.PayoutTexts;
 import dev.rensa.wallet.fixture.TestWorkbook;
 import dev.rensa.wallet.fixture.TestWorkbook.Cell;
@@ -107,6 +108,20 @@ class PayoutReaderTest {
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining(problem)
                 .hasMessageContaining("charset=windows-1252");
+    }
+
+    @Test
+    void shouldDoubtThreeDecimalsOfAPersonAndOfAnAssetWithoutThem() {
+        byte[] points = ("recipient,quantity\n" + AIKO + ",25.000\n").getBytes(StandardCharsets.UTF_8);
+        byte[] coins = ("recipient,coins\n" + AIKO + ",1.125\n").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(PayoutReader.table(
+                        points, null, OutsideIssuer.definition(PublicKey.fromHex("44".repeat(32)), "POINT")))
+                .extracting(PayoutReader.Line::problem)
+                .containsExactly("`25.000` can mean 25000 or 25.000: write 25000 or 25");
+        assertThat(PayoutReader.typedTable(coins, null, "RNS", null))
+                .extracting(PayoutReader.Line::problem)
+                .containsExactly("`1.125` can mean 1125 or 1.125: write 1125 or 1.1250");
     }
 
     @Test
