@@ -34,7 +34,7 @@ class RensaCliTest {
     private static final String HANAKO =
             "{'id':'h','label':'花子','reference':'hanako','address':'rns1phanako','accounts':[]}";
     private static final String PAYMENT =
-            "{'id':'p1','state':'%s','fee':0,'height':7,'idempotencyKey':'k1','reason':'it is late'}";
+            "{'id':'p1','state':'%s','fee':0,'height':7,'idempotencyKey':'k1','reason':'it is late','createdAtMillis':1781524800000}";
     private static final String PAY = "pay 1.5 --from cafe --to hanako";
     private static final String TRANSFERS = "POST /wallets/c/transfers";
     private static final String PAYOUTS = "POST /wallets/c/payouts";
@@ -54,6 +54,7 @@ class RensaCliTest {
                 .on("GET /wallets?reference=cafe", "{'wallets':[" + CAFE + "]}")
                 .on("GET /wallets?label=cafe", "{'wallets':[" + CAFE + "]}")
                 .on("GET /wallets?reference=hanako", "{'wallets':[" + HANAKO + "]}")
+                .on("GET /wallets?label=花子", "{'wallets':[" + HANAKO + "]}")
                 .on("GET /wallets?q=h", "{'wallets':[" + HANAKO + "]}")
                 .on("GET /wallets/c", CAFE)
                 .on("GET /assets", "{'assets':[" + point + "]}")
@@ -110,6 +111,10 @@ class RensaCliTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         pay 1,000 --from cafe --to hanako        | 2 | '1,000' can be read in two ways
+        pay 1.125 --from cafe --to hanako        | 2 | two ways. Write 1125 or 1.1250.
+        issue 25.000 POINT --to hanako           | 2 | two ways. Write 25000 or 25.
+        redeem 1.500 POINT --from cafe --at cafe | 2 | two ways. Write 1500 or 1.5.
+        wallet create 花子 --label Other         | 1 | '花子' already names another wallet, hanako.
         pay 0 --from cafe --to hanako            | 2 | '0' is not an amount
         pay 0.000000001 --from cafe --to hanako  | 2 | at most 8 decimals
         pay 1 --from cafe --to hanko             | 2 | no wallet or contact 'hanko'. Did you mean hanako?
@@ -143,6 +148,86 @@ class RensaCliTest {
         assertThat(run.status()).isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.125, 12500000", "1.1250, 112500000", "1000.125, 100012500000"})
+    void shouldPayDecimalsThatHaveOneMeaning(String typed, long mon) {
+        run("pay " + typed + " --from cafe --to hanako");
+
+        assertThat(wallet.sent.getFirst().body().number("amount")).isEqualTo(mon);
+    }
+
+    @Test
+    void shouldRefuseAnIdThatIsAlsoAReferenceAndANameInTwoEncodings() {
+        String id = "ab".repeat(16);
+        wallet.on("GET /wallets/" + id, CAFE)
+                .on("GET /wallets?reference=" + id, "{'wallets':[" + HANAKO.replace("'hanako'", "'" + id + "'") + "]}")
+                .on("GET /wallets?label=Zo\u00eb", "{'wallets':[" + CAFE + "]}")
+                .on("GET /wallets?label=Zoe\u0308", "{'wallets':[" + HANAKO + "]}");
+
+        assertThat(run("pay 1 --from cafe --to " + id).err()).contains("several meanings");
+        assertThat(run("pay 1 --from cafe --to Zo\u00eb").err()).contains("several meanings");
+        assertThat(wallet.sent).isEmpty();
+    }
+
+    @Test
+    void shouldSayThatAPaymentIsARepetitionAndOfWhen() {
+        wallet.on(TRANSFERS, PAYMENT.formatted("requested")).on("GET /transfers/p1", PAYMENT.formatted("final"));
+        assertThat(run(PAY).out()).startsWith("Final: ");
+
+        wallet.replays = true;
+
+        assertThat(run(PAY).out())
+                .startsWith("Repeated: this idempotency key was first used on 2026-06-1")
+                .doesNotContain("Final");
+        assertThat(JsonObject.parse(run(PAY + " --json").out()).flag("repeated"))
+                .isTrue();
+        wallet.on("GET /transfers/p1", PAYMENT.formatted("failed"));
+        assertThat(run(PAY).err()).contains("Repeated: ", "ended unpaid");
+    }
+
+    @Test
+    void shouldShowTheAmountOfAnAssetThatACutOffListLacks() {
+        String point = "{'account':0,'symbol':'POINT','decimals':0,'quantity':'380','available':380}";
+        wallet.on("GET /wallets/c", CAFE.replace("[]", "[],'balance':0"))
+                .on("GET /wallets/c/assets", "{'assets':[],'complete':false}")
+                .on("GET /wallets/c/assets?asset=POINT", "{'assets':[" + point + "],'complete':true}");
+
+        assertThat(run("balance cafe POINT").out()).contains("380  POINT").doesNotContain("more assets");
+        assertThat(run("balance cafe").out()).contains("more assets");
+
+        wallet.on("GET /wallets/c/assets?asset=POINT", "{'assets':[],'complete':false}");
+        assertThat(run("balance cafe POINT")).extracting(Run::status, Run::out).containsExactly(3, "");
+    }
+
+    @Test
+    void shouldDateASentPaymentByItsBlock() {
+        String sent = PAYMENT.formatted("final").replace("}", ",'amount':1,'blockAtMillis':1800014400000}");
+        wallet.on("GET /transfers?asset=all&from=2027-01-01&zone=UTC&time=block", "{'transfers':[" + sent + "]}");
+
+        assertThat(run("history --from 2027-01-01 --zone UTC").out()).contains("2027-01-15 12:00");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        pay 2 --from cafe --to hanako           | 'neededMon':200000001,'availableMon':50000000,'reservedMon':100000000 | needs 2.00000001 RNS including fees, but the account has only 0.5 RNS available. Open payments reserve another 1 RNS. `rensa balance cafe` shows
+        redeem 5 POINT --from cafe --at hanako  | 'cause':'it needs 5 POINT'      | It needs 5 POINT. `rensa balance cafe POINT` shows
+        redeem 5 POINT --from cafe --at hanako  | 'neededMon':1,'availableMon':0  | pays the fee in coins. `rensa pay` gives it some.
+        reclaim 5 POINT --from hanako --to cafe | 'cause':'the holder has 3'      | The holder has 3. `rensa reclaim all POINT` moves
+        """)
+    void shouldAdviseOnAShortageByItsFieldsAndTheCommand(String line, String fields, String advice) {
+        String problem = "{'code':'insufficient-funds','detail':'any words'," + fields + "}";
+        wallet.on(TRANSFERS, 422, problem).on("POST /wallets/c/operations", 422, problem);
+
+        assertThat(run(line).err()).contains(advice).doesNotContain("ny words");
+    }
+
+    @Test
+    void shouldNotAskForARedemptionToBePaidBack() {
+        wallet.on("GET /transfers/p1", "{'id':'p1','state':'final','operations':[{'kind':'redeem'}]}");
+
+        assertThat(run("payment cancel p1").err()).contains("Only the issuer");
+    }
+
     @Test
     void shouldListTheMeaningsOfAnAmbiguousName() {
         wallet.on("GET /contacts", "{'contacts':[{'name':'hanako','address':'rns1pother'}]}");
@@ -154,7 +239,7 @@ class RensaCliTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         401 | {'code':'credentials-refused'}                              | 1 | does not accept the key in RENSA_API_KEY
-        422 | {'code':'day-limit','detail':'it exceeds 150000000 mon'}    | 1 | It exceeds 1.5 RNS.
+        422 | {'code':'day-limit','limitMon':150000000}                   | 1 | limit of 1.5 RNS within 24 hours
         404 | {'code':'not-found','detail':'see /q/openapi'}              | 2 | is not a wallet service
         404 | {'code':'not-found','detail':'its blocks are mined'}        | 1 | Its blocks are mined.
         202 | {'id':'p1','state':'expired'}                               | 1 | ended unpaid
@@ -233,7 +318,8 @@ class RensaCliTest {
 
     @Test
     void shouldSayThatARepeatedPayoutPaidNothingAgain() {
-        String payout = "{'id':'o1','walletId':'c','idempotencyKey':'k','lines':1,'states':{'%s':1}}";
+        String payout =
+                "{'id':'o1','walletId':'c','idempotencyKey':'k','createdAtMillis':1781524800000,'lines':1,'states':{'%s':1}}";
         wallet.on("POST /wallets/c/previews/payouts", "{'lines':[{'line':2,'recipient':'hanako','quantity':'2.5'}]}")
                 .on(PAYOUTS, payout.formatted("submitted"))
                 .on("GET /wallets/c/payouts/o1", "{'payout':" + payout.formatted("final") + "}");
@@ -242,7 +328,7 @@ class RensaCliTest {
         assertThat(run(command).out()).contains("Final").doesNotContain("again");
 
         wallet.replays = true;
-        assertThat(run(command).out()).contains("Final", "Nothing was paid again");
+        assertThat(run(command).out()).startsWith("Repeated: ").contains("2026-06-1", "is final");
         assertThat(run(command + " --no-wait").out()).contains("Nothing was paid again");
     }
 

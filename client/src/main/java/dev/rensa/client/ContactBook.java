@@ -1,13 +1,18 @@
 package dev.rensa.client;
 
+import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.SavedContact;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The address book of the wallet service. */
 public final class ContactBook {
+
+    /** Proxies decode paths, and characters such as {@code /} and {@code ;} then lead to another name. */
+    private static final Pattern SAFE_IN_PATH = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} _-]*");
 
     private final WalletCalls calls;
 
@@ -27,13 +32,32 @@ public final class ContactBook {
 
     /** Creates or replaces a contact. The note may be empty. */
     public SavedContact save(String name, String address, String note) {
-        JsonObject body = JsonObject.EMPTY.with("address", address).with("note", note);
-        return new SavedContact(
-                calls.http.json(HttpCall.of("PUT", "contacts", name).body(body)));
+        return new SavedContact(calls.http.json(saving(name, address, note)));
+    }
+
+    /**
+     * The same for a name that a person has typed.
+     *
+     * @throws RefusalException with the code {@code name-taken} if a new name looks like that of a wallet or a contact
+     *     with another address
+     */
+    public SavedContact saveDistinct(String name, String address, String note) {
+        return new SavedContact(calls.http.json(WalletCalls.withDistinctName(saving(name, address, note))));
     }
 
     /** Deletes a contact. */
     public void delete(String name) {
-        calls.http.json(HttpCall.of("DELETE", "contacts", name));
+        calls.http.json(call("DELETE", name));
+    }
+
+    private static HttpCall saving(String name, String address, String note) {
+        return call("PUT", name).body(JsonObject.EMPTY.with("address", address).with("note", note));
+    }
+
+    /** Wallets before release 0.4 know only the path. */
+    private static HttpCall call(String method, String name) {
+        return SAFE_IN_PATH.matcher(name).matches()
+                ? HttpCall.of(method, "contacts", name)
+                : HttpCall.of(method, "contacts").query("name", name);
     }
 }

@@ -82,7 +82,7 @@ public final class PaymentOrder {
 
     /**
      * Returns as soon as the wallet has stored the payment. It is not paid yet, and can still fail. A repeated order
-     * may show the state of its first answer.
+     * may show the state of its first answer, and {@link Payment#isRepeated()} tells that it is one.
      *
      * @throws RefusalException if the wallet refuses it
      * @throws WalletUnavailableException if the wallet cannot take it now
@@ -113,7 +113,7 @@ public final class PaymentOrder {
     }
 
     private Payment submit(Duration hold) {
-        JsonObject answer = calls.http.send(call.body(body).waitFor(hold), json -> json.with("id", json.text("id")));
+        JsonObject answer = calls.http.send(call.body(body).waitFor(hold), WalletCalls::accepted);
         if (!answer.has("requestedBy")) {
             return new Payment(answer);
         }
@@ -125,7 +125,8 @@ public final class PaymentOrder {
         // The wallet answers a repeated order with its approval, also after that has become a payment.
         String id = approval.paymentId().orElseThrow(() -> new ApprovalPendingException(approval));
         try {
-            return new PaymentJournal(calls).get(id);
+            return new Payment(
+                    WalletCalls.accepted(new PaymentJournal(calls).get(id).json(), true));
         } catch (RensaException e) {
             throw new UnknownOutcomeException("the approved payment " + id + " could not be read", key, e);
         }

@@ -125,8 +125,7 @@ public final class PayoutOrder {
     public PayoutSummary send() {
         return calls.http.send(
                 request.apply(options).idempotencyKey(key),
-                (json, repeated) ->
-                        new PayoutSummary(json.with("id", json.text("id")).with("repeated", repeated ? true : null)));
+                (json, repeated) -> new PayoutSummary(WalletCalls.accepted(json, repeated)));
     }
 
     /** Like {@link #sendAndWait(Duration, Consumer)} with the client's wait time. */

@@ -14,6 +14,7 @@ import dev.rensa.client.request.PayoutEntry;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.DatedBalance;
 import dev.rensa.client.view.Held;
+import dev.rensa.client.view.HeldAssets;
 import dev.rensa.client.view.Page;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PayoutSummary;
@@ -127,14 +128,21 @@ public final class RensaWallet {
 
     /** What its accounts hold of one asset, with the lots. */
     public List<Held> holdings(String asset) {
-        return calls.http
-                .json(get("assets").query("asset", Objects.requireNonNull(asset)))
-                .list("assets", Held::new);
+        HeldAssets held = new HeldAssets(calls.http.json(get("assets").query("asset", Objects.requireNonNull(asset))));
+        if (!held.isComplete()) {
+            throw new WalletUnavailableException("the wallet could not read all lots of " + asset, "", null);
+        }
+        return held.items();
     }
 
-    /** Its assets by account, with their lots. The service cuts off very long lists; ask for one asset then. */
+    /** Its assets by account, with their lots. The list may be cut off, which only {@link #heldAssets()} tells. */
     public List<Held> holdings() {
-        return calls.http.json(get("assets")).list("assets", Held::new);
+        return heldAssets().items();
+    }
+
+    /** Its assets by account, and whether these are all. Strangers can give a wallet more than the service lists. */
+    public HeldAssets heldAssets() {
+        return new HeldAssets(calls.http.json(get("assets")));
     }
 
     /** Pays coins to an address. */

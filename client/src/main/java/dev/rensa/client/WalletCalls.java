@@ -58,9 +58,23 @@ final class WalletCalls {
         return page(call, where.parameters(), "before", "received", Received::new);
     }
 
+    /**
+     * Marks the answer to a repeated order.
+     *
+     * @throws IllegalArgumentException if it has no id
+     */
+    static JsonObject accepted(JsonObject answer, boolean repeated) {
+        return answer.with("id", answer.text("id")).with("repeated", repeated ? true : null);
+    }
+
     static Duration hold(Duration left) {
         Duration rounded = left.compareTo(LONGEST_HOLD) < 0 ? left.plusMillis(500) : LONGEST_HOLD;
         return Duration.ofSeconds(rounded.toSeconds());
+    }
+
+    /** Asks the wallet to refuse a new name that looks like an existing one. Older wallets ignore it. */
+    static HttpCall withDistinctName(HttpCall call) {
+        return call.header("Prefer", "handling=strict, names=distinct");
     }
 
     Payment awaitFinal(Payment accepted, RetryPauses time) {
@@ -69,7 +83,8 @@ final class WalletCalls {
                 time,
                 payment -> payment.state().hasEnded(),
                 hold -> new Payment(
-                        http.json(HttpCall.get("transfers", accepted.id()).waitFor(hold))));
+                        http.json(HttpCall.get("transfers", accepted.id()).waitFor(hold))
+                                .with("repeated", accepted.isRepeated() ? true : null)));
         Payment payment = waited.last();
         if (payment.state().isUnpaid()) {
             throw new PaymentFailedException(payment);
@@ -84,8 +99,9 @@ final class WalletCalls {
         progress.accept(accepted);
         Waited<PayoutSummary> waited = await(accepted, time, payout -> payout.openLines() == 0, hold -> {
             // Short holds let the caller show progress.
-            PayoutSummary payout =
+            PayoutSummary now =
                     payout(accepted.walletId(), accepted.id(), Collections.min(List.of(hold, Duration.ofSeconds(1))));
+            PayoutSummary payout = new PayoutSummary(now.json().with("repeated", accepted.isRepeated() ? true : null));
             progress.accept(payout);
             return payout;
         });

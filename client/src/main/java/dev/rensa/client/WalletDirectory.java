@@ -31,8 +31,22 @@ public final class WalletDirectory {
      * only a backup of the service holds the keys. It needs the role admin.
      */
     public RensaWallet create(NewWallet wallet) {
+        return wallet(calls.http.json(creation(wallet)));
+    }
+
+    /**
+     * The same for names that a person has typed.
+     *
+     * @throws RefusalException with the code {@code name-taken} if its label or reference looks like the name of
+     *     another wallet or of a contact. Wallets with references may have the same label
+     */
+    public RensaWallet createDistinct(NewWallet wallet) {
+        return wallet(calls.http.json(WalletCalls.withDistinctName(creation(wallet))));
+    }
+
+    private static HttpCall creation(NewWallet wallet) {
         HttpCall call = HttpCall.of("POST", "wallets").body(wallet.json());
-        return wallet(calls.http.json(wallet.json().has("reference") ? call.repeatable() : call));
+        return wallet.json().has("reference") ? call.repeatable() : call;
     }
 
     /**

@@ -7,6 +7,7 @@ import static dev.rensa.client.ScriptedWallet.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpHandler;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.error.ApprovalPendingException;
 import dev.rensa.client.error.NotFinalException;
@@ -58,6 +59,32 @@ class SendingTest {
         assertThat(wallet.header("Prefer")).containsOnly("handling=strict");
         assertThat(wallet.header("X-Rensa-Api-Key")).containsOnly(ScriptedWallet.KEY);
         assertThat(order(rensa).idempotencyKey()).isNotEqualTo(order.idempotencyKey());
+    }
+
+    @Test
+    void shouldTellARepeatedOrderFromItsOwnSecondAttempt() {
+        HttpHandler replay = answer(202, "{'id':'p1','state':'requested'}", "Idempotency-Replayed", "true");
+
+        wallet.answers(problem(503, "busy"), replay, payment("final"));
+        assertThat(order.sendAndWait().isRepeated()).isTrue();
+
+        wallet.answers(LOST, replay, payment("final"));
+        assertThat(order.sendAndWait().isRepeated()).isFalse();
+    }
+
+    @Test
+    void shouldKeepNamesThatProxiesChangeOutOfThePath() {
+        wallet.answers(answer(200, "{}"));
+
+        rensa.contacts().saveDistinct("Mori;Osaka", "a", "");
+        rensa.contacts().delete("A/B");
+        rensa.contacts().save("Mori 2", "a", "");
+
+        assertThat(wallet.requests)
+                .extracting(ScriptedWallet.Request::line)
+                .containsExactly(
+                        "PUT /contacts?name=Mori%3BOsaka", "DELETE /contacts?name=A%2FB", "PUT /contacts/Mori%202");
+        assertThat(wallet.header("Prefer")).startsWith("handling=strict, names=distinct", "handling=strict");
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.DatedBalance;
 import dev.rensa.client.view.Held;
+import dev.rensa.client.view.HeldAssets;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -69,10 +70,8 @@ public final class BalanceCommand {
             table.row(Display.number(coins.value()), session.coinSymbol());
             result = result.with("balance", coins.mon()).with("coins", coins.toString());
         }
-        List<Held> holdings = (withAssets ? wallet.holdings() : List.<Held>of())
-                .stream()
-                        .filter(held -> only == null || held.symbol().equals(only.symbol()))
-                        .toList();
+        HeldAssets all = withAssets && only == null ? wallet.heldAssets() : new HeldAssets(JsonObject.EMPTY);
+        List<Held> holdings = only == null ? all.items() : wallet.holdings(only.symbol());
         for (Held held : holdings) {
             List<String> notes = notes(held);
             table.row(Display.number(held.quantity().value()), held.symbol(), notes.isEmpty() ? "" : notes.getFirst());
@@ -82,9 +81,15 @@ public final class BalanceCommand {
             table.row("0", only.symbol());
         }
         session.terminal()
-                .result(result.with("assets", holdings.stream().map(Held::json).toList()));
+                .result(result.with("assets", holdings.stream().map(Held::json).toList())
+                        .with("complete", all.isComplete()));
         session.terminal().say(NameBook.of(wallet) + " has");
         session.terminal().say(table);
+        if (!all.isComplete()) {
+            session.terminal()
+                    .say(
+                            "The wallet has more assets than this list shows. Name an asset after the wallet to see its amount.");
+        }
     }
 
     private static List<String> notes(Held held) {

@@ -38,7 +38,10 @@ public final class ContactCommands {
                 .ifPresent(old ->
                         session.terminal().confirm(name + " has the address " + old.address() + ". Replace it?"));
         session.terminal()
-                .result(session.rensa().contacts().save(name, address, note).json());
+                .result(session.rensa()
+                        .contacts()
+                        .saveDistinct(name, address, note)
+                        .json());
         session.terminal().say("Saved the contact " + name + ".");
     }
 
@@ -60,7 +63,7 @@ public final class ContactCommands {
                         "unknown-name",
                         "There is no contact '" + name + "'. "
                                 + session.terminal().command("contact list") + " shows the names."));
-        session.rensa().contacts().delete(name);
+        session.rensa().contacts().delete(contact.name());
         session.terminal().result(contact.json());
         session.terminal().say("Deleted the contact " + name + ", " + contact.address() + ".");
     }

@@ -48,9 +48,10 @@ public final class HistoryCommand {
         ZoneId zone = chosenZone == null ? ZoneId.systemDefault() : chosenZone;
         RensaWallet wallet = name == null ? null : session.names().wallet(name);
         Where where = period.limit(filters.where(session), session.today(zone), zone);
+        Where ofSent = period.isGiven() ? where.with("time", "block") : where;
         List<Payment> sent = filters.state == PaymentState.ORPHANED
                 ? List.of()
-                : listing.take((wallet == null ? session.rensa().payments().sent(where) : wallet.sent(where)).all());
+                : listing.take((wallet == null ? session.rensa().payments().sent(ofSent) : wallet.sent(ofSent)).all());
         List<Received> received = wallet != null && filters.permitReceived()
                 ? listing.take(wallet.received(where).all())
                 : List.of();

@@ -21,7 +21,8 @@ import java.util.List;
 record HistoryLine(JsonObject json, Instant time) {
 
     static HistoryLine of(Payment payment) {
-        return new HistoryLine(payment.json().with("direction", "sent"), payment.createdAt());
+        return new HistoryLine(
+                payment.json().with("direction", "sent"), payment.blockTime().orElseGet(payment::createdAt));
     }
 
     static HistoryLine of(Received payment) {
@@ -43,7 +44,7 @@ record HistoryLine(JsonObject json, Instant time) {
         return merged;
     }
 
-    /** Heights decide where they can, because the times come from different clocks. */
+    /** Heights decide where they can, because blocks can have the same time. */
     private boolean isAfter(HistoryLine other) {
         boolean bothMined = json.has("height") && other.json.has("height");
         return bothMined ? json.number("height") > other.json.number("height") : time.isAfter(other.time);

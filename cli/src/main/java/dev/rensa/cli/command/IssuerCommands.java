@@ -1,6 +1,7 @@
 package dev.rensa.cli.command;
 
 import dev.rensa.cli.session.ArgumentTypes;
+import dev.rensa.cli.session.Intent;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.Sending;
 import dev.rensa.cli.session.WalletSession;
@@ -113,6 +114,7 @@ public final class IssuerCommands {
                 ? Operation.reclaimAll(asset.symbol(), names.address(from), names.address(to))
                 : Operation.reclaim(part, names.address(from), names.address(to));
         RensaWallet issuer = sending.issuer(asset);
+        sending.session().intends(new Intent.Reclaim(asset.symbol()));
         Payment payment = sending.send(issuer.perform(reclaim).memo(memo).account(asset.issuerAccount()));
         String moved = payment.operations().stream()
                 .filter(operation -> operation.kind().equals("reclaim"))

@@ -1,6 +1,7 @@
 package dev.rensa.cli.command;
 
 import dev.rensa.cli.session.ArgumentTypes;
+import dev.rensa.cli.session.Intent;
 import dev.rensa.cli.session.Sending;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -59,6 +60,7 @@ public final class PayCommands {
                 ? session.quantity(Coins.of(amount))
                 : WalletSession.quantity(amount, session.asset(symbol));
         PaymentOrder order = isCoin ? payer.pay(Coins.of(amount), recipient) : payer.pay(quantity, recipient);
+        session.intends(new Intent.Spend(payer, isCoin ? null : quantity.asset()));
         sending.perform(order.memo(memo).account(account), from + " pays " + Display.amount(quantity) + " to " + to);
     }
 
@@ -91,11 +93,12 @@ public final class PayCommands {
                     ArgumentTypes.amount(words.get(index)), session.asset(words.get(index + 1))));
         }
         String address = session.names().address(shop);
-        PaymentOrder order = session.names()
-                .wallet(from)
-                .perform(amounts.stream()
-                        .map(amount -> Operation.redeem(amount, address))
-                        .toList());
+        RensaWallet payer = session.names().wallet(from);
+        session.intends(
+                new Intent.Spend(payer, amounts.size() == 1 ? amounts.getFirst().asset() : null));
+        PaymentOrder order = payer.perform(amounts.stream()
+                .map(amount -> Operation.redeem(amount, address))
+                .toList());
         String spent = amounts.stream().map(Display::amount).collect(Collectors.joining(" and "));
         sending.perform(order.memo(memo).account(account), from + " redeems " + spent + " at " + shop);
     }
@@ -123,6 +126,7 @@ public final class PayCommands {
                     "This network has no faucet, so nothing was done. Its coins come from their owner, with "
                             + session.terminal().command("pay") + ".");
         }
+        session.intends(new Intent.TestCoins());
         return Coins.of(amount);
     }
 }

@@ -9,6 +9,7 @@ import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.PaymentJournal;
 import dev.rensa.client.error.NotFinalException;
 import dev.rensa.client.error.PaymentFailedException;
+import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.Payment;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -63,7 +64,22 @@ public final class PaymentCommands {
         throw new CommandFailure(
                 ExitStatus.REFUSED,
                 "paid",
-                "The payment is final, so nothing can cancel it. Ask its recipient to pay it back.");
+                ("The payment is final, so nothing can cancel it. " + howToUndo(payment, session.terminal())).strip());
+    }
+
+    private static String howToUndo(Payment payment, Terminal terminal) {
+        String kind = payment.operations().stream()
+                .map(OperationDetails::kind)
+                .findFirst()
+                .orElse("transfer");
+        return switch (kind) {
+            case "transfer" -> "Ask its recipient to pay it back.";
+            case "redeem" -> "Only the issuer can give the amount back.";
+            case "issue", "reclaim" ->
+                "If the asset is controllable, " + terminal.command("reclaim") + " moves the amount.";
+            case "freeze" -> terminal.command("unfreeze") + " ends the freeze.";
+            default -> "";
+        };
     }
 
     private static Payment awaitFinal(Payment payment, int seconds, WalletSession session) {

@@ -1,6 +1,7 @@
 package dev.rensa.cli.command;
 
 import dev.rensa.cli.session.Explainer;
+import dev.rensa.cli.session.Intent;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.Sending;
 import dev.rensa.cli.session.WalletSession;
@@ -28,7 +29,6 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -115,6 +115,7 @@ public final class PayoutCommand {
                         rows.stream().map(row -> row.entry(asset)).toList())
                 .idempotencyKey(sending.key());
         order = issue && asset != null ? lastDay.issuing(order).account(asset.issuerAccount()) : order;
+        session.intends(new Intent.Payout(payer, asset == null ? null : asset.symbol(), issue));
         if (onlyPreview) {
             terminal.say(preview(rows, rows.size()));
             terminal.say("Nothing was paid. Without --preview, " + what + ".");
@@ -129,14 +130,11 @@ public final class PayoutCommand {
         }
         preview(rows, PREVIEW_LINES).lines().forEach(terminal::note);
         terminal.confirm(what + ". Go on?");
-        AtomicBoolean repeated = new AtomicBoolean();
-        PayoutSummary payout = send(order, payer, rows, sending, repeated);
+
+        PayoutSummary payout = send(order, payer, rows, sending);
         terminal.result(payout.json());
-        terminal.say((payout.finalLines() == payout.lines() ? "Final: " : "Accepted, not final yet: ") + what + ".");
+        sending.headline(payout.finalLines() == payout.lines(), what, payout.isRepeated() ? payout.createdAt() : null);
         terminal.say("  payout " + payout.id() + ", idempotency key " + payout.idempotencyKey());
-        if (repeated.get() || payout.isRepeated()) {
-            terminal.say("  This payout was requested before with the same key. Nothing was paid again.");
-        }
     }
 
     private RensaWallet payer(@Nullable Asset asset, Sending sending) {
@@ -214,14 +212,13 @@ public final class PayoutCommand {
         return rows.size() > limit ? table.row("…", "--preview shows all") : table;
     }
 
-    private static PayoutSummary send(
-            PayoutOrder order, RensaWallet payer, List<Row> rows, Sending sending, AtomicBoolean repeated) {
+    private static PayoutSummary send(PayoutOrder order, RensaWallet payer, List<Row> rows, Sending sending) {
         try {
             PayoutSummary payout = sending.guarded(progress -> sending.waits()
-                    ? order.sendAndWait(sending.timeout(), now -> {
-                        repeated.compareAndSet(false, now.isRepeated());
-                        progress.show(now.finalLines() + " of " + Display.count(now.lines(), "line") + " final");
-                    })
+                    ? order.sendAndWait(
+                            sending.timeout(),
+                            now -> progress.show(
+                                    now.finalLines() + " of " + Display.count(now.lines(), "line") + " final"))
                     : order.send());
             if (payout.openLines() == 0 && payout.unpaidLines() > 0) {
                 throw new PayoutIncompleteException(payout, null);

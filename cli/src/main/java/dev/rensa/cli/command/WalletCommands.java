@@ -5,6 +5,7 @@ import dev.rensa.cli.session.Sending;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
@@ -64,7 +65,7 @@ public final class WalletCommands {
         WalletSession session = sending.session();
         Terminal terminal = session.terminal();
         Coins coins = amount == null ? null : PayCommands.testCoins(amount, session);
-        boolean exists = !session.names().wallets(name).isEmpty();
+        boolean exists = hasWallet(name, session);
         RensaWallet wallet = exists ? session.names().wallet(name) : make(name, label, wordsFile, session);
         terminal.say(exists ? "The wallet " + name + " exists already." : "Created the wallet " + name + ".");
         terminal.say(new TextTable().row("address", wallet.address()));
@@ -85,17 +86,35 @@ public final class WalletCommands {
         terminal.result(result);
     }
 
+    /** Only a reference identifies the wallet of an earlier run. A label may be another customer's. */
+    private static boolean hasWallet(String name, WalletSession session) {
+        List<RensaWallet> found = session.names().wallets(name);
+        if (found.stream().anyMatch(wallet -> wallet.reference().equals(Optional.of(name)))) {
+            return true;
+        }
+        if (!found.isEmpty()) {
+            throw new CommandFailure(
+                    ExitStatus.REFUSED,
+                    "name-taken",
+                    "'" + name + "' already names another wallet, "
+                            + found.getFirst()
+                                    .reference()
+                                    .orElse(found.getFirst().id()) + ". Choose another name.");
+        }
+        return false;
+    }
+
     private static RensaWallet make(
             String name, @Nullable String label, @Nullable Path wordsFile, WalletSession session) {
         NewWallet request = request(name, label, session);
         if (wordsFile == null) {
-            return session.rensa().wallets().create(request);
+            return session.rensa().wallets().createDistinct(request);
         }
         // The words come only once, so their file must exist first.
         UserFiles.createSecret(wordsFile);
         Optional<String> words = Optional.empty();
         try {
-            RensaWallet wallet = session.rensa().wallets().create(request);
+            RensaWallet wallet = session.rensa().wallets().createDistinct(request);
             words = wallet.mnemonic();
             words.ifPresent(text -> UserFiles.write(wordsFile, (text + "\n").getBytes(StandardCharsets.UTF_8)));
             return wallet;
@@ -134,7 +153,7 @@ public final class WalletCommands {
         NewWallet request = request(name, null, session).mnemonic(words.strip());
         RensaWallet wallet = session.rensa()
                 .wallets()
-                .create(terminal.variable("RENSA_WORDS_PASSPHRASE")
+                .createDistinct(terminal.variable("RENSA_WORDS_PASSPHRASE")
                         .map(request::passphrase)
                         .orElse(request));
         terminal.result(wallet.json());

@@ -20,6 +20,9 @@ public final class ArgumentTypes {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,20}(\\.[0-9]{1,20})?");
 
+    /** Thousands in some countries, and three decimals in others. */
+    private static final Pattern EITHER = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
+
     private ArgumentTypes() {}
 
     /** Makes a command and its present subcommands use these readers. */
@@ -36,11 +39,16 @@ public final class ArgumentTypes {
         line.registerConverter(Integer.TYPE, ArgumentTypes::whole);
     }
 
-    /** A number above zero. A comma is refused, because it groups digits for some people and is the point for others. */
+    /** A number above zero. It refuses a comma or a point that groups digits for some people and not for others. */
     public static BigDecimal amount(String text) {
         if (text.matches("[0-9.]+(,[0-9.]+)+")) {
             throw CommandFailure.usage(
                     "'" + text + "' can be read in two ways. Write an amount without commas, such as 1000 or 1.5.");
+        }
+        if (EITHER.matcher(text).matches()) {
+            BigDecimal fraction = new BigDecimal(text).stripTrailingZeros();
+            throw CommandFailure.usage("'" + text + "' can be read in two ways. Write " + text.replace(".", "") + " or "
+                    + fraction.toPlainString() + (fraction.scale() == 3 ? "0." : "."));
         }
         if (!NUMBER.matcher(text).matches() || new BigDecimal(text).signum() == 0) {
             throw CommandFailure.usage("'" + text + "' is not an amount. Write a number above 0, such as 120 or 1.5.");

@@ -4,7 +4,6 @@ import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.client.amount.Coins;
 import dev.rensa.client.error.ApprovalPendingException;
 import dev.rensa.client.error.NotFinalException;
 import dev.rensa.client.error.PaymentFailedException;
@@ -17,13 +16,9 @@ import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentApproval;
 import dev.rensa.client.view.PayoutSummary;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Turns whatever ends a command into sentences with a way out, and an exit status. */
 public final class Explainer {
-
-    private static final Pattern MON = Pattern.compile("\\b([0-9]{1,18}) mon\\b");
 
     private final WalletSession session;
     private final Terminal terminal;
@@ -51,54 +46,18 @@ public final class Explainer {
     }
 
     private CommandFailure refused(RefusalException refusal) {
-        String detail = Display.sentence(plain(refusal.detail()));
+
         // Other answers with the code not-found are a node's, which the wallet passes on.
         if (Set.of("", "not-acceptable").contains(refusal.code())
-                || (refusal.status() == 404 && detail.contains("/q/openapi"))) {
+                || (refusal.status() == 404 && refusal.detail().contains("/q/openapi"))) {
             return new CommandFailure(
                     ExitStatus.USAGE,
                     "no-wallet",
                     session.url() + " is not a wallet service, or one that is too old for this command."
                             + " Check --wallet-url and RENSA_WALLET_URL.");
         }
-        String message = switch (refusal.code()) {
-            case "credentials-required" ->
-                "This wallet needs a key. Put it into the environment variable RENSA_API_KEY.";
-            case "credentials-refused" ->
-                "The wallet does not accept the key in RENSA_API_KEY."
-                        + " It is mistyped, revoked, or for another wallet service.";
-            case "idempotency-key-reused" ->
-                "This --idempotency-key belongs to a different request. Repeat that one unchanged, or choose a new key.";
-            default -> (detail + " " + wayOut(refusal.code())).strip();
-        };
         ExitStatus status = refusal.status() == 400 ? ExitStatus.USAGE : ExitStatus.REFUSED;
-        return new CommandFailure(status, refusal.code(), message);
-    }
-
-    /** The wallet writes for programmers: in mon, and with the names of fields and the positions of operations. */
-    private String plain(String detail) {
-        String text = detail.replaceFirst("^operation 0[^:]*: ", "")
-                .replaceFirst("the account's balance of \\d+ mon has only", "the account has only")
-                .replaceFirst(": 0 mon are reserved for open transfers", "")
-                .replaceAll("`(recipient|holder|address|memo|label|reference|mnemonic)`", "the $1");
-        return MON.matcher(text)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(Display.number(Coins.ofMon(Long.parseLong(found.group(1)))
-                                        .value()) + " " + session.coinName()));
-    }
-
-    private String wayOut(String code) {
-        return switch (code) {
-            case "insufficient-funds" -> terminal.command("balance WALLET") + " shows what a wallet has.";
-            case "account-frozen" -> "The issuer can end that with " + terminal.command("unfreeze") + ".";
-            case "not-member" -> "The issuer can change that with " + terminal.command("admit") + ".";
-            case "not-transferable" -> "Holders spend it with " + terminal.command("redeem") + ".";
-            case "not-controllable" -> "Only an asset that was created with --controllable permits this.";
-            case "symbol-taken" -> terminal.command("asset list") + " shows the symbols that are in use.";
-            case "role-missing", "key-limited" -> "Put another key into RENSA_API_KEY.";
-            case "unknown-transfer" -> terminal.command("history --ids") + " shows the ids.";
-            default -> "";
-        };
+        return new CommandFailure(status, refusal.code(), new RefusalAdvice(session, refusal).message());
     }
 
     private CommandFailure unavailable(WalletUnavailableException failure) {
@@ -124,7 +83,8 @@ public final class Explainer {
     }
 
     private CommandFailure notFinal(Payment payment) {
-        String what = "Payment " + payment.id() + " is " + payment.state().code() + ", but not final yet"
+        String what = repetition(payment) + "Payment " + payment.id() + " is "
+                + payment.state().code() + ", but not final yet"
                 + payment.reason().map(reason -> ": " + reason).orElse("") + ". ";
         return payment.idempotencyKey()
                 .map(key -> open("not-final", what, key))
@@ -136,7 +96,7 @@ public final class Explainer {
     }
 
     private static CommandFailure failed(Payment payment) {
-        String message = "Payment " + payment.id() + " ended unpaid: "
+        String message = repetition(payment) + "Payment " + payment.id() + " ended unpaid: "
                 + payment.reason().orElse(payment.state().code())
                 + ". A new attempt needs a new --idempotency-key, or none.";
         return new CommandFailure(
@@ -154,7 +114,8 @@ public final class Explainer {
     }
 
     private static CommandFailure incomplete(PayoutSummary payout) {
-        String what = "Of " + Display.count(payout.lines(), "line") + ", " + payout.finalLines() + " are paid, "
+        String what = (payout.isRepeated() ? Sending.repetition(payout.createdAt()) + " " : "") + "Of "
+                + Display.count(payout.lines(), "line") + ", " + payout.finalLines() + " are paid, "
                 + payout.unpaidLines() + " ended unpaid and " + payout.openLines() + " are open. ";
         CommandFailure failure = payout.openLines() > 0
                 ? open("not-final", what, payout.idempotencyKey())
@@ -163,6 +124,10 @@ public final class Explainer {
                         "payout-incomplete",
                         what + "Pay only the unpaid ones again, with a new --idempotency-key or none.");
         return failure.with("payout", payout.json());
+    }
+
+    private static String repetition(Payment payment) {
+        return payment.isRepeated() ? Sending.repetition(payment.createdAt()) + " " : "";
     }
 
     private static CommandFailure open(String code, String what, String key) {

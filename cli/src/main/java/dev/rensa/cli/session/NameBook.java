@@ -9,6 +9,7 @@ import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RefusalReason;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.view.SavedContact;
+import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public final class NameBook {
     public RensaWallet wallet(String name) {
         List<RensaWallet> found = wallets(name);
         if (found.size() > 1) {
-            throw ambiguous(name, found, Optional.empty());
+            throw ambiguous(name, found, List.of());
         }
         if (found.isEmpty() && (ADDRESS.matcher(name).matches() || contact(name).isPresent())) {
             throw new CommandFailure(
@@ -72,21 +73,34 @@ public final class NameBook {
             throw CommandFailure.usage("A name is empty. Check the variables of your script.");
         }
         WalletDirectory directory = session.rensa().wallets();
-        if (ID.matcher(name).matches()) {
-            try {
-                return List.of(directory.get(name));
-            } catch (RefusalException e) {
-                // A reference may look like an id.
-                if (e.reason() != RefusalReason.UNKNOWN_WALLET) {
-                    throw e;
-                }
-            }
-        }
-        return Stream.concat(directory.find(name).stream(), directory.labelled(name).items().stream())
-                .distinct()
-                .toList();
+        Stream<RensaWallet> named = spellings(name)
+                .flatMap(text ->
+                        Stream.concat(directory.find(text).stream(), directory.labelled(text).items().stream()));
+        return Stream.concat(withId(name, directory).stream(), named).distinct().toList();
     }
 
+    private static Optional<RensaWallet> withId(String name, WalletDirectory directory) {
+        try {
+            return ID.matcher(name).matches() ? Optional.of(directory.get(name)) : Optional.empty();
+        } catch (RefusalException e) {
+            // A reference may look like an id.
+            if (e.reason() != RefusalReason.UNKNOWN_WALLET) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Keyboards and files encode a letter such as é or が as one character or as two. */
+    private static Stream<String> spellings(String name) {
+        return Stream.of(
+                        name,
+                        Normalizer.normalize(name, Normalizer.Form.NFC),
+                        Normalizer.normalize(name, Normalizer.Form.NFD))
+                .distinct();
+    }
+
+    /** The contact with exactly this name. */
     public Optional<SavedContact> contact(String name) {
         return contacts().stream().filter(each -> each.name().equals(name)).findFirst();
     }
@@ -117,13 +131,15 @@ public final class NameBook {
 
     private String lookUp(String name) {
         List<RensaWallet> wallets = wallets(name);
-        Optional<SavedContact> contact = contact(name);
+        List<SavedContact> saved =
+                spellings(name).flatMap(text -> contact(text).stream()).toList();
         List<String> found = Stream.concat(
-                        wallets.stream().map(RensaWallet::address), contact.map(SavedContact::address).stream())
+                        wallets.stream().map(RensaWallet::address),
+                        saved.stream().map(SavedContact::address))
                 .distinct()
                 .toList();
         if (found.size() > 1) {
-            throw ambiguous(name, wallets, contact);
+            throw ambiguous(name, wallets, saved);
         }
         String address = found.stream().findFirst().orElseThrow(() -> unknown("wallet or contact", name));
         names.put(address, name);
@@ -137,10 +153,10 @@ public final class NameBook {
         return contacts;
     }
 
-    private static CommandFailure ambiguous(String name, List<RensaWallet> wallets, Optional<SavedContact> contact) {
+    private static CommandFailure ambiguous(String name, List<RensaWallet> wallets, List<SavedContact> saved) {
         TextTable table = new TextTable();
         wallets.stream().limit(MAX_LISTED).forEach(wallet -> table.row("wallet", wallet.id(), wallet.address()));
-        contact.ifPresent(found -> table.row("contact", found.name(), found.address()));
+        saved.forEach(found -> table.row("contact", found.name(), found.address()));
         return new CommandFailure(
                         ExitStatus.USAGE,
                         "ambiguous-name",

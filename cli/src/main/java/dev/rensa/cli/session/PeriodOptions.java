@@ -54,6 +54,11 @@ public final class PeriodOptions {
         return new Days(first, last);
     }
 
+    /** Whether the user has named a bound. */
+    public boolean isGiven() {
+        return month != null || from != null || to != null;
+    }
+
     /** Limits a list by the bounds that were given, without defaults. */
     public Where limit(Where where, LocalDate today, ZoneId zone) {
         if (month != null || (from != null && to != null)) {

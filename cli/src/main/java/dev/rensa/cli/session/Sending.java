@@ -13,6 +13,8 @@ import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.Payment;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -112,17 +114,38 @@ public final class Sending {
 
     public void tell(Payment payment, String what) {
         Terminal terminal = session.terminal();
+        headline(payment.isFinal(), what, payment.isRepeated() ? payment.createdAt() : null);
         if (payment.isFinal()) {
-            terminal.say("Final: " + what + ".");
             terminal.say(
                     "  payment " + payment.id() + ", block " + payment.height().orElse(0)
                             + (payment.fee().equals(Coins.ZERO)
                                     ? ""
                                     : ", fee " + Display.amount(session.quantity(payment.fee()))));
         } else {
-            terminal.say("Accepted, not final yet: " + what + ".");
+
             terminal.say("  " + terminal.command("payment wait " + payment.id()) + " waits for it.");
         }
+    }
+
+    /**
+     * Says how far a request is. A repetition begins differently, so that a cashier does not take it for a new sale.
+     *
+     * @param repeats the time of the earlier request, if this one only repeats it
+     */
+    public void headline(boolean isFinal, String what, @Nullable Instant repeats) {
+        Terminal terminal = session.terminal();
+        if (repeats == null) {
+            terminal.say((isFinal ? "Final: " : "Accepted, not final yet: ") + what + ".");
+        } else {
+            terminal.say(repetition(repeats) + " Nothing was paid again.");
+            terminal.say("  That request is " + (isFinal ? "final" : "accepted") + ": " + what + ".");
+        }
+    }
+
+    static String repetition(Instant earlier) {
+        ZoneId zone = ZoneId.systemDefault();
+        return "Repeated: this idempotency key was first used on " + Display.time(earlier, zone) + " ("
+                + Display.zone(zone) + ").";
     }
 
     /** Runs a call that may pay. If it is interrupted, for example by Ctrl+C, the user learns how to repeat it. */
@@ -143,9 +166,13 @@ public final class Sending {
         }
     }
 
+    /** One word for a shell. */
+    static String quoted(String text) {
+        return text.matches("[\\w.:/-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
     static String howToRepeat(String key) {
-        String word = key.matches("[\\w.:/-]+") ? key : "'" + key.replace("'", "'\\''") + "'";
-        return "It may still be carried out: repeat the command with --idempotency-key " + word
+        return "It may still be carried out: repeat the command with --idempotency-key " + quoted(key)
                 + ", and it happens only once.";
     }
 }

@@ -45,6 +45,7 @@ public final class WalletSession {
     private final NameBook names = new NameBook(this);
     private @Nullable Rensa rensa;
     private @Nullable ServiceStatus status;
+    private Intent intent = new Intent.Other();
 
     public WalletSession(Terminal terminal) {
         this.terminal = terminal;
@@ -56,6 +57,15 @@ public final class WalletSession {
 
     public NameBook names() {
         return names;
+    }
+
+    /** Notes what the command is about to send. */
+    public void intends(Intent next) {
+        intent = next;
+    }
+
+    Intent intent() {
+        return intent;
     }
 
     public Rensa rensa() {
@@ -104,6 +114,11 @@ public final class WalletSession {
     /** The coin's symbol if it is known, without a call that could fail. */
     String coinName() {
         return status == null ? "coins" : coinSymbol();
+    }
+
+    /** Whether the network is known to have a faucet, without a call that could fail. */
+    boolean knowsFaucet() {
+        return status != null && status.hasFaucet();
     }
 
     /** Whether an argument means the coin: it is absent, or the coin's symbol. */

@@ -1,5 +1,6 @@
 package dev.rensa.client.error;
 
+import dev.rensa.client.json.JsonObject;
 import java.util.OptionalInt;
 
 /** The wallet refused a request, and changed nothing. The same request would be refused again. */
@@ -10,6 +11,7 @@ public final class RefusalException extends RensaException {
     private final String code;
     private final String detail;
     private final int operation;
+    private final String document;
 
     /**
      * Creates one from a problem document.
@@ -17,11 +19,30 @@ public final class RefusalException extends RensaException {
      * @param operation position of the operation that caused it, or -1
      */
     public RefusalException(int status, String code, String detail, int operation) {
+        this(status, code, detail, operation, JsonObject.EMPTY);
+    }
+
+    /**
+     * Creates one from a whole problem document.
+     *
+     * @throws IllegalArgumentException if it has no code
+     */
+    public RefusalException(int status, JsonObject problem) {
+        this(
+                status,
+                problem.text("code"),
+                problem.findText("detail").orElse(problem.text("code")),
+                problem.has("operation") ? problem.integer("operation") : -1,
+                problem);
+    }
+
+    private RefusalException(int status, String code, String detail, int operation, JsonObject problem) {
         super(detail + " (" + (code.isEmpty() ? "HTTP " + status : code) + ")", null);
         this.status = status;
         this.code = code;
         this.detail = detail;
         this.operation = operation;
+        this.document = problem.toJson();
     }
 
     /** The cause as a constant; {@link RefusalReason#OTHER} for codes without one. */
@@ -47,5 +68,10 @@ public final class RefusalException extends RensaException {
     /** The HTTP status. */
     public int status() {
         return status;
+    }
+
+    /** The whole problem document, with optional fields such as {@code neededMon} and {@code availableMon}. */
+    public JsonObject json() {
+        return JsonObject.parse(document);
     }
 }

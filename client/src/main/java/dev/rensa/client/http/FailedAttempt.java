@@ -105,10 +105,7 @@ final class FailedAttempt extends Exception {
 
     private static RefusalException problem(int status, byte[] body) {
         try {
-            JsonObject problem = JsonObject.parse(new String(body, StandardCharsets.UTF_8));
-            String code = problem.text("code");
-            int operation = problem.has("operation") ? problem.integer("operation") : -1;
-            return new RefusalException(status, code, problem.findText("detail").orElse(code), operation);
+            return new RefusalException(status, JsonObject.parse(new String(body, StandardCharsets.UTF_8)));
         } catch (IllegalArgumentException e) {
             return new RefusalException(status, "", "the answer is not from a Rensa wallet", -1);
         }

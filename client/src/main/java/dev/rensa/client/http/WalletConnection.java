@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -108,25 +107,32 @@ public final class WalletConnection implements AutoCloseable {
 
     /** The same. The reader also learns whether the wallet had accepted the call before this client first sent it. */
     public <T> T send(HttpCall call, BiFunction<JsonObject, Boolean, T> reader) {
-        AtomicInteger attempts = new AtomicInteger();
+        AtomicBoolean mayHaveArrived = new AtomicBoolean();
         return repeat(call, () -> {
-            boolean isFirst = attempts.incrementAndGet() == 1;
-            AtomicBoolean replayed = new AtomicBoolean();
-            byte[] body = exchange(
-                    call,
-                    HttpResponse.BodySubscribers.ofByteArray(),
-                    headers -> replayed.set(
-                            headers.allValues("Idempotency-Replayed").contains("true")));
             try {
-                return reader.apply(
-                        body.length == 0
-                                ? JsonObject.EMPTY
-                                : JsonObject.parse(new String(body, StandardCharsets.UTF_8)),
-                        isFirst && replayed.get());
-            } catch (IllegalArgumentException e) {
-                throw FailedAttempt.unreadable(base, e);
+                return read(call, (json, replayed) -> reader.apply(json, replayed && !mayHaveArrived.get()));
+            } catch (FailedAttempt failure) {
+                // The wallet may then replay this client's own attempt.
+                mayHaveArrived.compareAndSet(false, failure.uncertain);
+                throw failure;
             }
         });
+    }
+
+    private <T> T read(HttpCall call, BiFunction<JsonObject, Boolean, T> reader) throws FailedAttempt {
+        AtomicBoolean replayed = new AtomicBoolean();
+        byte[] body = exchange(
+                call,
+                HttpResponse.BodySubscribers.ofByteArray(),
+                headers ->
+                        replayed.set(headers.allValues("Idempotency-Replayed").contains("true")));
+        try {
+            return reader.apply(
+                    body.length == 0 ? JsonObject.EMPTY : JsonObject.parse(new String(body, StandardCharsets.UTF_8)),
+                    replayed.get());
+        } catch (IllegalArgumentException e) {
+            throw FailedAttempt.unreadable(base, e);
+        }
     }
 
     /** Sends a call and returns its body unchanged. It fails like {@link #json}. */

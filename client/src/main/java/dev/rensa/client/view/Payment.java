@@ -93,4 +93,18 @@ public record Payment(JsonObject json) {
     public Instant createdAt() {
         return json.instant("createdAtMillis");
     }
+
+    /** The time of its block. Only lists of payments and {@code PaymentJournal.get} tell it. */
+    public Optional<Instant> blockTime() {
+        return json.has("blockAtMillis") ? Optional.of(json.instant("blockAtMillis")) : Optional.empty();
+    }
+
+    /**
+     * Whether the order only repeated an earlier one with the same key, so that nothing new was paid. {@link
+     * #createdAt()} is the time of the earlier one. Only the result of an order tells, and not after a lost answer,
+     * because the wallet may then replay the order's own first attempt.
+     */
+    public boolean isRepeated() {
+        return json.has("repeated");
+    }
 }

@@ -29,7 +29,7 @@ public record PayoutSummary(JsonObject json) {
         return json.text("idempotencyKey");
     }
 
-    /** Whether the wallet had accepted it earlier. Only the first answer to an order tells. */
+    /** Whether the wallet had accepted it earlier. Only the results of an order tell. See {@link Payment#isRepeated()}. */
     public boolean isRepeated() {
         return json.has("repeated");
     }
