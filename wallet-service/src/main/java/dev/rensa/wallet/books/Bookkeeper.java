@@ -3,7 +3,6 @@ package dev.rensa.wallet.books;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.block.Block;
-import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.service.database.DatabaseException;
@@ -12,19 +11,18 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.RunOfBlocks;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.writer.FailureLog;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -38,6 +36,9 @@ public final class Bookkeeper {
     private static final int MAX_BLOCKS_PER_STEP = 200;
 
     private static final int ENOUGH_TRANSACTIONS = 2_000;
+
+    private static final RunOfBlocks.Reader READER = new RunOfBlocks.Reader(
+            run -> run.count() >= MAX_BLOCKS_PER_STEP || run.transactions() >= ENOUGH_TRANSACTIONS, () -> {});
 
     /** Each account costs a request to a node. */
     private static final int MAX_CHECKS_PER_STEP = 100;
@@ -138,16 +139,16 @@ public final class Bookkeeper {
         BookBlock tip = progress.tip();
         Optional<List<Block>> recent = nodes.trackedBlocks().between(tip.hash(), followed.hash());
         if (recent.isPresent() && tip.height() >= 0) {
-            Iterator<Block> blocks = recent.get().iterator();
-            Batch batch = collect(network, _ -> Optional.of(blocks.next()), tip, followed.height(), false);
+            Batch batch = collect(network, tip, READER.firstOf(recent.get()), false);
             store.append(progress, batch.blocks(), batch.postings());
             return true;
         }
-        if (!has(chain, followed.height(), followed.hash())) {
+        if (!chain.has(followed)) {
             return false;
         }
         if (tip.height() > followed.height() || !has(chain, tip)) {
-            store.rewind(progress, fork(chain, Math.min(tip.height(), followed.height())));
+            long highest = Math.min(tip.height(), followed.height());
+            store.rewind(progress, chain.fork(store.blockUpTo(0), highest, store::blockUpTo));
             return true;
         }
         try {
@@ -168,24 +169,6 @@ public final class Bookkeeper {
             store.skipTo(progress, tip.then(block.orElseThrow(() -> e)));
         }
         return true;
-    }
-
-    /** The highest stored block up to a height that the chain has. */
-    private BookBlock fork(CanonicalChain chain, long highest) {
-        BookBlock fork = store.blockUpTo(0);
-        long low = 0;
-        long high = highest;
-        while (low < high) {
-            long middle = low + (high - low + 1) / 2;
-            BookBlock block = store.blockUpTo(middle);
-            if (block.height() <= low || has(chain, block)) {
-                fork = block;
-                low = middle;
-            } else {
-                high = block.height() - 1;
-            }
-        }
-        return fork;
     }
 
     /** Asks the node which new accounts were never used. They need no search. */
@@ -252,26 +235,17 @@ public final class Bookkeeper {
                     ? new Batch(List.of(first), covered(BlockPostings.of(genesis), inSearch))
                     : new Batch(List.of(), List.of());
         }
-        return collect(network, height -> chain.block(height, lastHeight), after, lastHeight, inSearch);
+        return collect(network, after, READER.after(chain, after, lastHeight), inSearch);
     }
 
-    private Batch collect(
-            Network network, LongFunction<Optional<Block>> source, BookBlock after, long lastHeight, boolean inSearch) {
+    private Batch collect(Network network, BookBlock after, List<Block> run, boolean inSearch) {
         List<BookBlock> blocks = new ArrayList<>();
         List<Posting> postings = new ArrayList<>();
         BookBlock last = after;
-        int transactions = 0;
-        while (last.height() < lastHeight
-                && blocks.size() < MAX_BLOCKS_PER_STEP
-                && transactions < ENOUGH_TRANSACTIONS) {
-            Block block = source.apply(last.height() + 1).orElse(null);
-            if (block == null || !block.header().parent().equals(last.hash())) {
-                break;
-            }
+        for (Block block : run) {
             last = last.then(block);
             blocks.add(last);
             postings.addAll(BlockPostings.of(block, network.subsidyAt(block.height())));
-            transactions += block.transactions().size();
         }
         return new Batch(blocks, covered(postings.stream(), inSearch));
     }
@@ -288,10 +262,6 @@ public final class Bookkeeper {
     }
 
     private static boolean has(CanonicalChain chain, BookBlock block) {
-        return block.height() < 0 || has(chain, block.height(), block.hash());
-    }
-
-    private static boolean has(CanonicalChain chain, long height, BlockHash hash) {
-        return chain.hashAt(height).filter(hash::equals).isPresent();
+        return block.height() < 0 || chain.has(block);
     }
 }

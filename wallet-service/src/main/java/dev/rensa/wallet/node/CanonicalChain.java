@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Reads the chain from the best node, and old blocks that it lacks from other nodes. A node that joined from a snapshot
@@ -96,6 +97,37 @@ public final class CanonicalChain {
         return best.hashAt(height);
     }
 
+    /** Whether the block is on the canonical chain. Nodes keep the hashes of blocks that they lack. */
+    public boolean has(KnownBlock block) {
+        return isCanonical(block.height(), block.hash());
+    }
+
+    /**
+     * Finds the fork: the highest of a reader's blocks that is on the canonical chain. It asks for the highest block
+     * first, which is usually the answer, and then searches by halves.
+     *
+     * @param shared a block that the chain is known to have; the answer if it has no higher one
+     * @param highest blocks above this height are left out
+     * @param knownUpTo the reader's highest block up to a height. Its blocks are of one chain, and may have gaps
+     */
+    public <B extends KnownBlock> B fork(B shared, long highest, LongFunction<B> knownUpTo) {
+        B fork = shared;
+        long low = shared.height();
+        long high = highest;
+        for (long asked = high; low < high; asked = low + (high - low + 1) / 2) {
+            B block = knownUpTo.apply(asked);
+            if (block.height() <= low) {
+                low = asked;
+            } else if (has(block)) {
+                fork = block;
+                low = asked;
+            } else {
+                high = block.height() - 1;
+            }
+        }
+        return fork;
+    }
+
     /**
      * The canonical block at a height, empty above the tip.
      *
@@ -110,10 +142,10 @@ public final class CanonicalChain {
     }
 
     /**
-     * The same for a reader that goes on block by block up to a height. Small blocks are fetched in pages, because a
+     * The same for a {@link RunOfBlocks}, which goes on block by block up to a height. Small blocks are fetched in pages, because a
      * fast chain has millions of them. The caller checks that they link, as it does for single blocks.
      */
-    public Optional<Block> block(long height, long lastHeight) {
+    Optional<Block> block(long height, long lastHeight) {
         if (ahead.isEmpty() || ahead.getFirst().height() != height) {
             ahead.clear();
             int limit = Math.clamp(Math.min(lastHeight - height + 1, PAGE_BYTES / lastBytes), 1, MAX_PAGE_BLOCKS);

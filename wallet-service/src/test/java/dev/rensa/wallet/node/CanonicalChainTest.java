@@ -12,8 +12,12 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.transfer.FollowedBlock;
 import java.time.Clock;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +55,41 @@ class CanonicalChainTest {
         assertThat(reader.block(10)).contains(chain.block(10).orElseThrow());
         assertThat(reader.block(11)).contains(chain.block(11).orElseThrow());
         assertThat(reader.block(16)).isEmpty();
+    }
+
+    @Test
+    void shouldFindTheForkAtEveryDepthAmongBlocksWithGaps() {
+        List<Block> before = chain.blocks();
+        for (int step = 1; step <= 4; step++) {
+            NavigableMap<Long, FollowedBlock> known = new TreeMap<>();
+            for (int height = 0; height <= 15; height += step) {
+                known.put(
+                        (long) height,
+                        new FollowedBlock(height, before.get(height).hash()));
+            }
+            for (int depth = 0; depth <= 15; depth++) {
+                chain.recall(before);
+                chain.reorganise(depth);
+
+                FollowedBlock fork = new CanonicalChain(joined, List.of())
+                        .fork(
+                                known.firstEntry().getValue(),
+                                16,
+                                height -> known.floorEntry(height).getValue());
+
+                assertThat(fork).isEqualTo(known.floorEntry(15L - depth).getValue());
+            }
+        }
+    }
+
+    @Test
+    void shouldAskOnceIfTheChainHasOnlyGrown() {
+        LongFunction<FollowedBlock> known = height ->
+                new FollowedBlock(height, chain.block(height).orElseThrow().hash());
+
+        assertThat(new CanonicalChain(full, List.of()).fork(known.apply(0), 13, known))
+                .isEqualTo(known.apply(13));
+        assertThat(full.requests()).isEqualTo(1);
     }
 
     @Test

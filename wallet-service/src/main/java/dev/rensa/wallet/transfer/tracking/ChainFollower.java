@@ -7,6 +7,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.RunOfBlocks;
 import dev.rensa.wallet.node.TrackedBlocks;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.IncomeReader;
@@ -51,7 +52,7 @@ final class ChainFollower {
     private final ReceivedStore received;
 
     private final int confirmations;
-    private final ProgressMonitor monitor;
+    private final RunOfBlocks.Reader reader;
 
     private final FollowedChain recorded;
     private final NavigableMap<Long, BlockHash> followed;
@@ -94,7 +95,7 @@ final class ChainFollower {
         this.isQuorum = network.isQuorum();
 
         this.confirmations = confirmations;
-        this.monitor = monitor;
+        this.reader = new RunOfBlocks.Reader(run -> run.count() >= MAX_BLOCKS_PER_COMMIT, monitor::report);
         IncomeReader incomes =
                 new IncomeReader(network.hash(), network::subsidyAt, assets::definition, received, monitor::report);
         this.recorded = new FollowedChain(network.hash(), store, reconciliation, writer, incomes, confirmations);
@@ -289,50 +290,26 @@ final class ChainFollower {
 
     private void connect(CanonicalChain chain, FollowedBlock shared, long tipHeight, BigInteger tipWork) {
         BigInteger work = recorded.bestWork().max(tipWork);
-        long fork = shared.height();
-        FollowedBlock disconnectFrom = shared;
-        BlockHash parent = shared.hash();
-        long target = Math.min(tipHeight, fork + MAX_BLOCKS_PER_ROUND);
-        List<FollowedBlock> connected = new ArrayList<>();
-        List<Block> blocks = new ArrayList<>();
-        for (long height = fork + 1; height <= target; height++) {
-            monitor.report();
-            Optional<Block> block = read(chain, height, fork, target);
-            if (block.isEmpty() || !block.get().header().parent().equals(parent)) {
-                // The chain changed during the read. The next round handles the change.
-                break;
+        long target = Math.min(tipHeight, shared.height() + MAX_BLOCKS_PER_ROUND);
+        FollowedBlock last = shared;
+        List<Block> blocks = reader.after(chain, shared, target);
+        while (!blocks.isEmpty()) {
+            blocks.forEach(recent::add);
+            dated = DatedBlock.of(blocks.getLast());
+            List<FollowedBlock> connected = blocks.stream()
+                    .map(block -> new FollowedBlock(block.height(), block.hash()))
+                    .toList();
+            if (!recorded.commit(last, connected, blocks, work) || blocks.size() < MAX_BLOCKS_PER_COMMIT) {
+                // The next round handles whatever has ended a run early.
+                return;
             }
-            parent = block.get().hash();
-            blocks.add(block.get());
-            recent.add(block.get());
-            dated = DatedBlock.of(block.get());
-            connected.add(new FollowedBlock(height, parent));
-            if (connected.size() == MAX_BLOCKS_PER_COMMIT) {
-                if (!recorded.commit(disconnectFrom, connected, blocks, work)) {
-                    return;
-                }
-                disconnectFrom = connected.getLast();
-                connected.clear();
-                blocks.clear();
+            last = connected.getLast();
+            try {
+                blocks = reader.after(chain, last, target);
+            } catch (UnknownHistoryException e) {
+                // The caller would skip from the fork, and so abandon the blocks that were just connected.
+                return;
             }
-        }
-        if (!connected.isEmpty()) {
-            recorded.commit(disconnectFrom, connected, blocks, work);
-        }
-    }
-
-    /**
-     * Reads a block to connect. A block that no node has matters only directly above the fork, so that blocks already
-     * read are connected first.
-     */
-    private static Optional<Block> read(CanonicalChain chain, long height, long fork, long target) {
-        try {
-            return chain.block(height, target);
-        } catch (UnknownHistoryException e) {
-            if (height == fork + 1) {
-                throw e;
-            }
-            return Optional.empty();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.RunOfBlocks;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.IncomeReader;
@@ -13,7 +14,6 @@ import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ final class HistorySearch {
     private final ReceivedStore received;
     private final TransferWriter writer;
     private final int confirmations;
-    private final ProgressMonitor monitor;
+    private final RunOfBlocks.Reader reader;
     private final IncomeReader incomes;
 
     /** The request whose missing blocks are left for later; 0 for none, as requests count from 1. */
@@ -58,7 +58,8 @@ final class HistorySearch {
         this.received = received;
         this.writer = writer;
         this.confirmations = confirmations;
-        this.monitor = monitor;
+        this.reader = new RunOfBlocks.Reader(
+                run -> run.count() >= MAX_BLOCKS_PER_ROUND && run.bytes() >= MAX_SMALL_BYTES, monitor::report);
         this.incomes =
                 new IncomeReader(network.hash(), network::subsidyAt, assets::definition, received, monitor::report);
     }
@@ -108,24 +109,13 @@ final class HistorySearch {
         });
     }
 
-    /** Some blocks from a height on; empty while the chain is being reorganised. */
+    /** Some blocks from a height on; empty until the follower has caught up with a reorganisation. */
     private Optional<List<Block>> read(CanonicalChain chain, ChainFollower follower, long from, long end) {
         long last = Math.min(end, from + (network.isQuorum() ? MAX_SMALL_BLOCKS : MAX_BLOCKS_PER_ROUND) - 1);
-        List<Block> blocks = new ArrayList<>();
-        long bytes = 0;
-        for (long height = from;
-                height <= last && (blocks.size() < MAX_BLOCKS_PER_ROUND || bytes < MAX_SMALL_BYTES);
-                height++) {
-            monitor.report();
-            Optional<Block> block = chain.block(height, last);
-            if (block.isEmpty() || follower.contradicts(block.get())) {
-                // Retried after the follower has caught up.
-                return Optional.empty();
-            }
-            blocks.add(block.get());
-            bytes += block.get().size();
-        }
-        return Optional.of(blocks);
+        List<Block> blocks = reader.from(chain, from, last);
+        boolean hasChanged =
+                (blocks.isEmpty() && from <= last) || blocks.stream().anyMatch(follower::contradicts);
+        return hasChanged ? Optional.empty() : Optional.of(blocks);
     }
 
     private void apply(List<Block> blocks, ChainFollower follower, SearchProgress progress) {
