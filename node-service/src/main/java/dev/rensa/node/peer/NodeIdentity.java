@@ -5,8 +5,8 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Signature;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -135,7 +135,7 @@ public final class NodeIdentity {
     }
 
     /** Signs a vote of this node as a validator. */
-    public Vote vote(Statement statement, BlockHash networkHash) {
+    public Vote vote(VoteStatement statement, BlockHash networkHash) {
         return Vote.sign(statement, networkHash, key);
     }
 

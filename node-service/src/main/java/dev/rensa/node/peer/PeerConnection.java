@@ -9,7 +9,6 @@ import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.node.peer.tls.TlsFailures;
-import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Context;
@@ -22,11 +21,11 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection. Incoming bytes are split into frames on the connection's event loop, decoded in order on shared
- * threads, and delivered to the writer. Mutable state belongs to the event loop unless said otherwise; the methods of
- * {@link PeerLink} may be called from any thread.
+ * One TCP connection: its handshake, its liveness and its end. Incoming bytes are split into frames on the connection's
+ * event loop, and {@link MessageDelivery} takes these to the writer. Mutable state belongs to the event loop unless said
+ * otherwise; the methods of {@link PeerLink} may be called from any thread.
  */
-final class PeerConnection implements PeerLink {
+final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
 
     /** How long a closing connection waits for the peer to read, including the goodbye. It is then cut. */
     private static final long GOODBYE_MILLIS = 500;
@@ -48,8 +47,7 @@ final class PeerConnection implements PeerLink {
     private final InboundFrames inboundFrames;
     private final OutgoingQueue outgoing;
     private final PendingRequests requests = new PendingRequests();
-    private final WorkGate gate;
-    private final SerialQueue decoding;
+    private final MessageDelivery delivery;
     private final Heartbeat heartbeat;
     private final ReadPace pace;
     private final CompletableFuture<DialOutcome> decided = new CompletableFuture<>();
@@ -59,9 +57,6 @@ final class PeerConnection implements PeerLink {
     private long livenessTimer = -1;
 
     private final CloseReason closeReason = new CloseReason();
-
-    /** Set when messages in flight must no longer be delivered. */
-    private volatile boolean deliveryEnded;
 
     private volatile long bytesIn;
     private volatile @Nullable PeerInfo info;
@@ -77,16 +72,10 @@ final class PeerConnection implements PeerLink {
         this.dialed = purpose != ConnectionPurpose.ACCEPTED;
         this.remoteAddress = ConnectionScope.addressOf(socket);
         PeerLimits limits = scope.limits();
-        this.decoding = new SerialQueue(scope.decoders());
         this.outgoing = new OutgoingQueue(socket, limits.writeQueueBytes(), scope.sendBudget(), scope.traffic());
         this.inboundFrames =
                 new InboundFrames(socket, context, scope, requests, closeReason, this::receive, this::misbehaved);
-        this.gate = new WorkGate(
-                limits.workPerSecond(),
-                outgoing::hasRoom,
-                System::nanoTime,
-                // An event loop must not wait for the writer.
-                task -> scope.vertx().setTimer(WorkGate.RETRY_MILLIS, _ -> decoding.execute(task)));
+        this.delivery = new MessageDelivery(scope, requests, outgoing::hasRoom, this);
         this.heartbeat = new Heartbeat(limits, scope.clock());
         this.pace = new ReadPace((long) (limits.silenceMillis() * NANOS_PER_MILLI / CROWDED_PART), System.nanoTime());
         this.handshake = scope.handshake(this, purpose, remoteAddress, binding);
@@ -187,7 +176,7 @@ final class PeerConnection implements PeerLink {
 
     @Override
     public void disconnect(Rejection rejection) {
-        deliveryEnded = true;
+        delivery.end();
         close(rejection);
     }
 
@@ -202,7 +191,7 @@ final class PeerConnection implements PeerLink {
 
     /** Stops delivering messages. Called on the writer thread when the disconnect is reported. */
     void endDelivery() {
-        deliveryEnded = true;
+        delivery.end();
     }
 
     private void onBytes(Buffer buffer) {
@@ -231,7 +220,7 @@ final class PeerConnection implements PeerLink {
             frame.done();
             beat(MessageCodec.decode(frame.payload()));
         } else {
-            decoding.execute(() -> decode(frame));
+            delivery.accept(frame);
         }
     }
 
@@ -278,46 +267,20 @@ final class PeerConnection implements PeerLink {
         decide(new DialOutcome.Connected(key()));
     }
 
-    /** Runs on a decoder's thread, one frame of this connection after another. */
-    private void decode(InboundFrames.Incoming frame) {
-        if (deliveryEnded) {
-            frame.done();
-            return;
-        }
-        try {
-            Message message = MessageCodec.decode(frame.payload());
-            if (frame.type() == FrameType.GOODBYE) {
-                frame.done();
-                Rejection said = closeReason.farewell(message);
-                context.runOnContext(_ -> closeSilently(said));
-            } else {
-                requests.received(message);
-                WorkGate.Work work = new WorkGate.Work(
-                        frame.type().cost().of(frame.payload().length),
-                        () -> scope.links().tell(() -> deliver(message, frame::done)),
-                        frame::done);
-                if (frame.type().isRequest()) {
-                    gate.ask(work);
-                } else {
-                    gate.tell(work);
-                }
-            }
-        } catch (MalformedException e) {
-            deliveryEnded = true;
-            frame.done();
-            context.runOnContext(_ -> misbehaved(e.rejection()));
-        }
+    @Override
+    public void received(Message message) {
+        scope.events().received(this, message);
     }
 
-    /** Runs on the writer thread. */
-    private void deliver(Message message, Runnable done) {
-        try {
-            if (!deliveryEnded) {
-                scope.events().received(this, message);
-            }
-        } finally {
-            done.run();
-        }
+    @Override
+    public void saidGoodbye(Message goodbye) {
+        Rejection said = closeReason.farewell(goodbye);
+        context.runOnContext(_ -> closeSilently(said));
+    }
+
+    @Override
+    public void sentMalformed(Rejection rejection) {
+        context.runOnContext(_ -> misbehaved(rejection));
     }
 
     private void checkLiveness() {
@@ -392,12 +355,8 @@ final class PeerConnection implements PeerLink {
         scope.vertx().cancelTimer(livenessTimer);
         decide(new DialOutcome.Refused(closeReason.why(), handshake.provenKey()));
         if (info != null) {
-            // Report the disconnect after the messages received before it. Work that still waits for the rate limit is
-            // dropped, because it would no longer count against any peer's rate.
-            decoding.execute(() -> {
-                gate.close();
-                scope.links().remove(this, closeReason.why());
-            });
+            // The disconnect is reported after the messages that were received before it.
+            delivery.closeThen(() -> scope.links().remove(this, closeReason.why()));
         }
         ended.complete(null);
     }
