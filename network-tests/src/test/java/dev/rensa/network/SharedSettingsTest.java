@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SharedSettingsTest {
 
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
+    private static final Pattern INLINING = Pattern.compile("-XX:[+-]?\\w*Inlin\\w*(=\\w+)?");
 
     @ParameterizedTest
     @ValueSource(strings = {"node", "wallet", "explorer"})
@@ -26,5 +30,26 @@ class SharedSettingsTest {
 
         assertThat(settings.getProperty("quarkus.log.console.format")).startsWith("%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} ");
         assertThat(settings.getProperty("quarkus.log.console.filter")).isEqualTo("printable");
+    }
+
+    /** The benchmarks start the services through {@code Packaging}, so their figures hold only while all agree. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "node-service/src/main/resources/application.properties",
+                "wallet-service/src/main/resources/application.properties",
+                "explorer-service/src/main/resources/application.properties",
+                "network-tests/src/main/java/dev/rensa/network/cluster/Packaging.java"
+            })
+    void shouldLimitInliningAsTheLocalNetworkDoes(String file) throws IOException {
+        assertThat(inliningOptions(file)).isNotEmpty().isEqualTo(inliningOptions("scripts/process.sh"));
+    }
+
+    private static List<String> inliningOptions(String file) throws IOException {
+        return INLINING.matcher(Files.readString(ROOT.resolve(file)))
+                .results()
+                .map(MatchResult::group)
+                .sorted()
+                .toList();
     }
 }

@@ -101,11 +101,6 @@ public record AssetBody(
                 : OptionalInt.of(FIXED_BYTES + length);
     }
 
-    /** Bytes of the signed transaction. */
-    public int signedSize() {
-        return FIXED_BYTES + operations.stream().mapToInt(AssetOperation::size).sum();
-    }
-
     /** See {@link TransferBody#sign}. */
     public AssetTransaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness) {
         byte[] unsigned = encode();
