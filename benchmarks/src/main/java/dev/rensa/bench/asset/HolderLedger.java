@@ -27,10 +27,10 @@ import dev.rensa.protocol.genesis.Retargeting;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
@@ -185,8 +185,8 @@ final class HolderLedger implements AutoCloseable {
                 new Proposal(template.height(), false).toNonce());
         if (consensus instanceof VotingConsensus votes) {
             Validators validators = votes.state().validators();
-            Statement statement =
-                    new Statement(validators.epochId(0), template.height(), VoteKind.FINALIZE, header.hash());
+            VoteStatement statement =
+                    new VoteStatement(validators.epochId(0), template.height(), VoteKind.FINALIZE, header.hash());
             votes.offer(
                     List.of(Certificate.of(List.of(Vote.sign(statement, chain.networkHash(), ISSUER)), validators)));
         }

@@ -18,10 +18,10 @@ import dev.rensa.protocol.genesis.QuorumRules;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.transaction.AssetTransaction;
@@ -280,7 +280,7 @@ class ReceiptAgreementTest {
     }
 
     private Certificate votes(BlockHeader block, VoteKind kind, long epoch, int validators, int signers) {
-        Statement statement = new Statement(validators(validators).epochId(epoch), 1, kind, block.hash());
+        VoteStatement statement = new VoteStatement(validators(validators).epochId(epoch), 1, kind, block.hash());
         return Certificate.of(
                 KEYS.stream()
                         .limit(signers)

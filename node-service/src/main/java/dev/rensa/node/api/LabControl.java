@@ -1,7 +1,7 @@
 package dev.rensa.node.api;
 
+import dev.rensa.node.lab.ActiveFault;
 import dev.rensa.node.lab.LinkFault;
-import dev.rensa.node.lab.StandingFault;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.service.http.ProblemException;
@@ -18,7 +18,7 @@ public interface LabControl {
     boolean enabled();
 
     /** The active faults. */
-    Map<NodeKey, StandingFault> faults();
+    Map<NodeKey, ActiveFault> faults();
 
     /**
      * Disturbs links.

@@ -1,7 +1,7 @@
 package dev.rensa.node.api;
 
+import dev.rensa.node.lab.ActiveFault;
 import dev.rensa.node.lab.LinkFault;
-import dev.rensa.node.lab.StandingFault;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LabView.LinkFaultView;
@@ -38,8 +38,8 @@ public class LabResource implements LabApi {
                 lab.behaviour().map(ValidatorBehaviour::word).orElse(null));
     }
 
-    private static LinkFaultView view(NodeKey key, StandingFault standing) {
-        LinkFault fault = standing.fault();
+    private static LinkFaultView view(NodeKey key, ActiveFault active) {
+        LinkFault fault = active.fault();
         return new LinkFaultView(
                 key.toString(),
                 fault.cut(),
@@ -47,7 +47,7 @@ public class LabResource implements LabApi {
                 fault.jitterMillis(),
                 fault.lossPercent(),
                 fault.seed(),
-                standing.untilMillis().isPresent() ? standing.untilMillis().getAsLong() : null);
+                active.untilMillis().isPresent() ? active.untilMillis().getAsLong() : null);
     }
 
     @Override

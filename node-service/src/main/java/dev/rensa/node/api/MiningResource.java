@@ -58,7 +58,7 @@ public class MiningResource implements MiningApi {
         int count = body == null || body.blocks() == null ? 1 : body.blocks();
 
         Optional<PublicKey> account = Optional.ofNullable(body)
-                .flatMap(wish -> Optional.ofNullable(wish.miner()))
+                .flatMap(request -> Optional.ofNullable(request.miner()))
                 .map(address -> RequestChecks.account(address, chain.genesis().addressPrefix()));
         return miner.mine(account, count)
                 .thenApply(blocks -> new MinedView(blocks.stream()

@@ -4,7 +4,7 @@ import dev.rensa.node.app.ConditionLog.Condition;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.discovery.Candidate;
 import dev.rensa.node.quorum.ConsensusRole;
-import dev.rensa.node.quorum.rules.RulesStanding;
+import dev.rensa.node.quorum.rules.RulesStatus;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.io.IOException;
@@ -42,15 +42,12 @@ final class EnvironmentCheck {
                         1,
                         "Ledger time follows the clock again"),
                 log(
-                        () -> RulesStanding.outdated(node.store.chain).map(what -> new Condition("rules", what)),
+                        () -> RulesStatus.outdated(node.store.chain).map(what -> new Condition("rules", what)),
                         1,
                         "This node knows the network's rules"),
                 log(() -> writer(node.writer.busyMillis()), 1, "The disk responds again"),
                 log(() -> room(dataDirectory), 1, "The disk has enough free space again"),
-                log(
-                        () -> node.logic.quorum.flatMap(it -> history(it.standing())),
-                        1,
-                        "This node's history is valid again"),
+                log(() -> node.logic.quorum.flatMap(it -> history(it.role())), 1, "This node's history is valid again"),
                 log(
                         () -> peers(node.peers.transport.links().size(), node.peers.search.candidates()),
                         NO_PEERS_CHECKS,

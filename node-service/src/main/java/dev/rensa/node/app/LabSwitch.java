@@ -2,9 +2,9 @@ package dev.rensa.node.app;
 
 import dev.rensa.node.api.LabControl;
 import dev.rensa.node.app.thread.WriterThread;
+import dev.rensa.node.lab.ActiveFault;
 import dev.rensa.node.lab.Lab;
 import dev.rensa.node.lab.LinkFault;
-import dev.rensa.node.lab.StandingFault;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.quorum.LabClock;
 import dev.rensa.node.quorum.QuorumNode;
@@ -55,7 +55,7 @@ final class LabSwitch implements LabControl {
     }
 
     @Override
-    public Map<NodeKey, StandingFault> faults() {
+    public Map<NodeKey, ActiveFault> faults() {
         return lab.map(Lab::faults).orElse(Map.of());
     }
 

@@ -9,7 +9,7 @@ import dev.rensa.node.peer.PeerTransport;
 import dev.rensa.node.peer.Traffic;
 import dev.rensa.node.quorum.ConsensusRole;
 import dev.rensa.node.quorum.QuorumNode;
-import dev.rensa.node.quorum.rules.RulesStanding;
+import dev.rensa.node.quorum.rules.RulesStatus;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -66,14 +66,14 @@ final class NodeGauges {
         gauge(
                 "rensa.rules.needed",
                 "Version of the rules that this node must know to follow again; 0 while it follows",
-                () -> RulesStanding.needed(chain).orElse(0));
+                () -> RulesStatus.needed(chain).orElse(0));
         gauge(
                 "rensa.rules.armed",
                 "validators",
                 "Validators that are armed for the next version of the rules",
                 () -> node.logic
                         .quorum
-                        .map(it -> it.rules().standing().armed().size())
+                        .map(it -> it.rules().status().armed().size())
                         .orElse(0));
     }
 
@@ -227,7 +227,7 @@ final class NodeGauges {
         gauge(
                 name,
                 description,
-                () -> quorum.map(QuorumNode::standing).filter(condition).isPresent() ? 1 : 0);
+                () -> quorum.map(QuorumNode::role).filter(condition).isPresent() ? 1 : 0);
     }
 
     private void gauge(String name, String description, Supplier<Number> value) {

@@ -126,8 +126,7 @@ final class RunningNode {
      */
     SyncProgress progress() {
         SyncProgress progress = logic.core.progress();
-        boolean isAbandoned =
-                logic.quorum.filter(it -> it.standing().isAbandoned()).isPresent();
+        boolean isAbandoned = logic.quorum.filter(it -> it.role().isAbandoned()).isPresent();
         return peers.search.awaitsFirstPeer() || isAbandoned ? progress.notReady() : progress;
     }
 

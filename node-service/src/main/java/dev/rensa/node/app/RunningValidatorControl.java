@@ -14,7 +14,7 @@ import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.Finality;
 import dev.rensa.node.quorum.finality.FinalityReader;
 import dev.rensa.node.quorum.finality.VotingConsensus;
-import dev.rensa.node.quorum.rules.RulesStanding;
+import dev.rensa.node.quorum.rules.RulesStatus;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.ValidatorsView.BallotView;
@@ -103,7 +103,7 @@ final class RunningValidatorControl implements ValidatorControl {
     public ValidatorsView view() {
         EpochState state = consensus.state();
         Validators validators = state.validators();
-        ConsensusRole standing = quorum.standing();
+        ConsensusRole role = quorum.role();
         FinalityReader.Attendances newest = reader.newest(COUNTED_BLOCKS);
         Set<PublicKey> connected = transport.peers().stream()
                 .map(PeerStatus::info)
@@ -114,22 +114,22 @@ final class RunningValidatorControl implements ValidatorControl {
                 validators.epochId(state.epoch()).toHex(),
                 validators.quorum(),
                 validators.tolerated(),
-                standing.slot(),
+                role.slot(),
                 chain.head().height(),
                 newest.blocks(),
-                standing.problem().orElse(null),
+                role.problem().orElse(null),
                 validators.keys().stream()
                         .map(key -> view(key, state, newest.of(key), connected.contains(key)))
                         .toList(),
                 quorum.evidence().stream().map(RunningValidatorControl::view).toList(),
-                view(quorum.rules().standing()));
+                view(quorum.rules().status()));
     }
 
-    private RulesView view(RulesStanding rules) {
+    private RulesView view(RulesStatus rules) {
         return new RulesView(
                 rules.current(),
                 RulesVersion.NEWEST,
-                RulesStanding.needed(chain).orElse(null),
+                RulesStatus.needed(chain).orElse(null),
                 rules.requested().isPresent() ? rules.requested().getAsInt() : null,
                 rules.armed().stream().map(PublicKey::toHex).toList(),
                 rules.tooOld().stream()
@@ -188,7 +188,7 @@ final class RunningValidatorControl implements ValidatorControl {
     public CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator, boolean isForced) {
         return order(() -> quorum.riskOf(node.key(), shouldBeValidator)
                 .filter(_ -> !isForced)
-                .or(() -> quorum.wish(node.key(), shouldBeValidator)));
+                .or(() -> quorum.castBallot(node.key(), shouldBeValidator)));
     }
 
     @Override

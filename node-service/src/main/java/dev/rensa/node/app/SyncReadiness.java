@@ -1,7 +1,7 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.core.ClockReport;
-import dev.rensa.node.quorum.rules.RulesStanding;
+import dev.rensa.node.quorum.rules.RulesStatus;
 import dev.rensa.node.sync.SyncProgress;
 import jakarta.inject.Singleton;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -40,7 +40,7 @@ class SyncReadiness implements HealthCheck {
                 .withData("firstPeerAwaited", node.peers.search.awaitsFirstPeer());
         clock.offsetMillis().ifPresent(offset -> answer.withData("clockOffsetMillis", offset));
         clock.problem().ifPresent(problem -> answer.withData("clock", problem));
-        RulesStanding.needed(node.store.chain).ifPresent(rules -> answer.withData("neededRules", rules));
+        RulesStatus.needed(node.store.chain).ifPresent(rules -> answer.withData("neededRules", rules));
         return answer.build();
     }
 }

@@ -45,7 +45,7 @@ public final class Lab implements PeerEvents {
     private Runnable whenHealed = () -> {};
 
     /** Replaced as a whole by the writer. */
-    private volatile Map<NodeKey, StandingFault> faults = Map.of();
+    private volatile Map<NodeKey, ActiveFault> faults = Map.of();
 
     /**
      * Creates a lab without faults.
@@ -67,14 +67,14 @@ public final class Lab implements PeerEvents {
     }
 
     /** The active faults, in the order in which they were set. From any thread. */
-    public Map<NodeKey, StandingFault> faults() {
+    public Map<NodeKey, ActiveFault> faults() {
         return faults;
     }
 
     /** The reason why a link to that node is forbidden; empty if it is allowed. From any thread. */
     public Optional<Rejection> check(NodeKey key) {
-        StandingFault standing = faults.get(key);
-        return standing != null && standing.fault().cut() ? Optional.of(CUT) : Optional.empty();
+        ActiveFault active = faults.get(key);
+        return active != null && active.fault().cut() ? Optional.of(CUT) : Optional.empty();
     }
 
     /**
@@ -86,22 +86,22 @@ public final class Lab implements PeerEvents {
     public Optional<Rejection> disturb(Collection<NodeKey> keys, LinkFault fault, OptionalLong forMillis) {
         OptionalLong until =
                 forMillis.isPresent() ? OptionalLong.of(clock.millis() + forMillis.getAsLong()) : OptionalLong.empty();
-        StandingFault standing = new StandingFault(fault, until);
-        Map<NodeKey, StandingFault> next = new LinkedHashMap<>(faults);
-        keys.forEach(key -> next.put(key, standing));
+        ActiveFault active = new ActiveFault(fault, until);
+        Map<NodeKey, ActiveFault> next = new LinkedHashMap<>(faults);
+        keys.forEach(key -> next.put(key, active));
         if (next.size() > MAX_FAULTS) {
             return Optional.of(new Rejection(
                     RejectionReason.SENDER_LIMIT,
                     "the lab allows faults on " + MAX_FAULTS + " links at most; heal some of them first"));
         }
         stand(next);
-        forMillis.ifPresent(millis -> timers.after(millis, () -> expire(keys, standing)));
+        forMillis.ifPresent(millis -> timers.after(millis, () -> expire(keys, active)));
         return Optional.empty();
     }
 
     /** Heals the link to one node. */
     public void heal(NodeKey key) {
-        Map<NodeKey, StandingFault> next = new LinkedHashMap<>(faults);
+        Map<NodeKey, ActiveFault> next = new LinkedHashMap<>(faults);
         next.remove(key);
         stand(next);
     }
@@ -111,14 +111,14 @@ public final class Lab implements PeerEvents {
         stand(Map.of());
     }
 
-    private void expire(Collection<NodeKey> keys, StandingFault standing) {
-        Map<NodeKey, StandingFault> next = new LinkedHashMap<>(faults);
-        keys.forEach(key -> next.computeIfPresent(key, (_, now) -> now.equals(standing) ? null : now));
+    private void expire(Collection<NodeKey> keys, ActiveFault active) {
+        Map<NodeKey, ActiveFault> next = new LinkedHashMap<>(faults);
+        keys.forEach(key -> next.computeIfPresent(key, (_, now) -> now.equals(active) ? null : now));
         stand(next);
     }
 
-    private void stand(Map<NodeKey, StandingFault> next) {
-        Map<NodeKey, StandingFault> before = faults;
+    private void stand(Map<NodeKey, ActiveFault> next) {
+        Map<NodeKey, ActiveFault> before = faults;
         faults = Collections.unmodifiableMap(next);
         links.values().stream()
                 .filter(link -> !Objects.equals(before.get(link.key()), next.get(link.key())))
@@ -139,8 +139,8 @@ public final class Lab implements PeerEvents {
     }
 
     private LinkFault faultOf(NodeKey key) {
-        StandingFault standing = faults.get(key);
-        return standing == null ? LinkFault.NONE : standing.fault();
+        ActiveFault active = faults.get(key);
+        return active == null ? LinkFault.NONE : active.fault();
     }
 
     @Override

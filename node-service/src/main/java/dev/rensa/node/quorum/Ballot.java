@@ -21,7 +21,7 @@ final class Ballot {
     private static final byte[] KEY = "quorum-ballot".getBytes(StandardCharsets.US_ASCII);
 
     private final ChainStorage storage;
-    private Wish wish;
+    private Choice choice;
 
     /** Whether this validator's previous turn with an open ballot fell on a checkpoint. */
     private boolean hadCheckpoint;
@@ -29,29 +29,29 @@ final class Ballot {
     private long turnSlot;
     private boolean isPassing;
 
-    private record Wish(PublicKey key, boolean shouldBeValidator) {
+    private record Choice(PublicKey key, boolean shouldBeValidator) {
 
-        private static Wish read(ByteReader reader) {
-            return new Wish(reader.readFixed(PublicKey.LENGTH, PublicKey::of), reader.readU8() == 1);
+        private static Choice read(ByteReader reader) {
+            return new Choice(reader.readFixed(PublicKey.LENGTH, PublicKey::of), reader.readU8() == 1);
         }
     }
 
     Ballot(ChainStorage storage) {
         this.storage = storage;
         byte[] stored = storage.get(Column.META, KEY);
-        this.wish = stored == null ? new Wish(PublicKey.ZERO, false) : ByteReader.decodeAll(stored, Wish::read);
+        this.choice = stored == null ? new Choice(PublicKey.ZERO, false) : ByteReader.decodeAll(stored, Choice::read);
     }
 
     /** What the headers of this validator must name: the key to add or remove, or the zero key if nothing is to be changed. */
     PublicKey against(Validators validators) {
         boolean isOpen =
-                validators.canChangeBy(wish.key()) && validators.contains(wish.key()) != wish.shouldBeValidator();
-        return isOpen ? wish.key() : PublicKey.ZERO;
+                validators.canChangeBy(choice.key()) && validators.contains(choice.key()) != choice.shouldBeValidator();
+        return isOpen ? choice.key() : PublicKey.ZERO;
     }
 
-    /** Forgets a wish that was carried out. It would otherwise undo a later change of the same key. */
+    /** Forgets a choice that was carried out. It would otherwise undo a later change of the same key. */
     void spend(Validators validators) {
-        if (!wish.key().isZero() && validators.contains(wish.key()) == wish.shouldBeValidator()) {
+        if (!choice.key().isZero() && validators.contains(choice.key()) == choice.shouldBeValidator()) {
             set(PublicKey.ZERO, false);
         }
     }
@@ -73,16 +73,16 @@ final class Ballot {
      * Takes an operator's vote. The opposite of the open vote withdraws it. A header has room for one ballot, so a vote
      * about another key is refused while one is open.
      */
-    Optional<Rejection> wish(PublicKey key, boolean shouldBeValidator, Validators validators) {
+    Optional<Rejection> cast(PublicKey key, boolean shouldBeValidator, Validators validators) {
         PublicKey open = against(validators);
         if (open.isZero() || open.equals(key)) {
             set(key, shouldBeValidator);
         } else if (validators.contains(key) != shouldBeValidator) {
             return Optional.of(new Rejection(
                     RejectionReason.BALLOT_OPEN,
-                    "this validator's vote to " + (wish.shouldBeValidator() ? "add " : "remove ") + open.toHex()
+                    "this validator's vote to " + (choice.shouldBeValidator() ? "add " : "remove ") + open.toHex()
                             + " is still open: wait until it is carried out, or withdraw it with "
-                            + (wish.shouldBeValidator() ? "DELETE" : "PUT") + " /validators/" + open.toHex()));
+                            + (choice.shouldBeValidator() ? "DELETE" : "PUT") + " /validators/" + open.toHex()));
         }
         return Optional.empty();
     }
@@ -124,7 +124,7 @@ final class Ballot {
     }
 
     private void set(PublicKey key, boolean shouldBeValidator) {
-        wish = new Wish(key, shouldBeValidator);
+        choice = new Choice(key, shouldBeValidator);
         ByteWriter writer = new ByteWriter(PublicKey.LENGTH + 1).writeFixed(key).writeU8(shouldBeValidator ? 1 : 0);
         storage.commit(new StorageBatch().put(Column.META, KEY, writer.toBytes()));
         storage.sync();

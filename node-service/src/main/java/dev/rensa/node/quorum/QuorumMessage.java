@@ -7,9 +7,9 @@ import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -101,7 +101,8 @@ sealed interface QuorumMessage {
         return switch (type) {
             case 1 -> new Votes(reader.readList(MAX_VOTES, Vote.BYTES, Vote::read));
             case 2 ->
-                new Certificates(reader.readList(MAX_CERTIFICATES, Statement.BYTES + Long.BYTES, Certificate::read));
+                new Certificates(
+                        reader.readList(MAX_CERTIFICATES, VoteStatement.BYTES + Long.BYTES, Certificate::read));
             case 3 -> new GetProposal(reader.readFixed(BlockHash.LENGTH, BlockHash::of));
             case 4 -> new Position(reader.readU63(), reader.readU63(), readFlag(reader));
             case 5 -> new Armed(reader.readList(Validators.MAX_SIZE, ArmingSignal.BYTES, ArmingSignal::read));

@@ -16,7 +16,7 @@ import dev.rensa.node.quorum.finality.Epochs;
 import dev.rensa.node.quorum.finality.FinalityReader;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.quorum.rules.ArmingOrder;
-import dev.rensa.node.quorum.rules.RulesStanding;
+import dev.rensa.node.quorum.rules.RulesStatus;
 import dev.rensa.node.quorum.rules.RulesSwitch;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
@@ -24,9 +24,9 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final QuorumRouter router;
     private final RulesSwitch rules;
     private final Optional<LabClock> labClock;
-    private volatile ConsensusRole standing;
+    private volatile ConsensusRole role;
 
     /**
      * This node's identity and settings.
@@ -81,7 +81,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
      */
     public record Self(
             PublicKey key,
-            Function<Statement, Vote> signer,
+            Function<VoteStatement, Vote> signer,
             Function<byte[], Signature> hashSigner,
             PublicKey rewards,
             int armedRules,
@@ -148,7 +148,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.restores = new RestoreWatch(chain, consensus);
         this.router =
                 new QuorumRouter(chain, consensus, peers, validator.candidates(), proposals, inbox, restores, node);
-        this.standing = new ConsensusRole(false, false, false, 0, Optional.empty());
+        this.role = new ConsensusRole(false, false, false, 0, Optional.empty());
     }
 
     /**
@@ -177,12 +177,12 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         step();
         boolean isDue = !chain.isImporting() && hasWork();
         Optional<String> stall = stalls.look(nowMillis(), height(), isDue, validators, others);
-        standing = new ConsensusRole(
+        role = new ConsensusRole(
                 validator.isActive(),
                 validator.isVoting() && !restores.isAbandoned() && !chain.needsNewerRules(),
                 restores.isAbandoned(),
                 validator.slots().current(),
-                RulesStanding.outdated(chain)
+                RulesStatus.outdated(chain)
                         .or(restores::problem)
                         .or(() -> stall)
                         .or(() -> validator.isActive()
@@ -230,8 +230,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     }
 
     /** Votes to add a node to the validators or to remove it. Returns the reason if the vote is refused. */
-    public Optional<Rejection> wish(PublicKey key, boolean shouldBeValidator) {
-        return ballot.wish(key, shouldBeValidator, consensus.state().validators());
+    public Optional<Rejection> castBallot(PublicKey key, boolean shouldBeValidator) {
+        return ballot.cast(key, shouldBeValidator, consensus.state().validators());
     }
 
     /** Why such a change could stop the network, judged by this node's connections. */
@@ -270,8 +270,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     }
 
     /** The status shown to operators. From any thread. */
-    public ConsensusRole standing() {
-        return standing;
+    public ConsensusRole role() {
+        return role;
     }
 
     /** Validators that contradicted themselves. From any thread. */
@@ -343,8 +343,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     /** Whether this node's ballot, or its withdrawal, is not on the chain yet. */
     private boolean isBallotOpen() {
         EpochState state = consensus.state();
-        PublicKey wish = ballot.against(state.validators());
-        return validator.isActive() && !wish.equals(state.ballots().getOrDefault(self.key(), PublicKey.ZERO));
+        PublicKey named = ballot.against(state.validators());
+        return validator.isActive() && !named.equals(state.ballots().getOrDefault(self.key(), PublicKey.ZERO));
     }
 
     @Override

@@ -3,9 +3,9 @@ package dev.rensa.node.quorum;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class RecentVotes {
 
     /** Compares a verified vote with the earlier ones, and keeps it if it is the first of its kind. */
     void add(Vote vote) {
-        Statement statement = vote.statement();
+        VoteStatement statement = vote.statement();
         contradicted(vote).ifPresent(earlier -> accuse(earlier, vote));
         slots.computeIfAbsent(statement.slot(), _ -> new HashMap<>())
                 .putIfAbsent(new Signer(statement.epoch(), vote.validator(), statement.kind()), vote);

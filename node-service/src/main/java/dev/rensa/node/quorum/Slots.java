@@ -4,10 +4,10 @@ import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,7 +79,7 @@ final class Slots {
      * a later one have forgotten the slots before it, so its certificate counts however far ahead it is. The
      * exception is one from after a restore that this node was not told of: no node could walk over so many slots.
      */
-    boolean lacks(Statement statement) {
+    boolean lacks(VoteStatement statement) {
         return (finalizesHead(statement)
                         && statement.slot() >= current
                         && !TrustedBlock.isRestoreBetween(current, statement.slot()))
@@ -87,7 +87,7 @@ final class Slots {
                         && at(statement.slot()).certificate(statement.kind()).isEmpty());
     }
 
-    private boolean finalizesHead(Statement statement) {
+    private boolean finalizesHead(VoteStatement statement) {
         return statement.kind() == VoteKind.FINALIZE && statement.block().equals(head);
     }
 

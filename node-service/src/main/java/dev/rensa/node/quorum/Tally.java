@@ -4,9 +4,9 @@ import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.List;
 
 /** Verifies and counts the votes and certificates since the newest final block. Writer thread only. */
@@ -54,8 +54,8 @@ final class Tally {
         return attendance;
     }
 
-    Statement statement(long slot, VoteKind kind, BlockHash block) {
-        return new Statement(epochId, slot, kind, block);
+    VoteStatement statement(long slot, VoteKind kind, BlockHash block) {
+        return new VoteStatement(epochId, slot, kind, block);
     }
 
     /** Begins after a new final block, and keeps what is known about later slots. */
@@ -77,13 +77,13 @@ final class Tally {
         });
     }
 
-    private boolean isAfterHead(Statement statement) {
+    private boolean isAfterHead(VoteStatement statement) {
         return statement.epoch().equals(epochId) && statement.slot() > slots.finalSlot();
     }
 
     /** Takes a certificate from a peer. Returns false if it is forged. */
     boolean received(Certificate certificate) {
-        Statement statement = certificate.statement();
+        VoteStatement statement = certificate.statement();
         if (!statement.epoch().equals(epochId)) {
             return true;
         }
@@ -103,7 +103,7 @@ final class Tally {
 
     /** Takes a vote from a peer. */
     Outcome received(Vote vote) {
-        Statement statement = vote.statement();
+        VoteStatement statement = vote.statement();
         boolean isOpen = statement.epoch().equals(epochId) && slots.isOpen(statement.slot());
         boolean isWellFormed =
                 statement.kind() != VoteKind.SKIP || statement.block().equals(BlockHash.ZERO);

@@ -6,9 +6,9 @@ import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +27,7 @@ final class TwoFacedLink extends ForwardingLink {
     private final ValidatorLab lab;
 
     /** The statements already echoed. This prevents an endless loop between two two-faced validators. */
-    private final Set<Statement> agreed = new LinkedHashSet<>();
+    private final Set<VoteStatement> agreed = new LinkedHashSet<>();
 
     /**
      * Blocks for which the peer received the second block instead. A request for the original also returns the second
@@ -68,7 +68,7 @@ final class TwoFacedLink extends ForwardingLink {
      * receiver's votes.
      */
     private Stream<Vote> face(Vote vote) {
-        Statement statement = vote.statement();
+        VoteStatement statement = vote.statement();
         if (!lab.isOwn(vote)) {
             return Stream.of(vote);
         }
@@ -77,8 +77,8 @@ final class TwoFacedLink extends ForwardingLink {
         }
         return lab.seesTwin(key().key())
                 ? lab.twinOf(statement.block()).stream()
-                        .map(twin ->
-                                lab.lie(new Statement(statement.epoch(), statement.slot(), VoteKind.NOTARIZE, twin)))
+                        .map(twin -> lab.lie(
+                                new VoteStatement(statement.epoch(), statement.slot(), VoteKind.NOTARIZE, twin)))
                 : Stream.of(vote);
     }
 

@@ -10,10 +10,10 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class Validator {
 
     private final BlockHash networkHash;
     private final PublicKey self;
-    private final Function<Statement, Vote> signer;
+    private final Function<VoteStatement, Vote> signer;
     private final OwnVotes own;
     private final ValidatorHost node;
     private final ValidatorEvents events;
@@ -48,7 +48,7 @@ final class Validator {
             BlockHash networkHash,
             Genesis genesis,
             PublicKey self,
-            Function<Statement, Vote> signer,
+            Function<VoteStatement, Vote> signer,
             OwnVotes own,
             EpochState epoch,
             ValidatorHost node,

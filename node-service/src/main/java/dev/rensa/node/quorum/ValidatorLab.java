@@ -16,9 +16,9 @@ import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.verdict.Rejection;
 import java.nio.charset.StandardCharsets;
 import java.util.IdentityHashMap;
@@ -169,12 +169,12 @@ public final class ValidatorLab implements PeerEvents {
                 header.nonce());
     }
 
-    boolean isOfThisEpoch(Statement statement) {
+    boolean isOfThisEpoch(VoteStatement statement) {
         return statement.epoch().equals(consensus.state().epochId());
     }
 
     /** Signs a statement that may contradict other votes of this validator. */
-    Vote lie(Statement statement) {
+    Vote lie(VoteStatement statement) {
         if (statement.slot() > liedUpTo) {
             liedUpTo = statement.slot();
             byte[] slot = new ByteWriter(Long.BYTES).writeU63(liedUpTo).toBytes();

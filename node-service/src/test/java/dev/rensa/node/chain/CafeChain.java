@@ -26,10 +26,10 @@ import dev.rensa.protocol.genesis.Retargeting;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.transaction.AssetBody;
@@ -181,7 +181,8 @@ public final class CafeChain {
                 ISSUER.publicKey(),
                 new Proposal(template.height(), false).toNonce());
         Validators validators = consensus.state().validators();
-        Statement statement = new Statement(validators.epochId(0), template.height(), VoteKind.FINALIZE, header.hash());
+        VoteStatement statement =
+                new VoteStatement(validators.epochId(0), template.height(), VoteKind.FINALIZE, header.hash());
         certificates.put(header.hash(), Certificate.of(List.of(Vote.sign(statement, network, ISSUER)), validators));
         consensus.offer(List.of(certificates.get(header.hash())));
         assertThat(chain.acceptBlock(new Block(header, body), nowMillis)).isInstanceOf(BlockOutcome.Connected.class);

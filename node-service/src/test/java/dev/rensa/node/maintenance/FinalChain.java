@@ -21,10 +21,10 @@ import dev.rensa.protocol.genesis.Retargeting;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import java.util.ArrayList;
@@ -130,7 +130,7 @@ public final class FinalChain {
 
     Certificate certify(BlockHeader header) {
         EpochState state = consensus.state();
-        Statement statement = new Statement(
+        VoteStatement statement = new VoteStatement(
                 state.validators().epochId(state.epoch()),
                 Proposal.of(header).slot(),
                 VoteKind.FINALIZE,

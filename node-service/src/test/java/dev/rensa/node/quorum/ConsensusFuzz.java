@@ -8,10 +8,10 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class ConsensusFuzz {
 
     public static List<byte[]> seeds() {
         List<Vote> votes = Stream.of(VoteKind.values())
-                .map(kind -> new Statement(VALIDATORS.epochId(0), 1, kind, BlockHash.ZERO))
+                .map(kind -> new VoteStatement(VALIDATORS.epochId(0), 1, kind, BlockHash.ZERO))
                 .map(statement -> Vote.sign(statement, BlockHash.ZERO, KEY))
                 .toList();
         return Stream.of(

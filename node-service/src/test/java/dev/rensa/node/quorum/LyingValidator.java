@@ -6,9 +6,9 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -113,7 +113,7 @@ public final class LyingValidator {
         if (!vote.validator().equals(key.publicKey())) {
             return List.of(vote);
         }
-        Statement statement = vote.statement();
+        VoteStatement statement = vote.statement();
         List<Vote> told = new ArrayList<>();
         if (random.nextBoolean()) {
             told.add(vote);
@@ -128,7 +128,7 @@ public final class LyingValidator {
         return told;
     }
 
-    private Vote sign(Statement statement, VoteKind kind, BlockHash block) {
-        return Vote.sign(new Statement(statement.epoch(), statement.slot(), kind, block), networkHash, key);
+    private Vote sign(VoteStatement statement, VoteKind kind, BlockHash block) {
+        return Vote.sign(new VoteStatement(statement.epoch(), statement.slot(), kind, block), networkHash, key);
     }
 }

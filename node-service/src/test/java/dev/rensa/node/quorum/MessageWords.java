@@ -1,7 +1,7 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.peer.message.Message;
-import dev.rensa.protocol.quorum.Statement;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.stream.Collectors;
 
 /** Messages of the consensus in few words, for traces. */
@@ -29,7 +29,7 @@ public final class MessageWords {
         };
     }
 
-    private static String of(Statement statement) {
+    private static String of(VoteStatement statement) {
         return statement.kind() + " " + statement.slot() + " " + shorten(statement.block());
     }
 

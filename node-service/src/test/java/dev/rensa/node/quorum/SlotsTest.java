@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class SlotsTest {
     }
 
     private Certificate certificate(long slot, VoteKind kind, BlockHash block) {
-        Statement statement = new Statement(validators.epochId(0), slot, kind, block);
+        VoteStatement statement = new VoteStatement(validators.epochId(0), slot, kind, block);
         return Certificate.of(List.of(Vote.sign(statement, BlockHash.ZERO, key)), validators);
     }
 }

@@ -15,10 +15,10 @@ import dev.rensa.protocol.genesis.Retargeting;
 import dev.rensa.protocol.merkle.MerklePath;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.transaction.Transaction;
@@ -157,7 +157,8 @@ class ReceiptCommandTest {
                 QuorumRules.TARGET,
                 KEY.publicKey(),
                 2);
-        Vote vote = Vote.sign(new Statement(VALIDATORS.epochId(0), 1, VoteKind.FINALIZE, header.hash()), network, KEY);
+        Vote vote =
+                Vote.sign(new VoteStatement(VALIDATORS.epochId(0), 1, VoteKind.FINALIZE, header.hash()), network, KEY);
         Certificate certificate = Certificate.of(List.of(vote), VALIDATORS);
         return new Receipt(network, payment, new MerklePath(List.of()), List.of(header), certificate, List.of())
                 .toDocument()

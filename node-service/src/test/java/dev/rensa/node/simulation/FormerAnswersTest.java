@@ -12,8 +12,8 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,11 +92,11 @@ class FormerAnswersTest {
     /** The founder proposes a block in the slot, and one more validator notarizes it. */
     private boolean votesToFinalize(long millisAhead, ScriptedValidator supporter) {
         Block block = founder.block(node, new Proposal(slot, false), millisAhead, List.of());
-        Statement notarize = ScriptedValidator.statement(node, slot, VoteKind.NOTARIZE, block.hash());
+        VoteStatement notarize = ScriptedValidator.statement(node, slot, VoteKind.NOTARIZE, block.hash());
         founder.takeHeard();
         tell(founder, ScriptedValidator.whole(block), ConsensusMessages.votes(founder.sign(notarize)));
         tell(supporter, ConsensusMessages.votes(supporter.sign(notarize)));
-        Statement finalize = ScriptedValidator.statement(node, slot, VoteKind.FINALIZE, block.hash());
+        VoteStatement finalize = ScriptedValidator.statement(node, slot, VoteKind.FINALIZE, block.hash());
         return founder.takeHeard().stream()
                 .flatMap(message -> ConsensusMessages.votesIn(message).stream())
                 .anyMatch(vote -> vote.validator().equals(node.key().key())
@@ -124,7 +124,7 @@ class FormerAnswersTest {
     }
 
     private Certificate certificate(long inSlot, VoteKind kind, BlockHash block) {
-        Statement statement = ScriptedValidator.statement(node, inSlot, kind, block);
+        VoteStatement statement = ScriptedValidator.statement(node, inSlot, kind, block);
         return Certificate.of(
                 others.stream()
                         .filter(other -> node.validators().contains(other.key()))

@@ -16,9 +16,9 @@ import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +33,7 @@ class HostilePeerTest {
     private final SimulatedNode node = scene.node;
     private final ScriptedValidator peer = scene.peer;
     private final long slot = node.slot();
-    private final Statement skip = scene.statement(slot, SKIP, BlockHash.ZERO);
+    private final VoteStatement skip = scene.statement(slot, SKIP, BlockHash.ZERO);
 
     @Test
     void shouldPenaliseForgedVotes() {
@@ -56,7 +56,7 @@ class HostilePeerTest {
 
     @Test
     void shouldNotCountOtherKeysOtherEpochsOrTooFewVotes() {
-        Statement otherEpoch = new Statement(node.epoch().validators().epochId(1), slot, SKIP, BlockHash.ZERO);
+        VoteStatement otherEpoch = new VoteStatement(node.epoch().validators().epochId(1), slot, SKIP, BlockHash.ZERO);
         for (int i = 0; i < 3; i++) {
             Vote stranger = Vote.sign(skip, node.chain().networkHash(), Money.key(4_711 + i));
             scene.tell(
@@ -116,7 +116,7 @@ class HostilePeerTest {
                 new ArrayList<>(ahead.node.chain().headersAfter(node.chain().locator(), 10));
         Block last = ahead.peer.block(ahead.node, new Proposal(1_000, false), 0, List.of());
         headers.add(last.header());
-        Statement statement = ahead.statement(1_000, FINALIZE, last.hash());
+        VoteStatement statement = ahead.statement(1_000, FINALIZE, last.hash());
         List<Vote> votes = IntStream.range(0, 4)
                 .mapToObj(index -> Vote.sign(statement, node.chain().networkHash(), SimulatedNode.keyOf(index)))
                 .toList();
@@ -135,14 +135,14 @@ class HostilePeerTest {
     @ValueSource(strings = {"none", "forged", "notarize", "other epoch", "earlier slot"})
     void shouldRefuseAHeaderWithoutItsCertificate(String fault) {
         Block block = peer.block(node, new Proposal(1_000, false), 0, List.of());
-        Statement right = scene.statement(1_000, FINALIZE, block.hash());
+        VoteStatement right = scene.statement(1_000, FINALIZE, block.hash());
         Validators validators = node.epoch().validators();
         Certificate certificate = switch (fault) {
             case "none" -> scene.certificate(skip);
             case "forged" -> Certificate.of(forged(right), validators);
             case "notarize" -> scene.certificate(scene.statement(1_000, NOTARIZE, block.hash()));
             case "other epoch" ->
-                scene.certificate(new Statement(validators.epochId(1), 1_000, FINALIZE, block.hash()));
+                scene.certificate(new VoteStatement(validators.epochId(1), 1_000, FINALIZE, block.hash()));
             default -> scene.certificate(scene.statement(999, FINALIZE, block.hash()));
         };
 
@@ -228,7 +228,7 @@ class HostilePeerTest {
         Certificate any = scene.certificate(skip);
         for (int i = 0; i < 1_000; i++) {
             BlockHash block = BlockHash.fromHex("%064x".formatted(i));
-            Statement far = scene.statement(1_000 + i, FINALIZE, block);
+            VoteStatement far = scene.statement(1_000 + i, FINALIZE, block);
             peer.tell(node, ConsensusMessages.certificates(new Certificate(far, any.signers(), any.signatures())));
         }
         Vote far = peer.sign(scene.statement(1_000, SKIP, BlockHash.ZERO));
@@ -266,7 +266,7 @@ class HostilePeerTest {
     }
 
     /** Votes in the names of the other three, all with the signature of one of them. */
-    private List<Vote> forged(Statement statement) {
+    private List<Vote> forged(VoteStatement statement) {
         Signature signature = peer.sign(statement).signature();
         return scene.others.stream()
                 .map(other -> new Vote(statement, other.key(), signature))

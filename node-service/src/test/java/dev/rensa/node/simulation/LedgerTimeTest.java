@@ -100,7 +100,7 @@ class LedgerTimeTest {
     }
 
     private static Optional<String> problemOf(SimulatedNode node) {
-        return node.quorum().orElseThrow().standing().problem();
+        return node.quorum().orElseThrow().role().problem();
     }
 
     @Test

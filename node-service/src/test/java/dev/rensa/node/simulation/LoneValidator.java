@@ -14,9 +14,9 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.transaction.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -96,12 +96,12 @@ final class LoneValidator {
         return block;
     }
 
-    Statement statement(long slot, VoteKind kind, BlockHash block) {
+    VoteStatement statement(long slot, VoteKind kind, BlockHash block) {
         return ScriptedValidator.statement(node, slot, kind, block);
     }
 
     /** A certificate by the other three. */
-    Certificate certificate(Statement statement) {
+    Certificate certificate(VoteStatement statement) {
         return Certificate.of(
                 others.stream().map(other -> other.sign(statement)).toList(),
                 node.epoch().validators());
@@ -116,7 +116,7 @@ final class LoneValidator {
 
     /** The node gets a block as one that is final in the slot of its header. */
     void announce(Block block) {
-        Statement statement = statement(Proposal.of(block.header()).slot(), VoteKind.FINALIZE, block.hash());
+        VoteStatement statement = statement(Proposal.of(block.header()).slot(), VoteKind.FINALIZE, block.hash());
         tell(peer, ConsensusMessages.certificates(certificate(statement)), ScriptedValidator.whole(block));
     }
 
@@ -196,6 +196,6 @@ final class LoneValidator {
     }
 
     boolean isVoting() {
-        return node.quorum().orElseThrow().standing().isVoting();
+        return node.quorum().orElseThrow().role().isVoting();
     }
 }

@@ -16,10 +16,10 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,7 +42,7 @@ final class MaliciousValidator {
     private final ScriptedValidator script;
 
     /** The votes that it has heard or signed. */
-    private final Map<Statement, Map<PublicKey, Vote>> votes = new LinkedHashMap<>();
+    private final Map<VoteStatement, Map<PublicKey, Vote>> votes = new LinkedHashMap<>();
 
     /** Each node gets each of its votes once in a mood. */
     private final Set<List<Object>> told = new HashSet<>();
@@ -212,7 +212,7 @@ final class MaliciousValidator {
 
     /** Joins the votes of others, as far as the mood says. */
     private void vote(SimulatedNode node) {
-        for (Statement statement : List.copyOf(votes.keySet())) {
+        for (VoteStatement statement : List.copyOf(votes.keySet())) {
             if (mood == Mood.DIVIDING) {
                 divide(node, statement);
             } else if (statement.kind() == (mood == Mood.SKIPPING ? VoteKind.SKIP : VoteKind.NOTARIZE)
@@ -226,7 +226,7 @@ final class MaliciousValidator {
      * Waits until a node has voted to finalize, and then urges others to skip. A vote inside a certificate is not passed
      * on as a single vote is.
      */
-    private void divide(SimulatedNode node, Statement statement) {
+    private void divide(SimulatedNode node, VoteStatement statement) {
         if (statement.slot() != proposedSlot) {
             return;
         }
@@ -260,7 +260,7 @@ final class MaliciousValidator {
         long slot = node.slot() + random.nextInt(3);
         Block block = script.block(node, new Proposal(slot, false), random.nextInt(1_000), List.of());
         VoteKind kind = any(List.of(VoteKind.values()));
-        Statement statement = statement(node, slot, kind, kind == VoteKind.SKIP ? BlockHash.ZERO : block.hash());
+        VoteStatement statement = statement(node, slot, kind, kind == VoteKind.SKIP ? BlockHash.ZERO : block.hash());
         Vote own = script.sign(statement);
         Validators validators = node.epoch().validators();
         List<Vote> forged = validators.keys().stream()
@@ -284,7 +284,7 @@ final class MaliciousValidator {
         }
     }
 
-    private Vote sign(Statement statement) {
+    private Vote sign(VoteStatement statement) {
         return votes.computeIfAbsent(statement, _ -> new LinkedHashMap<>())
                 .computeIfAbsent(key(), _ -> script.sign(statement));
     }

@@ -124,7 +124,7 @@ class QuorumFaultsSimulationTest {
             victim.loseDisk();
             victim.start();
             world.runFor(30_000);
-            assertThat(victim.quorum().orElseThrow().standing().isVoting()).isFalse();
+            assertThat(victim.quorum().orElseThrow().role().isVoting()).isFalse();
 
             victim.quorum().orElseThrow().permitVoting();
 
@@ -173,7 +173,7 @@ class QuorumFaultsSimulationTest {
             assertThat(world.halted())
                     .isNotEmpty()
                     .isSubsetOf(original, clone)
-                    .anyMatch(node -> !node.quorum().orElseThrow().standing().isVoting());
+                    .anyMatch(node -> !node.quorum().orElseThrow().role().isVoting());
             world.checkEverything();
         });
     }

@@ -11,8 +11,8 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -103,7 +103,7 @@ class RestoreRulesTest {
         survivor.announce(survivor.block());
         BlockHeader early = last.header().withNonce(new Proposal(SLOT + 1, false).toNonce());
         Certificate ofOthers = certificate(invented);
-        Statement claim = survivor.statement(SLOT + 1, VoteKind.FINALIZE, early.hash());
+        VoteStatement claim = survivor.statement(SLOT + 1, VoteKind.FINALIZE, early.hash());
 
         show(List.of(early, real));
         survivor.tell(
@@ -121,7 +121,7 @@ class RestoreRulesTest {
 
         restored.announce(lost);
 
-        assertThat(restored.node.quorum().orElseThrow().standing().problem()).isEmpty();
+        assertThat(restored.node.quorum().orElseThrow().role().problem()).isEmpty();
     }
 
     @Test
@@ -151,7 +151,7 @@ class RestoreRulesTest {
         List<BlockHeader> headers = newBlocks(2);
         BlockHeader tip = headers.getLast();
         Certificate real = certificate(tip);
-        Statement ofLaterEpoch = new Statement(
+        VoteStatement ofLaterEpoch = new VoteStatement(
                 survivor.node.epoch().validators().epochId(1), real.statement().slot(), VoteKind.FINALIZE, tip.hash());
         Message[] announcement = {
             ConsensusMessages.certificates(restored.certificate(ofLaterEpoch)),
@@ -229,6 +229,6 @@ class RestoreRulesTest {
     }
 
     private ConsensusRole standing() {
-        return survivor.node.quorum().orElseThrow().standing();
+        return survivor.node.quorum().orElseThrow().role();
     }
 }

@@ -37,7 +37,7 @@ class RestoreSimulationTest {
             world.await(
                     "the survivor stops",
                     () -> survivor.isUp()
-                            && survivor.quorum().orElseThrow().standing().isAbandoned());
+                            && survivor.quorum().orElseThrow().role().isAbandoned());
 
             // The setting stays on, and a later loss of a volume is an ordinary one.
             SimulatedNode unlucky = validators.get(random.nextInt(4));

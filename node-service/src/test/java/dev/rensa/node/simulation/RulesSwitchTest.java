@@ -143,12 +143,12 @@ class RulesSwitchTest {
     void shouldRememberTheCallButNotAWithdrawnOne() {
         node.rulesSwitch().arm(ASSETS, false);
         scene.restartAfterPowerFailure();
-        assertThat(node.rulesSwitch().standing().armed())
+        assertThat(node.rulesSwitch().status().armed())
                 .containsExactly(node.key().key());
 
         node.rulesSwitch().disarm();
         scene.restartAfterPowerFailure();
-        assertThat(node.rulesSwitch().standing().armed()).isEmpty();
+        assertThat(node.rulesSwitch().status().armed()).isEmpty();
     }
 
     @Test
@@ -177,9 +177,9 @@ class RulesSwitchTest {
         ScriptedValidator later = new ScriptedValidator(scene.world, Money.key(4_712)).asReleased();
         scene.tell(later);
 
-        assertThat(node.rulesSwitch().standing().armed())
+        assertThat(node.rulesSwitch().status().armed())
                 .containsExactly(node.key().key());
-        assertThat(node.rulesSwitch().standing().tooOld()).isNotEmpty();
+        assertThat(node.rulesSwitch().status().tooOld()).isNotEmpty();
         assertThat(old.takeHeard()).allMatch(ConsensusMessages::isOfRules1);
         assertThat(later.takeHeard()).allMatch(ConsensusMessages::isOfRules1);
     }

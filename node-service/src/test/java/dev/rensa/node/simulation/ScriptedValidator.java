@@ -17,9 +17,9 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.work.Work;
@@ -78,7 +78,7 @@ final class ScriptedValidator {
         return points;
     }
 
-    Vote sign(Statement statement) {
+    Vote sign(VoteStatement statement) {
         return Vote.sign(statement, world.money().genesis().networkHash(), key);
     }
 
@@ -103,8 +103,8 @@ final class ScriptedValidator {
     }
 
     /** A statement of the epoch that a node is in. */
-    static Statement statement(SimulatedNode node, long slot, VoteKind kind, BlockHash block) {
-        return new Statement(node.epoch().validators().epochId(node.epoch().epoch()), slot, kind, block);
+    static VoteStatement statement(SimulatedNode node, long slot, VoteKind kind, BlockHash block) {
+        return new VoteStatement(node.epoch().validators().epochId(node.epoch().epoch()), slot, kind, block);
     }
 
     /** A block on a node's head, dated ahead of the true time. It is valid if its transactions are. */

@@ -42,9 +42,9 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -229,7 +229,7 @@ final class SimulatedNode implements NodeListener {
                 world.hasLabClocks());
     }
 
-    private Vote sign(Statement statement) {
+    private Vote sign(VoteStatement statement) {
         Vote vote = Vote.sign(statement, chain.networkHash(), secret);
         long next = height() + 1;
         Validators validators = epoch().validators();
@@ -312,12 +312,12 @@ final class SimulatedNode implements NodeListener {
 
     /** The slot that it works on. */
     long slot() {
-        return quorum.orElseThrow().standing().slot();
+        return quorum.orElseThrow().role().slot();
     }
 
     /** Whether it votes, or is a follower. */
     boolean isDoingItsPart() {
-        ConsensusRole role = quorum.orElseThrow().standing();
+        ConsensusRole role = quorum.orElseThrow().role();
         return role.isVoting() || (height() > 0 && !role.isValidator());
     }
 

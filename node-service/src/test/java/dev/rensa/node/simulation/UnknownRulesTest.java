@@ -120,7 +120,7 @@ class UnknownRulesTest {
         scene.world.runFor(25_000);
         List<Admission> admissions = new ArrayList<>();
         stopped.core().submit(List.of(scene.peer.payment(stopped, Amount.ofMon(1))), admissions::addAll);
-        ConsensusRole role = stopped.quorum().orElseThrow().standing();
+        ConsensusRole role = stopped.quorum().orElseThrow().role();
 
         assertThat(stopped.height()).isEqualTo(height);
         assertThat(stopped.core().progress().ready()).isFalse();

@@ -121,7 +121,7 @@ class ValidatorLabSimulationTest {
                 fourth.start();
             }
 
-            assertThat(liar.quorum().orElseThrow().standing().isVoting()).isTrue();
+            assertThat(liar.quorum().orElseThrow().role().isVoting()).isTrue();
             world.settle();
             world.checkEverything();
         });

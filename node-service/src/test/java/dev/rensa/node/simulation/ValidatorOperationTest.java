@@ -17,19 +17,19 @@ class ValidatorOperationTest {
     @Test
     void shouldRefuseASecondVoteUntilTheFirstIsWithdrawn() {
         QuorumNode quorum = start(4).quorum().orElseThrow();
-        quorum.wish(STRANGER, true);
+        quorum.castBallot(STRANGER, true);
         world.await(
                 "the ballot is on the chain", () -> !first().epoch().ballots().isEmpty());
-        assertThat(quorum.wish(key(3), false)).map(Rejection::reason).contains(RejectionReason.BALLOT_OPEN);
+        assertThat(quorum.castBallot(key(3), false)).map(Rejection::reason).contains(RejectionReason.BALLOT_OPEN);
 
         long withdrawn = world.schedule().nowMillis();
-        quorum.wish(STRANGER, false);
+        quorum.castBallot(STRANGER, false);
 
         world.await("the ballot is withdrawn", () -> first().epoch().ballots().isEmpty());
         assertThat(world.schedule().nowMillis() - withdrawn)
                 .as("without waiting for heartbeats")
                 .isLessThan(40_000);
-        assertThat(quorum.wish(key(3), false)).isEmpty();
+        assertThat(quorum.castBallot(key(3), false)).isEmpty();
     }
 
     @Test
@@ -38,7 +38,7 @@ class ValidatorOperationTest {
         world.vote(key(4), true).await("it is added", () -> world.validators().size() == 5);
         world.runFor(1_000);
 
-        world.nodes().subList(1, 5).forEach(node -> node.quorum().orElseThrow().wish(key(4), false));
+        world.nodes().subList(1, 5).forEach(node -> node.quorum().orElseThrow().castBallot(key(4), false));
         world.await("it is removed", () -> world.validators().size() == 4);
         world.awaitFinalBlocks(5);
 
@@ -95,7 +95,7 @@ class ValidatorOperationTest {
     }
 
     private static String problemOf(SimulatedNode node) {
-        return node.quorum().orElseThrow().standing().problem().orElseThrow();
+        return node.quorum().orElseThrow().role().problem().orElseThrow();
     }
 
     private SimulatedNode start(int nodes) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ import java.util.Set;
  * a certificate to itself and show it later in a receipt. So every vote that a malicious key could sign counts as cast.
  */
 final class VoteAudit {
-    private final Map<Statement, Support> finalizing = new LinkedHashMap<>();
+    private final Map<VoteStatement, Support> finalizing = new LinkedHashMap<>();
     private final Map<List<Object>, List<Vote>> byValidatorAndSlot = new LinkedHashMap<>();
     private final Set<PublicKey> malicious = new HashSet<>();
 
@@ -38,7 +38,7 @@ final class VoteAudit {
 
     /** A vote about the block at a height may have left its validator. */
     void signed(Vote vote, long height, Validators validators) {
-        Statement statement = vote.statement();
+        VoteStatement statement = vote.statement();
         byValidatorAndSlot
                 .computeIfAbsent(List.of(vote.validator(), statement.slot()), _ -> new ArrayList<>())
                 .add(vote);

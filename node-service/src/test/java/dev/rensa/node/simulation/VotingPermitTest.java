@@ -11,8 +11,8 @@ import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -141,7 +141,7 @@ class VotingPermitTest {
     @Test
     void shouldNotTrustItsEmptyHistoryWhileABlockIsUndecided() {
         SimulatedNode follower = scene.world.addNodes(4).nodes().getLast();
-        Statement undecided = scene.statement(1, NOTARIZE, BlockHash.fromHex("77".repeat(32)));
+        VoteStatement undecided = scene.statement(1, NOTARIZE, BlockHash.fromHex("77".repeat(32)));
         for (ScriptedValidator other : scene.others) {
             other.tell(
                     follower,

@@ -11,8 +11,8 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
-import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -152,7 +152,7 @@ class VotingRulesTest {
     @Test
     void shouldStopWhenItsKeyVotesElsewhere() {
         node.markAsFaulty();
-        Statement skip = scene.statement(slot, SKIP, BlockHash.ZERO);
+        VoteStatement skip = scene.statement(slot, SKIP, BlockHash.ZERO);
 
         scene.tell(
                 scene.peer,

@@ -195,7 +195,7 @@ final class World {
     /** Lets the operators of all validators vote for a change. A process that is down is told once it is back. */
     World vote(PublicKey key, boolean shouldBeValidator) {
         for (SimulatedNode node : nodes) {
-            order(node, () -> node.quorum().orElseThrow().wish(key, shouldBeValidator));
+            order(node, () -> node.quorum().orElseThrow().castBallot(key, shouldBeValidator));
         }
         return this;
     }
@@ -508,7 +508,7 @@ final class World {
                     .append(node.chain().head().hash());
             words.append(' ').append(node.core().progress());
             words.append(" peers ").append(node.core().peers().size());
-            node.quorum().ifPresent(quorum -> words.append(' ').append(quorum.standing()));
+            node.quorum().ifPresent(quorum -> words.append(' ').append(quorum.role()));
         }
         return words.toString();
     }

@@ -20,10 +20,10 @@ import java.util.List;
  * @param signers bit n for the nth validator of the epoch
  * @param signatures of the signers, in their order
  */
-public record Certificate(Statement statement, long signers, List<Signature> signatures) {
+public record Certificate(VoteStatement statement, long signers, List<Signature> signatures) {
 
     /** Longest canonical form. */
-    public static final int MAX_BYTES = Statement.BYTES + Long.BYTES + Validators.MAX_SIZE * Signature.LENGTH;
+    public static final int MAX_BYTES = VoteStatement.BYTES + Long.BYTES + Validators.MAX_SIZE * Signature.LENGTH;
 
     public Certificate {
         signatures = List.copyOf(signatures);
@@ -46,7 +46,7 @@ public record Certificate(Statement statement, long signers, List<Signature> sig
 
     /** Reads the canonical form. */
     public static Certificate read(ByteReader reader) {
-        Statement statement = Statement.read(reader);
+        VoteStatement statement = VoteStatement.read(reader);
         long signers = reader.readU63();
         int count = Long.bitCount(signers);
         if (count == 0) {
@@ -66,7 +66,7 @@ public record Certificate(Statement statement, long signers, List<Signature> sig
     }
 
     public byte[] toBytes() {
-        ByteWriter writer = new ByteWriter(Statement.BYTES + Long.BYTES + signatures.size() * Signature.LENGTH);
+        ByteWriter writer = new ByteWriter(VoteStatement.BYTES + Long.BYTES + signatures.size() * Signature.LENGTH);
         write(writer);
         return writer.toBytes();
     }

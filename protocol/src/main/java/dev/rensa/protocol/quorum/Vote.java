@@ -8,17 +8,17 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Signature;
 
-/** A signed {@link Statement} of one validator. */
-public record Vote(Statement statement, PublicKey validator, Signature signature) {
+/** A signed {@link VoteStatement} of one validator. */
+public record Vote(VoteStatement statement, PublicKey validator, Signature signature) {
 
     /** Width in bytes. */
-    public static final int BYTES = Statement.BYTES + PublicKey.LENGTH + Signature.LENGTH;
+    public static final int BYTES = VoteStatement.BYTES + PublicKey.LENGTH + Signature.LENGTH;
 
     /** The same vote always has the same bytes, so that a repeated one is recognised. BIP-340 permits this. */
     private static final byte[] NO_RANDOMNESS = new byte[32];
 
     /** Signs a statement. */
-    public static Vote sign(Statement statement, BlockHash networkHash, PrivateKey key) {
+    public static Vote sign(VoteStatement statement, BlockHash networkHash, PrivateKey key) {
         return new Vote(
                 statement, key.publicKey(), Schnorr.sign(key, statement.signingHash(networkHash), NO_RANDOMNESS));
     }
@@ -26,7 +26,7 @@ public record Vote(Statement statement, PublicKey validator, Signature signature
     /** Reads the canonical form. */
     public static Vote read(ByteReader reader) {
         return new Vote(
-                Statement.read(reader),
+                VoteStatement.read(reader),
                 reader.readFixed(PublicKey.LENGTH, PublicKey::of),
                 Signature.of(reader.readBytes(Signature.LENGTH)));
     }
@@ -45,8 +45,8 @@ public record Vote(Statement statement, PublicKey validator, Signature signature
      * per slot, finalizes one, and never both finalizes and skips a slot.
      */
     public boolean contradicts(Vote other) {
-        Statement one = statement;
-        Statement two = other.statement;
+        VoteStatement one = statement;
+        VoteStatement two = other.statement;
         if (!validator.equals(other.validator) || !one.epoch().equals(two.epoch()) || one.slot() != two.slot()) {
             return false;
         }

@@ -77,6 +77,6 @@ class CertificateTest {
 
     private static Vote vote(VoteKind kind, long slot, BlockHash block) {
         BlockHash named = kind == VoteKind.SKIP ? BlockHash.ZERO : block;
-        return Vote.sign(new Statement(Hash.ZERO, slot, kind, named), NETWORK, Signers.key(0));
+        return Vote.sign(new VoteStatement(Hash.ZERO, slot, kind, named), NETWORK, Signers.key(0));
     }
 }

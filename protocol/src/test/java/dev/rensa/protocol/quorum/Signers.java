@@ -29,7 +29,7 @@ public record Signers(List<PrivateKey> keys) {
 
     /** The first validators sign that a block is final. */
     public Certificate finalize(long epoch, long slot, BlockHash block, BlockHash network, int signers) {
-        Statement statement = new Statement(validators().epochId(epoch), slot, VoteKind.FINALIZE, block);
+        VoteStatement statement = new VoteStatement(validators().epochId(epoch), slot, VoteKind.FINALIZE, block);
         return Certificate.of(
                 keys.stream()
                         .limit(signers)

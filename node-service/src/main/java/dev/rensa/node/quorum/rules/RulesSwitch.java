@@ -18,7 +18,7 @@ import java.util.OptionalInt;
 /** Decides when this validator proposes the next rules, and when it votes for them. Writer thread only. */
 public final class RulesSwitch {
 
-    /** How often signals are passed on, and the standing is updated. */
+    /** How often signals are passed on, and the status is updated. */
     private static final long LOOK_MILLIS = 250;
 
     /** Several signals in a row can be lost before the last one lapses. */
@@ -42,7 +42,7 @@ public final class RulesSwitch {
     /** Height of the head on which a switch was proposed last. */
     private long attemptHeight = -1;
 
-    private volatile RulesStanding standing;
+    private volatile RulesStatus status;
 
     /** What the switch needs of its node. */
     public interface Host {
@@ -69,12 +69,12 @@ public final class RulesSwitch {
         this.order = order;
         this.host = host;
         this.signals = new ArmingSignals(chain.networkHash(), clock::realMillis);
-        this.standing = measure();
+        this.status = measure();
     }
 
     /** From any thread. */
-    public RulesStanding standing() {
-        return standing;
+    public RulesStatus status() {
+        return status;
     }
 
     /** Arms this validator. Returns the reason if that is refused. */
@@ -180,7 +180,7 @@ public final class RulesSwitch {
         if (!changed.isEmpty()) {
             host.broadcast(changed);
         }
-        standing = measure();
+        status = measure();
     }
 
     /** Peers return the signal from before a restart, so a validator that is no longer armed withdraws that too. */
@@ -194,11 +194,11 @@ public final class RulesSwitch {
         }
     }
 
-    private RulesStanding measure() {
+    private RulesStatus measure() {
         List<PublicKey> armed =
                 host.validators().keys().stream().filter(this::isArmed).toList();
         OptionalInt requested = order.rules() > current() ? OptionalInt.of(order.rules()) : OptionalInt.empty();
-        return new RulesStanding(
+        return new RulesStatus(
                 current(),
                 requested,
                 armed,

@@ -14,14 +14,14 @@ import dev.rensa.protocol.crypto.Sha256;
  * @param kind the kind of vote
  * @param block the block; 32 zero bytes in a vote to skip
  */
-public record Statement(Hash epoch, long slot, VoteKind kind, BlockHash block) {
+public record VoteStatement(Hash epoch, long slot, VoteKind kind, BlockHash block) {
 
     /** Width in bytes. */
     public static final int BYTES = Hash.LENGTH + Long.BYTES + 1 + BlockHash.LENGTH;
 
     /** Reads the canonical form. */
-    public static Statement read(ByteReader reader) {
-        return new Statement(
+    public static VoteStatement read(ByteReader reader) {
+        return new VoteStatement(
                 reader.readFixed(Hash.LENGTH, Hash::of),
                 reader.readU63(),
                 VoteKind.ofNumber(reader.readU8()),

@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  * @param tooOld peers that do not know the next version, or the current one if this program knows no next
  * @param waiting what a switch that has begun waits for, as readable text
  */
-public record RulesStanding(
+public record RulesStatus(
         int current, OptionalInt requested, List<PublicKey> armed, List<PeerInfo> tooOld, Optional<String> waiting) {
 
     /** The version that a node must know to follow its network again; empty while it follows. */

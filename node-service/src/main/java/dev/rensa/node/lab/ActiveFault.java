@@ -7,4 +7,4 @@ import java.util.OptionalLong;
  *
  * @param untilMillis when it heals by itself, since 1970-01-01 UTC; empty if only a command heals it
  */
-public record StandingFault(LinkFault fault, OptionalLong untilMillis) {}
+public record ActiveFault(LinkFault fault, OptionalLong untilMillis) {}
