@@ -3,7 +3,9 @@ package dev.rensa.network.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.cli.local.RensaScript;
+import dev.rensa.cli.rest.ExplorerClient;
 import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.client.Rensa;
 import dev.rensa.network.document.Tutorial;
 import java.io.IOException;
 import java.net.URI;
@@ -29,6 +31,7 @@ class QuorumDemoIT {
     private static final String PORT_OFFSET = "23000";
     private static final URI NODE = URI.create("http://127.0.0.1:31081");
     private static final URI WALLET = URI.create("http://127.0.0.1:31090");
+    private static final URI EXPLORER = URI.create("http://127.0.0.1:31070");
     private static final Pattern TRANSACTION = Pattern.compile("/transactions/([0-9a-f]{64})/receipt");
 
     @TempDir
@@ -103,6 +106,19 @@ class QuorumDemoIT {
 
     @Test
     @Order(3)
+    void shouldGiveTheSameStatementsInWalletAndExplorer() {
+        TwoStatements statements = new TwoStatements(
+                Rensa.at(WALLET.toString()),
+                new ExplorerClient(EXPLORER),
+                days -> assertThat(rensa.run("clock", "+" + days + "days").exitCode())
+                        .isZero());
+
+        assertThat(statements.playAndCompare())
+                .containsExactlyInAnyOrder("payment", "fee", "issue", "transfer", "redeem", "reclaim", "expiry");
+    }
+
+    @Test
+    @Order(4)
     @Tag("smoke")
     void shouldKeepItsValidatorsAndAConsistentStore() {
         assertThat(rensa.run("up", "--quorum", "3", "--no-build").output()).contains("another number of validators");
