@@ -4,6 +4,8 @@
 CLUSTER_RELEASED=4eac4c9
 # The first release with validators. The tests upgrade its chart, its programs and its rules.
 CLUSTER_RELEASED_QUORUM=a892541d
+# The last release, which .ci/rehearsal installs first.
+CLUSTER_RELEASED_LAST=105ee3c9
 CLUSTER_TAG=cluster-test
 
 cluster_test() {
@@ -65,20 +67,39 @@ cluster_build_released() {
 
 # Adds this machine's PostgreSQL server to the wallet's image, so that no registry is needed.
 cluster_build_postgresql() {
-    local work=$home/postgresql-image programs
+    local work=$home/postgresql-image
+    rm -rf "$work"
+    cluster_add_postgresql "$work"
+    cluster_build_on "rensa/wallet:$CLUSTER_TAG" "$work" "rensa/test-postgresql:$CLUSTER_TAG"
+}
+
+# Takes the folder of a new image.
+cluster_add_postgresql() {
+    local programs
     programs=$(pg_config --bindir 2>/dev/null) && [ -x "$programs/initdb" ] \
         || fail "The tests need the programs of a PostgreSQL server (Debian: apt install postgresql)."
-    rm -rf "$work"
-    mkdir -p "$work/root/etc" "$work/root/bin"
-    {
-        printf '%s\n' "$programs/initdb" "$programs/postgres" "$(pg_config --sharedir)" "$(pg_config --pkglibdir)"/*.so
-        printf '%s\n' /bin/sh /usr/bin/locale /usr/share/zoneinfo/Etc /usr/share/zoneinfo/UTC
-        ldd "$programs/initdb" "$programs/postgres" | grep -o '/[^ ():]*'
-    } | sort -u | xargs cp --recursive --dereference --parents --target-directory "$work/root"
-    printf 'postgres:x:10001:0::/tmp:/bin/sh\n' >"$work/root/etc/passwd"
-    printf 'FROM rensa/wallet:%s\nCOPY root /\nENV PATH=%s:/usr/bin:/bin\n' "$CLUSTER_TAG" "$programs" >"$work/Dockerfile"
-    "$container_program" build --quiet --pull=false --tag "rensa/test-postgresql:$CLUSTER_TAG" "$work" >/dev/null
-    rm -rf "$work"
+    cluster_add_files "$1" "$programs"/{initdb,postgres,pg_basebackup,pg_isready,psql} "$(pg_config --sharedir)" \
+        "$(pg_config --pkglibdir)"/*.so /bin/sh /usr/bin/locale /usr/share/zoneinfo/{Etc,UTC}
+    mkdir -p "$1/root/etc"
+    printf 'postgres:x:10001:0::/tmp:/bin/sh\n' >"$1/root/etc/passwd"
+}
+
+# Takes the folder of a new image, and files of this machine. Programs come with their libraries.
+cluster_add_files() {
+    local work=$1 file
+    shift
+    mkdir -p "$work/root"
+    for file in "$@"; do
+        printf '%s\n' "$file"
+        [ ! -f "$file" ] || [ ! -x "$file" ] || ldd "$file" | grep -o '/[^ ():]*' || true
+    done | sort -u | xargs cp --recursive --dereference --parents --target-directory "$work/root"
+}
+
+# Takes a base image, the folder of a new image, and its name.
+cluster_build_on() {
+    printf 'FROM %s\nCOPY --chown=10001:0 root /\nENV PATH=%s:/usr/bin:/bin:/usr/sbin\n' "$1" "$(pg_config --bindir)" >"$2/Dockerfile"
+    "$container_program" build --quiet --pull=false --tag "$3" "$2" >/dev/null || fail "The image $3 could not be built."
+    rm -rf "$2"
 }
 
 # One archive holds all images, so that their common layers are copied once.

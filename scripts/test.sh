@@ -38,7 +38,7 @@ test_prepare() {
 # change, so classes of an unchecked build would pass unseen.
 test_checked() {
     if command -v shellcheck >/dev/null; then
-        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa scripts/*.sh .ci/run .ci/cluster .ci/native) || fail "The scripts have the faults above."
+        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa scripts/*.sh .ci/run .ci/cluster .ci/native .ci/rehearsal) || fail "The scripts have the faults above."
     else
         say "The scripts are not checked, because ShellCheck is missing."
     fi

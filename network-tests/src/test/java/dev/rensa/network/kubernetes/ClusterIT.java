@@ -1,5 +1,6 @@
 package dev.rensa.network.kubernetes;
 
+import static dev.rensa.network.kubernetes.Installation.POWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -22,9 +23,6 @@ class ClusterIT {
 
     static final String VALUES =
             "--set=wallet.admin.existingSecret=wallet-admin,networkPolicy.walletClients[0].podSelector.matchLabels.role=shop";
-
-    /** Called with {@code off} or {@code on} and a machine's name. Setting it declares the cluster disposable. */
-    private static final String POWER = System.getenv().getOrDefault("RENSA_CLUSTER_POWER", "");
 
     private static Namespace namespace;
     private static Installation network;
@@ -111,8 +109,7 @@ class ClusterIT {
     void shouldDownloadTheChainAfterAVolumeIsLost() {
         JsonNode key = network.askNode(1, "/status").required("nodeKey");
 
-        namespace.kubectl("delete", "pvc", "data-rensa-node-1", "--wait=false");
-        namespace.kubectl("delete", "pod", "rensa-node-1");
+        network.deleteVolume(1);
         network.awaitAgreement(3);
 
         assertThat(network.askNode(1, "/status").required("nodeKey")).isNotEqualTo(key);

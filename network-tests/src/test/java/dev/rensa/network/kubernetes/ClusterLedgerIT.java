@@ -71,25 +71,24 @@ class ClusterLedgerIT {
             """);
         network.install(files.values(), ClusterIT.VALUES, WITH_FAUCET, WITH_BACKUP);
         Shop shop = new Shop(namespace, network);
-        shop.payDuring(() -> backUp("under-load"));
+        shop.payDuring(() -> network.backUp("under-load"));
         shop.assertEachPaidOnce(4);
-        backUp("only-what-is-new");
+        network.backUp("only-what-is-new");
         long saved = shop.received(0);
         shop.assertEachPaidOnce(4);
         assertThat(shop.received(0)).isGreaterThan(saved);
-        runJobOfChart("verify");
+        network.runJobOfChart("verify");
 
         namespace.kubectl("delete", "statefulset,deployment,pvc", "--selector=app.kubernetes.io/instance=rensa");
         assertThat(namespace.kubectl("get", "pvc", "--output=name")).isEqualTo("persistentvolumeclaim/backup");
-        String setting = runJobOfChart("restore").lines().toList().getLast();
-        network.install("--reset-then-reuse-values", "--set=node.config." + setting.replace(".", "\\."));
+        network.install("--reset-then-reuse-values", network.restoreFirstNode());
 
         network.awaitAgreement(4);
         assertThat(IntStream.range(0, 4).mapToObj(shop::received)).containsOnly(saved);
         new Shop(namespace, network).assertEachPaidOnce(4);
         network.awaitIndex();
         assertThat(network.askNode(0, "/validators").required("evidence")).isEmpty();
-        backUp("after-the-restore");
+        network.backUp("after-the-restore");
     }
 
     @Test
@@ -123,29 +122,6 @@ class ClusterLedgerIT {
                 .isEqualTo(member.amount());
         assertThat(namespace.ofPods(Installation.PODS, ".status.containerStatuses[0].restartCount"))
                 .containsOnly("0");
-    }
-
-    private void backUp(String job) {
-        namespace.kubectl("create", "job", job, "--from=cronjob/rensa-backup");
-        assertThat(awaitJob(job)).contains("The backup ends with block");
-    }
-
-    private String runJobOfChart(String command) {
-        namespace.apply(
-                namespace.kubectl("get", "configmap", "rensa-backup", "--output=jsonpath={.data." + command + "}"));
-        return awaitJob("rensa-" + command);
-    }
-
-    /** The log of a job that must succeed. */
-    private String awaitJob(String job) {
-        network.await("the job " + job + " has ended", () -> !conditions(job).isEmpty());
-        String log = namespace.kubectl("logs", "job/" + job);
-        assertThat(conditions(job)).as(log).containsAnyOf("SuccessCriteriaMet", "Complete");
-        return log;
-    }
-
-    private String conditions(String job) {
-        return namespace.kubectl("get", "job", job, "--output=jsonpath={.status.conditions[*].type}");
     }
 
     /** What a node at block 0 answers. Its genesis has the faucet and 999,999 other accounts. */

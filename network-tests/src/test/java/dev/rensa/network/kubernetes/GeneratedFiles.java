@@ -14,8 +14,13 @@ record GeneratedFiles(Path folder) {
     private static final Pattern NODE_SECRET = Pattern.compile("(node-[0-9]+\\.[a-z-]+): \"([0-9a-f]{64})\"");
 
     static GeneratedFiles by(Path folder, String... arguments) {
+        return by(Namespace.ROOT, folder, arguments);
+    }
+
+    /** The same with the script of another checkout. */
+    static GeneratedFiles by(Path checkout, Path folder, String... arguments) {
         Namespace.run(Stream.of(
-                        Stream.of(Namespace.ROOT.resolve("rensa").toString()),
+                        Stream.of(checkout.resolve("rensa").toString()),
                         Stream.of(arguments),
                         Stream.of("--directory=" + folder))
                 .flatMap(part -> part)

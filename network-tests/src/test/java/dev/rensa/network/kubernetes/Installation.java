@@ -1,5 +1,7 @@
 package dev.rensa.network.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.network.cluster.Await;
 import java.nio.file.Path;
@@ -18,6 +20,9 @@ final class Installation {
     static final String PODS = "app.kubernetes.io/component in (node,wallet,explorer)";
     static final String NODES = "app.kubernetes.io/component=node";
     static final String KEY = UUID.randomUUID().toString();
+
+    /** Called with {@code off} or {@code on} and a machine's name. Setting it declares the cluster disposable. */
+    static final String POWER = System.getenv().getOrDefault("RENSA_CLUSTER_POWER", "");
 
     /** Longer than Kubernetes needs to replace the DNS pod of a lost machine. */
     private static final Duration BOUND = Duration.ofMinutes(4);
@@ -106,6 +111,42 @@ final class Installation {
                                 .body()
                                 .asLong(-1)
                         >= height);
+    }
+
+    /** Runs the backup of the chain now. */
+    void backUp(String job) {
+        namespace.kubectl("create", "job", job, "--from=cronjob/rensa-backup");
+        assertThat(awaitJob(job)).contains("The backup ends with block");
+    }
+
+    /** Restores the backup of the chain, and returns the argument for helm that sets the trusted block. */
+    String restoreFirstNode() {
+        String setting = runJobOfChart("restore").lines().toList().getLast();
+        return "--set=node.config." + setting.replace(".", "\\.");
+    }
+
+    String runJobOfChart(String command) {
+        namespace.apply(namespace.field("configmap/rensa-backup", ".data." + command));
+        return awaitJob("rensa-" + command);
+    }
+
+    /** The log of a job that must succeed. The job is deleted then. */
+    String awaitJob(String job) {
+        await("the job " + job + " has ended", () -> !conditions(job).isEmpty());
+        String log = namespace.kubectl("logs", "job/" + job);
+        assertThat(conditions(job)).as(log).containsAnyOf("SuccessCriteriaMet", "Complete");
+        namespace.kubectl("delete", "job", job);
+        return log;
+    }
+
+    private String conditions(String job) {
+        return namespace.field("job/" + job, ".status.conditions[*].type");
+    }
+
+    /** Deletes the claim and the pod of a node, which then starts with an empty volume. */
+    void deleteVolume(int ordinal) {
+        namespace.kubectl("delete", "pvc", "data-rensa-node-" + ordinal, "--wait=false");
+        namespace.kubectl("delete", "pod", "rensa-node-" + ordinal);
     }
 
     void await(String what, BooleanSupplier condition) {

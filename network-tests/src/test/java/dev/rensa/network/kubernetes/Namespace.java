@@ -20,17 +20,25 @@ final class Namespace implements AutoCloseable {
 
     private static final RensaScript PROGRAM = RensaScript.at(Path.of("/usr/bin/env"));
 
-    private final String name = "rensa-test-" + UUID.randomUUID().toString().substring(0, 8);
+    private final String name;
 
-    private Namespace() {}
+    Namespace(String name) {
+        this.name = name;
+    }
 
-    /** Creates one that enforces the restricted Pod Security Standard. Skips the test if there is no cluster. */
+    /** Creates one with a random name. Skips the test if there is no cluster. */
     static Namespace create() {
         assumeTrue(!TAG.isEmpty(), "Tests on a cluster are skipped. Set KUBECONFIG and run ./rensa test cluster.");
-        Namespace namespace = new Namespace();
-        namespace.kubectl("create", "namespace", namespace.name);
-        namespace.kubectl("label", "namespace", namespace.name, "pod-security.kubernetes.io/enforce=restricted");
+        Namespace namespace =
+                new Namespace("rensa-test-" + UUID.randomUUID().toString().substring(0, 8));
+        namespace.createRestricted();
         return namespace;
+    }
+
+    /** Creates it, and enforces the restricted Pod Security Standard in it. */
+    void createRestricted() {
+        kubectl("create", "namespace", name);
+        kubectl("label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted");
     }
 
     String name() {
@@ -85,6 +93,11 @@ final class Namespace implements AutoCloseable {
                   securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
             """.formatted(pod, pod, repository, TAG, new TextNode(script)));
         kubectl("wait", "--for=condition=Ready", "pod/" + pod, "--timeout=3m");
+    }
+
+    /** One field of an object, such as {@code service/rensa-seed}. */
+    String field(String object, String field) {
+        return kubectl("get", object, "--output=jsonpath={" + field + "}");
     }
 
     /** One field of each pod with these labels. */

@@ -1,0 +1,231 @@
+package dev.rensa.network.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The operator's work on the release, from packaged charts, as docs/kubernetes.md describes it. */
+final class ProductionRelease {
+
+    static final Namespace NAMESPACE = new Namespace("rensa");
+    static final Installation NETWORK = new Installation(NAMESPACE);
+    static final int VALIDATORS = 4;
+
+    /** The validators, two wallets and an explorer. */
+    static final int PODS = VALIDATORS + 3;
+
+    static final long SUPPLY = 1_000_000;
+
+    private static final List<String> SERVICES = List.of("node", "wallet", "explorer");
+    private static final String NEXT_TAG = "rehearsal";
+    private static final String CURL = """
+        call() { curl --fail-with-body --silent --show-error --cacert /files/ca.crt -H "X-Rensa-Api-Key: $(cat /files/admin-key)" "$@"; }
+        wallet=https://proxy.surroundings:8443/wallet
+        """;
+
+    private final RehearsalFolder folder;
+    private final PrivateAuthority authority;
+    private final Surroundings surroundings;
+    private final GeneratedFiles files;
+
+    ProductionRelease(RehearsalFolder folder) {
+        this.folder = folder;
+        this.authority = new PrivateAuthority(folder);
+        this.surroundings = new Surroundings(folder);
+        this.files = new GeneratedFiles(folder.file("network"));
+    }
+
+    /** The packaged chart of the {@code released} or the {@code next} version. */
+    static Path chart(RehearsalFolder folder, String version) {
+        try (Stream<Path> charts = Files.list(folder.file(version))) {
+            return charts.findFirst().orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    String adminKey() {
+        return folder.read("network/secrets.yaml").replaceAll("(?s).*?\\sadmin-key: \"(\\w+)\".*", "$1");
+    }
+
+    /** Founds the network with the last release. */
+    void installReleased(Path checkout) throws IOException {
+        GeneratedFiles.by(checkout, files.folder(), "genesis", "--name=points", "--supply=" + SUPPLY, "--heartbeat=10");
+        writeValues();
+        for (String service : List.of("wallet", "explorer")) {
+            authority.issue(service + "-tls", "DNS:rensa-%s.rensa.svc.cluster.local".formatted(service));
+        }
+        authority.issue("peers-tls", "DNS:rensa-peers");
+        folder.write("operator/password", folder.password());
+        folder.write("operator/admin-key", adminKey());
+        folder.write("operator/ca.crt", folder.read("peers-tls/ca.crt"));
+        NAMESPACE.createRestricted();
+        applyOwnObjects();
+        NAMESPACE.apply("""
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: backup}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            """);
+        // The first pod decides on which machine the volume is.
+        runJob("prepare-backup", "mkdir /data/wallet");
+        Path tls = folder.write("released-values.yaml", RehearsalFolder.template("released-values.yaml", Map.of()));
+        install("released", checkout.getFileName().toString(), "--values=" + tls);
+    }
+
+    void upgrade(String... more) {
+        String tls = "--set=wallet.tls.existingSecret=wallet-tls,explorer.tls.existingSecret=explorer-tls";
+        install("next", NEXT_TAG, Stream.concat(Stream.of(tls), Stream.of(more)).toArray(String[]::new));
+    }
+
+    void rollBack(Path checkout) {
+        NAMESPACE.helm("rollback", "rensa", "--wait", "--timeout=12m");
+        awaitImages(checkout.getFileName().toString());
+    }
+
+    /** The chart has no schedule for the wallet, so this CronJob makes the call of docs/operations-wallet.md. */
+    void scheduleWalletBackup() {
+        NAMESPACE.apply("""
+            apiVersion: batch/v1
+            kind: CronJob
+            metadata: {name: wallet-backup}
+            spec:
+              schedule: "*/2 * * * *"
+              concurrencyPolicy: Forbid
+              jobTemplate:
+                spec:
+                  template:
+                    spec:
+            %s""".formatted(
+                        surroundings.jobSpec("operator", "backup", CURL + """
+                call -H 'Content-Type: application/json' -d '{"passphrase":"'$(cat /files/password)'"}' -o /data/wallet/new $wallet/backup
+                mv /data/wallet/new /data/wallet/wallet.backup
+                """).indent(10)));
+    }
+
+    /** Waits until both schedules have made a backup, and returns the end of the older one. */
+    Instant awaitScheduledBackups() {
+        return Stream.of("cronjob/rensa-backup", "cronjob/wallet-backup")
+                .map(schedule -> {
+                    NETWORK.await(
+                            schedule + " has succeeded",
+                            () -> !lastSuccess(schedule).isEmpty());
+                    return Instant.parse(lastSuccess(schedule));
+                })
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** Only the claim with the backups stays. */
+    void destroy() {
+        NAMESPACE.kubectl("delete", "all,secret,configmap,networkpolicy,pdb,serviceaccount", "--all", "--force");
+        NAMESPACE.kubectl("delete", "pvc", "--selector=app.kubernetes.io/instance=rensa");
+        assertThat(NAMESPACE.kubectl("get", "pvc", "--output=name")).isEqualTo("persistentvolumeclaim/backup");
+    }
+
+    /** Returns the argument for helm that every later upgrade needs. */
+    String restoreChain() {
+        String oneWallet = "--set=wallet.replicas=1";
+        applyOwnObjects();
+        upgrade(oneWallet);
+        NAMESPACE.kubectl(
+                "delete", "statefulset,pvc", "--selector=app.kubernetes.io/instance=rensa," + Installation.NODES);
+        String trustedBlock = NETWORK.restoreFirstNode();
+        upgrade(oneWallet, trustedBlock);
+        return trustedBlock;
+    }
+
+    void restoreWallet() {
+        runJob(
+                "restore-wallet",
+                CURL + "call -F file=@/data/wallet/wallet.backup -F passphrase=$(cat /files/password) $wallet/restore");
+    }
+
+    private void writeValues() throws IOException {
+        JsonNode genesis = new ObjectMapper().readTree(files.read("genesis.json"));
+        String validators = genesis.at("/quorum/validators").toString().replaceAll("[\\[\\]]", "");
+        NETWORK.await("the proxy has an address", () -> !proxyAddress().isEmpty());
+        folder.write(
+                "values.yaml",
+                RehearsalFolder.template(
+                        "values.yaml",
+                        Map.of(
+                                "validators",
+                                validators,
+                                "proxy",
+                                proxyAddress(),
+                                "operator",
+                                Surroundings.operatorAddress(),
+                                "webhookPort",
+                                WebhookReceiver.PORT)));
+    }
+
+    /** What the operator keeps outside the cluster. */
+    private void applyOwnObjects() {
+        files.applySecrets(NAMESPACE);
+        List.of("peers-tls", "wallet-tls", "explorer-tls", "operator")
+                .forEach(name -> authority.createSecret(NAMESPACE, name));
+        for (String component : List.of("wallet", "explorer")) {
+            NAMESPACE.apply(RehearsalFolder.template("pods-service.yaml", Map.of("component", component)));
+        }
+    }
+
+    private void install(String version, String tag, String... more) {
+        String digests = SERVICES.stream()
+                .map(service -> service + ".image.digest=" + digest(service, tag))
+                .collect(Collectors.joining(",", "--set=", ""));
+        Stream<String> values =
+                Stream.of(files.values(), "--values=" + folder.file("values.yaml"), digests, "--timeout=12m");
+        NETWORK.install(
+                chart(folder, version),
+                tag,
+                Stream.concat(values, Stream.of(more)).toArray(String[]::new));
+        awaitImages(tag);
+    }
+
+    private void awaitImages(String tag) {
+        List<String> images = SERVICES.stream()
+                .map(service -> "rensa/" + service + "@" + digest(service, tag))
+                .toList();
+        NETWORK.await(
+                "all pods run " + images,
+                () -> images.containsAll(NAMESPACE.ofPods(Installation.PODS, ".spec.containers[0].image")));
+    }
+
+    private String digest(String service, String tag) {
+        return folder.digest("rensa/" + service + ":" + tag + " ");
+    }
+
+    private void runJob(String name, String script) {
+        NAMESPACE.apply("""
+            apiVersion: batch/v1
+            kind: Job
+            metadata: {name: %s}
+            spec:
+              backoffLimit: 0
+              template:
+                spec:
+            %s""".formatted(
+                        name, surroundings.jobSpec("operator", "backup", script).indent(6)));
+        NETWORK.awaitJob(name);
+    }
+
+    private static String proxyAddress() {
+        return Surroundings.NAMESPACE.field("pod/proxy", ".status.podIP");
+    }
+
+    private static String lastSuccess(String schedule) {
+        return NAMESPACE.field(schedule, ".status.lastSuccessfulTime");
+    }
+}

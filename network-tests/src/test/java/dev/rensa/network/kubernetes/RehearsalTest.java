@@ -1,0 +1,71 @@
+package dev.rensa.network.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The parts of the rehearsal that judge its result, without a cluster. */
+class RehearsalTest {
+
+    @Test
+    void shouldHaveOneCheckForEachPointOfTheChecklist() throws IOException {
+        List<String> points = ChecklistPoint.documented();
+
+        assertThat(points)
+                .allSatisfy(point -> assertThat(ChecklistPoint.matching(point))
+                        .as("ChecklistPoint needs one phrase of: %s", point)
+                        .hasSize(1));
+        assertThat(points).flatMap(ChecklistPoint::matching).containsExactlyInAnyOrder(ChecklistPoint.values());
+    }
+
+    @Test
+    void shouldTickAPointOnlyAfterAllItsChecksHavePassed() throws IOException {
+        RehearsalReport report = new RehearsalReport();
+
+        report.check("machines", () -> {});
+        report.check("wallet-tls", () -> {});
+        report.check("proposals", () -> assertThat(3).isEqualTo(4));
+
+        assertThat(report.hasPassed()).isFalse();
+        assertThat(report.markdown())
+                .contains(
+                        "different machines. | ticked",
+                        "has proposed a block. | FAILED",
+                        "admin key and TLS. | not run");
+    }
+
+    @Test
+    void shouldFindMissingRepeatedAndChangedSales() {
+        Sale lost = Sale.of(1, 0);
+        Sale twice = Sale.of(1, 1);
+        Sale right = Sale.of(1, 2);
+        Sale changed = new Sale(lost.key(), lost.kind(), lost.points() + 1);
+
+        var comparison =
+                Auditor.Comparison.of("ledger", List.of(lost, twice, right), List.of(changed, twice, twice, right));
+
+        assertThat(comparison)
+                .isEqualTo(new Auditor.Comparison("ledger", 3, List.of(lost), List.of(twice), List.of(changed)));
+        assertThat(comparison.agrees()).isFalse();
+        assertThat(Auditor.Comparison.of("ledger", List.of(), List.of()).agrees())
+                .isFalse();
+        assertThat(Auditor.Comparison.of("ledger", List.of(right), List.of(right))
+                        .agrees())
+                .isTrue();
+    }
+
+    @Test
+    void shouldCountAPauseThatLastsToTheEndOfAStep() {
+        Instant start = Instant.EPOCH;
+        List<Instant> sales = List.of(start.plusSeconds(5), start.plusSeconds(1));
+
+        assertThat(RehearsalReport.longestPause(start, sales, start.plusSeconds(6)))
+                .isEqualTo(Duration.ofSeconds(4));
+        assertThat(RehearsalReport.longestPause(start, sales, start.plusSeconds(60)))
+                .isEqualTo(Duration.ofSeconds(55));
+    }
+}
