@@ -22,7 +22,7 @@ public final class AssetLookup {
 
     private final Assets assets;
 
-    AssetLookup(Assets assets) {
+    public AssetLookup(Assets assets) {
         this.assets = assets;
     }
 

@@ -1,0 +1,290 @@
+package dev.rensa.wallet.api.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.api.asset.AssetBodies;
+import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.TestClock;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Fees;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.PayoutSubmitter;
+import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.HeldOperations;
+import dev.rensa.wallet.store.JdbcApprovalStore;
+import dev.rensa.wallet.store.JdbcPayoutStore;
+import dev.rensa.wallet.store.JdbcValidityStore;
+import dev.rensa.wallet.transfer.Payout;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What release 0.3 made of each kind of request: the row, the request hash, the signed bytes and the response. Databases
+ * and chains contain these forms, and a repeated request is recognised by them. The samples must never change.
+ */
+class ReleasedFormsTest {
+
+    private static final List<String> COLUMNS = List.of(
+            "kind",
+            "recipient",
+            "amount",
+            "fee",
+            "valid_until",
+            "memo",
+            "operations",
+            "expires_at",
+            "request_hash",
+            "mark",
+            "raw");
+    private static final PublicKey HOLDER = PublicKey.fromHex("11".repeat(32));
+    private static final PublicKey SHOP = PublicKey.fromHex("22".repeat(32));
+    private static final String ACTOR = "key:till";
+
+    @TempDir
+    Path directory;
+
+    private final FakeChain chain = FakeChain.quorum();
+    private final TestClock clock = new TestClock();
+    private final ObjectMapper json = new ObjectMapper();
+    private final List<String> forms = new ArrayList<>();
+    private WalletBench bench;
+    private Wallet wallet;
+
+    @BeforeEach
+    void open() {
+        chain.moveClockTo(clock.instant());
+        bench = new WalletBench(
+                TestDatabase.sqlite(directory),
+                directory,
+                chain,
+                List.of(new FakeNode("a", chain)),
+                store -> store,
+                clock);
+        wallet = bench.wallets().find(bench.faucet().wallet()).orElseThrow();
+        bench.round();
+    }
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    @Test
+    void shouldKeepTheFormsOfCoins() throws IOException {
+        pay("defaults", coins("defaults", "'amount':5"));
+        pay("given", coins("given", "'coins':'1.5','fee':7,'validUntil':900,'memo':'お茶','account':0"));
+        pay("urgent", coins("urgent", "'amount':6,'urgency':'next'"));
+        cancel("cancelled", coins("cancelled", "'amount':8,'fee':100,'memo':'mistake'"));
+        payOut(
+                "payout",
+                reader().payout(wallet, 0, lines("'amount':3,'memo':'a'", "'coins':'2','fee':4"), "payout", ACTOR));
+
+        assertFormsAre("coins.txt");
+    }
+
+    @Test
+    void shouldKeepTheFormsOfAssets() throws IOException {
+        operate(
+                "define",
+                "'kind':'define','validity':{'months':6,'monthEnd':true},'definition':{'symbol':'POINT',"
+                        + "'name':'Points','decimals':1,'utcOffsetMinutes':540,'cap':90000,'membersOnly':true,'controllable':true}");
+        operate(
+                "admit",
+                on("admit", "'holder':'SELF'"),
+                on("admit", "'holder':'HOLDER'"),
+                on("admit", "'holder':'SHOP'"));
+        operate("issue", on("issue", "'recipient':'SELF','amount':100"));
+        operate("issue-dated", on("issue", "'recipient':'SELF','quantity':'50.5','lastDay':'2027-12-31'"));
+        operate("issue-forever", on("issue", "'recipient':'SELF','amount':70,'lastDay':'never'"));
+        operate("transfer", on("transfer", "'recipient':'HOLDER','amount':130,'memo':'two lots'"));
+        String redeem = on("redeem", "'recipient':'SHOP','quantity':'12'");
+        pay("redeem", operations("redeem", "'fee':9,'validUntilMillis':1900000000000,'memo':'tea',", redeem));
+        cancel("cancelled", operations("cancelled", "'fee':9,", redeem));
+        operate("freeze", on("freeze", "'holder':'HOLDER'"));
+        operate("reclaim", on("reclaim", "'holder':'HOLDER','recipient':'SELF','amount':10"));
+        operate("reclaim-all", on("reclaim", "'holder':'HOLDER','recipient':'SELF'"));
+        operate("unfreeze", on("unfreeze", "'holder':'HOLDER'"));
+        payOut("payout", payout("payout", "transfer"));
+        payOut("payout-issue", payout("payout-issue", "issue"));
+        pay("approved", approved(operations("approved", "'fee':3,'memo':'large',", redeem)));
+        chain.moveClockTo(clock.instant().plus(Duration.ofDays(2)));
+        operate("certify", on("certify", "'day':'2027-01-15'"));
+        operate("hand-over", on("hand-over", "'recipient':'HOLDER'"));
+
+        assertFormsAre("assets.txt");
+    }
+
+    private static String on(String kind, String fields) {
+        return "'kind':'" + kind + "','asset':'POINT'," + fields;
+    }
+
+    private PreparedTransfer coins(String key, String fields) {
+        return reader().transfer(wallet, line(fields), key, ACTOR);
+    }
+
+    private PaymentBodies.NewTransfer line(String fields) {
+        return body("{'recipient':'SHOP'," + fields + "}", PaymentBodies.NewTransfer.class);
+    }
+
+    private List<PayoutReader.Line> lines(String... fields) {
+        return Stream.of(fields).map(this::line).map(PayoutReader.Line::of).toList();
+    }
+
+    private void operate(String key, String... operations) throws IOException {
+        pay(key, operations(key, "", operations));
+    }
+
+    private PreparedTransfer operations(String key, String fields, String... operations) {
+        String text = "{" + fields + "'operations':[{" + String.join("},{", operations) + "}]}";
+        return requests().operations(wallet, body(text, AssetBodies.NewOperations.class), key, ACTOR);
+    }
+
+    private PayoutSubmitter.PreparedPayout payout(String key, String kind) {
+        AssetRequests requests = requests();
+        List<PayoutReader.Line> lines = lines("'amount':3,'memo':'a'", "'quantity':'2'");
+        return requests.payout(wallet, 0, requests.terms("POINT", kind, null).orElseThrow(), lines, key, ACTOR);
+    }
+
+    /** The request after it was stored for approval. */
+    private PreparedTransfer approved(PreparedTransfer transfer) {
+        TransferRequest request = transfer.request();
+        String stored = reader().json(requests().envelope(request));
+        forms.add("approval: " + stored);
+        Approval approval = new Approval(
+                "4711",
+                chain.network().toHex(),
+                wallet.id().value(),
+                stored,
+                null,
+                request.requestHash(),
+                Approval.APPROVED,
+                ACTOR,
+                1,
+                "key:boss",
+                2L,
+                null,
+                false,
+                new HeldOperations(request.order().requireAssets(), false));
+        JdbcApprovalStore store = new JdbcApprovalStore(bench.database());
+        store.add(approval, 0);
+        store.approve(approval.id(), "key:boss", 2);
+        return requests().approved(wallet, approval, reader().body(approval));
+    }
+
+    private <T> T body(String text, Class<T> type) {
+        try {
+            return json.readValue(
+                    text.replace('\'', '"')
+                            .replace("SELF", bench.address(bench.faucet()))
+                            .replace("HOLDER", new Address("rns", HOLDER).toString())
+                            .replace("SHOP", new Address("rns", SHOP).toString()),
+                    type);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A new one for each request, because its caches never age on a clock that stands still. */
+    private PaymentReader reader() {
+        Nodes nodes = bench.nodes();
+        return new PaymentReader(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), json, deadlines());
+    }
+
+    private AssetRequests requests() {
+        Nodes nodes = bench.nodes();
+        Assets assets = new Assets(nodes);
+        return new AssetRequests(
+                nodes,
+                new AccountViews(nodes, clock),
+                assets,
+                new AssetLookup(assets),
+                new JdbcValidityStore(bench.database()),
+                new Fees(nodes, clock),
+                deadlines());
+    }
+
+    private Deadlines deadlines() {
+        return new Deadlines(Duration.ofHours(1), null, clock);
+    }
+
+    private void pay(String name, PreparedTransfer prepared) throws IOException {
+        finish(name, List.of(submit(prepared)));
+    }
+
+    private void cancel(String name, PreparedTransfer prepared) throws IOException {
+        Transfer transfer = submit(prepared);
+        bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
+        WriterReplies.await(bench.engine().replacements().cancel(transfer, ACTOR));
+        bench.awaitReplacement(transfer);
+        finish(name, List.of(transfer));
+    }
+
+    private Transfer submit(PreparedTransfer prepared) {
+        Transfer transfer = WriterReplies.await(bench.engine().writer().accept(prepared.request(), prepared.sender()))
+                .transfer();
+        assertThat(bench.current(transfer).request()).as("read from its row").isEqualTo(transfer.request());
+        return transfer;
+    }
+
+    private void payOut(String name, PayoutSubmitter.PreparedPayout prepared) throws IOException {
+        Payout payout = WriterReplies.await(bench.engine().payouts().accept(prepared.request(), prepared.sender()))
+                .payout();
+        finish(name, new JdbcPayoutStore(bench.database()).lines(payout.id(), 0, payout.lines()));
+    }
+
+    /** Mines exactly one block, so that the heights and times of later samples are always the same. */
+    private void finish(String name, List<Transfer> transfers) throws IOException {
+        bench.lookUntil(() -> transfers.stream().allMatch(each -> bench.isIn(each, TransferState.SUBMITTED)));
+        chain.mine();
+        bench.lookUntil(() ->
+                transfers.stream().noneMatch(each -> bench.current(each).state().isOpen()));
+        TransferPresenter presenter = new TransferPresenter(new Presenter(bench.nodes(), "rns", chain::height));
+        for (Transfer transfer : transfers) {
+            for (String column : COLUMNS) {
+                forms.addAll(bench.database()
+                        .query(
+                                "SELECT " + column + " FROM transfer WHERE id = ?",
+                                row -> name + " " + column + ": [" + row.getString(1) + "]",
+                                transfer.id().value()));
+            }
+            ObjectNode view = json.valueToTree(presenter.transfer(bench.current(transfer), null));
+            forms.add(name + " view: " + json.writeValueAsString(view.remove(List.of("id", "network", "block"))));
+        }
+    }
+
+    private void assertFormsAre(String file) throws IOException {
+        try (InputStream samples = getClass().getResourceAsStream("/released-forms/" + file)) {
+            assertThat(forms)
+                    .containsExactlyElementsOf(new String(samples.readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList());
+        }
+    }
+}
