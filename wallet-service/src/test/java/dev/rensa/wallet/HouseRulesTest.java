@@ -1,11 +1,27 @@
 package dev.rensa.wallet;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
 import dev.rensa.fixture.PackageRules;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.wallet.asset.AssetSnapshot;
+import dev.rensa.wallet.asset.LinePacker;
+import dev.rensa.wallet.asset.OperationPlanner;
+import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.node.Fees;
+import dev.rensa.wallet.payment.Deadlines;
+import dev.rensa.wallet.transfer.Order;
+import jakarta.ws.rs.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,6 +126,44 @@ class HouseRulesTest extends PackageRules {
                 .should()
                 .dependOnClassesThat(resideInAPackage("..store.packed").and(not(simpleName("PackingSwitch"))))
                 .because("each further class must remember both kinds of table, and one that forgets can pay twice")
+                .check(ours());
+    }
+
+    @Test
+    void shouldUseNoResourceFromAnotherClass() {
+        List<String> uses = ours().stream()
+                .flatMap(each -> each.getDirectDependenciesFromSelf().stream())
+                .filter(use -> outermost(use.getTargetClass()).isAnnotatedWith(Path.class))
+                .filter(use -> use.getTargetClass().getName().startsWith(API))
+                .filter(use -> !outermost(use.getOriginClass()).equals(outermost(use.getTargetClass())))
+                .map(Dependency::getDescription)
+                .toList();
+
+        assertThat(uses)
+                .as("what resources share belongs in a reader, a presenter or a lookup")
+                .isEmpty();
+    }
+
+    private static JavaClass outermost(JavaClass type) {
+        return type.getEnclosingClass().map(HouseRulesTest::outermost).orElse(type);
+    }
+
+    @Test
+    void shouldDecideFeesLotsAndLastDaysOutsideTheApi() {
+        noClasses()
+                .that()
+                .resideInAPackage(API + ".")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(Deadlines.class, AssetSnapshot.class, OperationPlanner.class, LinePacker.class)
+                .orShould()
+                .callMethod(Fees.class, "estimate", String.class, int.class)
+                .orShould()
+                .callMethod(Validity.class, "lastDay", Day.class)
+                .orShould()
+                .callCodeUnitWhere(
+                        target(owner(assignableTo(Order.class))).and(target(nameMatching("<init>|of|with.*"))))
+                .because("the API passes drafts to the package payment, which makes the orders")
                 .check(ours());
     }
 }

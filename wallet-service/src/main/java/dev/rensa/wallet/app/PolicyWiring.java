@@ -1,13 +1,9 @@
 package dev.rensa.wallet.app;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.api.payment.Deadlines;
-import dev.rensa.wallet.api.payment.PaymentReader;
 import dev.rensa.wallet.key.Wallets;
-import dev.rensa.wallet.node.AccountViews;
-import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.Deadlines;
 import dev.rensa.wallet.payment.Faucet;
 import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.policy.PolicyStore;
@@ -41,12 +37,6 @@ class PolicyWiring {
     @Singleton
     Deadlines deadlines(WalletConfig settings, Clock clock) {
         return new Deadlines(settings.validFor(), settings.validBlocks().orElse(null), clock);
-    }
-
-    @Produces
-    @Singleton
-    PaymentReader paymentReader(Nodes nodes, AccountViews accounts, Fees fees, ObjectMapper json, Deadlines deadlines) {
-        return new PaymentReader(nodes, accounts, fees, json, deadlines);
     }
 
     @Produces

@@ -39,9 +39,6 @@ public record AssetOrder(
         Map<AssetId, Validity> validities,
         Map<Integer, Long> ceilings) {
 
-    /** The amount of a reclaim that takes all unexpired lots. */
-    public static final long ALL = Long.MAX_VALUE;
-
     public AssetOrder {
         definitions = Map.copyOf(definitions);
         wanted = List.copyOf(wanted);
@@ -136,6 +133,13 @@ public record AssetOrder(
                 && (isSeparable() ? paid > 0 : paid == wanted.size());
     }
 
+    /** The number of its lines of a payout that the operations of a transaction do not pay. */
+    public int linesMissingIn(List<AssetOperation> operations) {
+        return isSeparable()
+                ? (int) partsIn(operations).stream().filter(List::isEmpty).count()
+                : 0;
+    }
+
     /** For each wanted operation, those of a transaction that carry it out: one per lot, or none. */
     public List<List<AssetOperation>> partsIn(List<AssetOperation> operations) {
         List<List<AssetOperation>> parts = new ArrayList<>(wanted.size());
@@ -169,7 +173,7 @@ public record AssetOrder(
     }
 
     public static boolean takesAll(Movement wish) {
-        return wish instanceof Reclaim && wish.amount() == ALL;
+        return wish instanceof Reclaim && wish.amount() == Placeholders.EVERYTHING;
     }
 
     /** Whether two operations differ at most in their lots, amounts and totals. */

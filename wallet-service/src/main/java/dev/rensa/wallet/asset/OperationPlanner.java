@@ -45,6 +45,9 @@ public final class OperationPlanner {
     /** Expired lots that one transaction clears. The following transactions clear the rest. */
     private static final int MAX_CLEARED = 10;
 
+    /** The amount of a part that the rules must refuse. Such a part is never signed. */
+    private static final long UNPAYABLE = Long.MAX_VALUE;
+
     private final AssetSnapshot snapshot;
     private final OpenOperations open;
     private final StateOverlay state;
@@ -140,7 +143,7 @@ public final class OperationPlanner {
                         unexpired(movement, order.definition(wish.asset())),
                         room(order, index, planned));
             case Certify it ->
-                List.of(new Certify(it.asset(), it.day(), totals(it).orElse(AssetTotals.ZERO), it.memo()));
+                List.of(new Certify(it.asset(), it.day(), totals(it).orElse(Placeholders.NO_TOTALS), it.memo()));
             default -> List.of(wish);
         };
         Optional<Rejection> broken =
@@ -163,7 +166,10 @@ public final class OperationPlanner {
                         / order.wanted().get(index).size());
     }
 
-    /** What the lots do not cover becomes a last part, so that the rules name any other cause first. */
+    /**
+     * Divides an amount among lots. If they do not cover it, the last part is {@link #UNPAYABLE}. The rules then check
+     * the operation all the same, and report another cause, such as a freeze, before the shortage.
+     */
     private List<AssetOperation> fromLots(Movement wish, long amount, Set<LotKey> held, int room) {
         List<AssetOperation> parts = inOrder(wish, amount, held);
         return parts.size() <= room
@@ -209,7 +215,7 @@ public final class OperationPlanner {
             }
         }
         if (AssetOrder.takesAll(wish) ? parts.isEmpty() : left > 0) {
-            parts.add(part(wish, Day.NEVER, Long.MAX_VALUE));
+            parts.add(part(wish, Placeholders.NO_LOT, UNPAYABLE));
         }
         return parts;
     }

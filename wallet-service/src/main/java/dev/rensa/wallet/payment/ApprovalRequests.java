@@ -1,7 +1,6 @@
 package dev.rensa.wallet.payment;
 
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.HeldOperations;
@@ -9,6 +8,7 @@ import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRequest;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -47,12 +47,11 @@ final class ApprovalRequests {
     /** Stores a transfer that a second person must approve. Returns empty if the policy needs no approval. */
     Optional<Approval> createIfNeeded(PreparedTransfer transfer, Policy policy, Supplier<String> json) {
         TransferRequest request = transfer.request();
-        Spending spending = DailyLimit.spending(request.order());
+        Spending spending = Spendings.of(request.order());
         if (!policy.wantsApproval(spending)) {
             return Optional.empty();
         }
         rules.requireAllowed(policy, spending);
-        AssetOrder assets = request.order().assets();
         Approval approval = new Approval(
                 UUID.randomUUID().toString(),
                 request.network().toHex(),
@@ -67,7 +66,9 @@ final class ApprovalRequests {
                 null,
                 null,
                 false,
-                assets == null ? null : new HeldOperations(assets, transfer.namesDeadline()));
+                request.order() instanceof Order.Assets assets
+                        ? new HeldOperations(assets.operations(), transfer.namesDeadline())
+                        : null);
         return approvals.add(approval, clock.millis() - Approval.MAX_AGE.toMillis())
                 ? Optional.of(approval)
                 : Optional.of(findEarlier(request).orElseThrow(ApprovalRequests::tooMany));

@@ -1,10 +1,7 @@
 package dev.rensa.wallet.payment;
 
-import dev.rensa.wallet.asset.AssetOrder;
-import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.LostLeaseException;
-import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
@@ -17,13 +14,6 @@ import java.util.function.Supplier;
 final class DailyLimit {
 
     private DailyLimit() {}
-
-    static Spending spending(Order order) {
-        AssetOrder assets = order.assets();
-        return assets == null
-                ? new Spending(order.recipient(), order.amount(), order.fee())
-                : Spending.of(assets.atMost(), assets::definition, order.fee());
-    }
 
     /** Waits for the writer, and releases the counted amount if it is certain that nothing was accepted. */
     static <T> T awaitOrRelease(SpendingRules rules, List<String> counted, Supplier<CompletionStage<T>> command) {

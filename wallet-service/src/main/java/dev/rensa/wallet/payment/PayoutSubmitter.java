@@ -42,7 +42,7 @@ public final class PayoutSubmitter {
                 ? List.of()
                 : rules.passAll(
                         wallet.value(),
-                        request.orders().stream().flatMap(AssetPolicy::lines).toList(),
+                        request.orders().stream().flatMap(Spendings::ofLines).toList(),
                         SpendingRules.name(
                                 "payout", request.network().toHex(), wallet.value(), key, request.requestHash()));
         Payouts.Accepted accepted =

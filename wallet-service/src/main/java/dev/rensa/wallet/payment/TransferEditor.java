@@ -7,8 +7,8 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
@@ -42,14 +42,12 @@ public final class TransferEditor {
     public Transfer raiseFee(Transfer transfer, Amount fee, String actor) {
         requireEditable(transfer);
         AccountView sender = accounts.get(transfer.sender());
-        if (transfer.order().amount().mon() > Long.MAX_VALUE - fee.mon()) {
+        if (transfer.order() instanceof Order.Coins coins && coins.amount().mon() > Long.MAX_VALUE - fee.mon()) {
             throw new ProblemException(RejectionReason.AMOUNT_OUT_OF_RANGE, "amount plus fee exceeds 2^63 - 1 mon");
         }
         List<String> counted = rules.passRaise(
                 transfer.wallet().value(),
-                transfer.order().assets() == null
-                        ? DailyLimit.spending(transfer.order().withFee(fee))
-                        : Spending.ofFee(fee),
+                Spendings.ofRaise(transfer.order(), fee),
                 Math.max(0, fee.mon() - transfer.highestFee()),
                 SpendingRules.name("raise", transfer.id().value(), fee.toString()));
         return DailyLimit.awaitOrRelease(rules, counted, () -> replacements.raiseFee(transfer, fee, sender, actor));

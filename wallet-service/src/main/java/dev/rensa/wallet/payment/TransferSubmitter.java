@@ -60,7 +60,7 @@ public final class TransferSubmitter {
         if (policy.isPresent()) {
             Optional<Approval> approval = approvals.findEarlier(request);
             if (approval.isEmpty() && policy.get().isLimited() && !isRepeated(request)) {
-                checked = AssetPolicy.withCeilings(transfer);
+                checked = ReclaimCeilings.apply(transfer);
                 approval = approvals.createIfNeeded(checked, policy.get(), json);
             }
             if (approval.isPresent()) {
@@ -100,7 +100,7 @@ public final class TransferSubmitter {
                 : rules.pass(
                         request.from().wallet().value(),
                         policy.orElseThrow(),
-                        DailyLimit.spending(request.order()),
+                        Spendings.of(request.order()),
                         request.approval() != null,
                         spendingName(request));
         Acceptance acceptance =

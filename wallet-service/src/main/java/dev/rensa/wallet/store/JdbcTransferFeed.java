@@ -345,8 +345,10 @@ public final class JdbcTransferFeed implements TransferFeed {
                 row.integer("account_index"),
                 PublicKey.fromHex(row.text("sender")),
                 row.text("kind"),
-                paid instanceof AssetTransaction it && !it.operations().isEmpty()
-                        ? order.withPlan(it.operations())
+                order instanceof Order.Assets assets
+                                && paid instanceof AssetTransaction it
+                                && !it.operations().isEmpty()
+                        ? assets.withPlan(it.operations())
                         : order,
                 row.optionalText("named"),
                 transferName(row),

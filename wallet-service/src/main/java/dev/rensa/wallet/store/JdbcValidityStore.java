@@ -4,9 +4,10 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.execution.OperationRules;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.asset.ValidityStore;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
@@ -51,8 +52,7 @@ public final class JdbcValidityStore implements ValidityStore {
                         asset.toHex())
                 .stream()
                 .filter(transfer -> !transfer.isBeingCancelled())
-                .flatMap(transfer -> Stream.ofNullable(
-                        transfer.order().requireAssets().validities().get(asset)))
+                .flatMap(transfer -> Stream.ofNullable(validities(transfer).get(asset)))
                 .findFirst();
     }
 
@@ -71,9 +71,9 @@ public final class JdbcValidityStore implements ValidityStore {
     /** Saves the validities of definitions that have become final. A request that fails changes none. */
     static void saveDefined(Sql sql, List<TransferRows.Change> changes) throws SQLException {
         for (TransferRows.Change change : changes) {
-            AssetOrder order = change.after().order().assets();
-            if (order != null && change.after().state() == TransferState.FINAL) {
-                for (Map.Entry<AssetId, Validity> defined : order.validities().entrySet()) {
+            if (change.after().state() == TransferState.FINAL) {
+                for (Map.Entry<AssetId, Validity> defined :
+                        validities(change.after()).entrySet()) {
                     save(sql, defined.getKey(), defined.getValue());
                 }
             }
@@ -89,5 +89,11 @@ public final class JdbcValidityStore implements ValidityStore {
                 validity.months(),
                 validity.days(),
                 validity.monthEnd() ? 1 : 0);
+    }
+
+    private static Map<AssetId, Validity> validities(Transfer transfer) {
+        return transfer.order() instanceof Order.Assets assets
+                ? assets.operations().validities()
+                : Map.of();
     }
 }

@@ -6,6 +6,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -23,12 +24,12 @@ final class OperationRows {
     static void insertTransfers(Sql sql, List<Transfer> transfers) throws SQLException {
         List<List<@Nullable Object>> rows = new ArrayList<>();
         for (Transfer transfer : transfers) {
-            AssetOrder order = transfer.order().assets();
-            if (order == null) {
+            if (!(transfer.order() instanceof Order.Assets assets)) {
                 continue;
             }
-            for (int position = 0; position < order.wanted().size(); position++) {
-                AssetOperation operation = order.wanted().get(position);
+            List<AssetOperation> operations = assets.operations().wanted();
+            for (int position = 0; position < operations.size(); position++) {
+                AssetOperation operation = operations.get(position);
                 for (PublicKey counterparty : AssetOrder.counterparties(operation, transfer.sender())) {
                     rows.add(Sql.values(transfer.id().value(), values(position, operation, counterparty)));
                 }

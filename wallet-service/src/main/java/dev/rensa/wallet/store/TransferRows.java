@@ -7,7 +7,6 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Row;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Maps transfers to and from rows. */
 final class TransferRows {
 
-    /** The columns that {@link #readOrder} reads, beside {@code sender}. */
+    /** The columns that {@link #readOrder} reads. */
     static final String ORDER_COLUMNS = "recipient, amount, fee, valid_until, memo, operations, expires_at";
 
     /** The columns that any step may change. */
@@ -50,15 +49,16 @@ final class TransferRows {
     /** Every id is below this: its first digit is no hexadecimal digit. */
     static final String ABOVE_ALL_IDS = "g";
 
+    /** The {@code recipient} of assets. It is no key, so no program can mistake the row for a payment of coins. */
+    private static final String NO_RECIPIENT = "assets";
+
     private TransferRows() {}
 
     /** The parameters of {@link #INSERT}. */
     static List<@Nullable Object> insertValues(Transfer transfer) {
         Transfer.Payer payer = transfer.payer();
         Transfer.Request request = transfer.request();
-        Order order = request.order();
         Hash mark = request.mark();
-        AssetOrder assets = order.assets();
         return Sql.values(
                 transfer.id().value(),
                 payer.network().toHex(),
@@ -66,19 +66,39 @@ final class TransferRows {
                 payer.account(),
                 payer.sender().toHex(),
                 request.kind(),
-                assets == null ? order.recipient().toHex() : Transfer.ASSETS,
-                order.amount().mon(),
-                order.fee().mon(),
-                order.validUntil(),
-                order.memo(),
-                text(assets == null ? null : AssetColumns.encode(assets)),
-                Sql.typed(order.expiresAtMillis() == 0 ? null : order.expiresAtMillis(), JDBCType.BIGINT),
+                orderValues(request.order()),
                 text(request.idempotencyKey()),
                 request.hash(),
                 request.createdAtMillis(),
                 progress(transfer),
                 signing(transfer),
                 text(mark == null ? null : mark.toHex()));
+    }
+
+    /** The values of {@link #ORDER_COLUMNS}. The table was made for coins, so assets fill its columns with 0 coins. */
+    private static List<Object> orderValues(Order order) {
+        return switch (order) {
+            case Order.Coins coins ->
+                List.of(
+                        coins.recipient().toHex(),
+                        coins.amount().mon(),
+                        coins.fee().mon(),
+                        coins.validUntil(),
+                        coins.memo(),
+                        text(null),
+                        Sql.typed(
+                                coins.expiresAtMillis() == Order.Coins.NO_EXPIRY ? null : coins.expiresAtMillis(),
+                                JDBCType.BIGINT));
+            case Order.Assets assets ->
+                List.of(
+                        NO_RECIPIENT,
+                        0L,
+                        assets.fee().mon(),
+                        0L,
+                        assets.memo(),
+                        text(AssetColumns.encode(assets.operations())),
+                        Sql.typed(null, JDBCType.BIGINT));
+        };
     }
 
     /** The values of {@link #PROGRESS_COLUMNS}. */
@@ -205,19 +225,14 @@ final class TransferRows {
     static Order readOrder(Row row) throws SQLException {
         String operations = row.optionalText("operations");
         if (operations != null) {
-            return Order.ofAssets(
-                    PublicKey.fromHex(row.text("sender")),
-                    AssetColumns.order(operations),
-                    Amount.ofMon(row.number("fee")),
-                    row.text("memo"));
+            return new Order.Assets(AssetColumns.order(operations), Amount.ofMon(row.number("fee")), row.text("memo"));
         }
-        return new Order(
+        return new Order.Coins(
                 PublicKey.fromHex(row.text("recipient")),
                 Amount.ofMon(row.number("amount")),
                 Amount.ofMon(row.number("fee")),
                 row.number("valid_until"),
                 row.text("memo"),
-                null,
                 row.number("expires_at"));
     }
 }

@@ -23,14 +23,16 @@ public final class Counterparties {
         };
     }
 
-    /** Those that can be the first of a transaction that pays an order. */
-    public static List<PublicKey> of(Order order) {
-        AssetOrder assets = order.assets();
-        return assets == null || assets.wanted().isEmpty()
-                ? List.of(order.recipient())
-                : assets.wanted().stream()
-                        .map(wish -> AssetOrder.counterparty(wish, order.recipient()))
+    /** Those that can be the first of a transaction that pays a transfer. */
+    public static List<PublicKey> of(Transfer transfer) {
+        return switch (transfer.order()) {
+            case Order.Coins coins -> List.of(coins.recipient());
+            case Order.Assets assets when assets.lines() == 0 -> List.of(transfer.sender());
+            case Order.Assets assets ->
+                assets.operations().wanted().stream()
+                        .map(each -> AssetOrder.counterparty(each, transfer.sender()))
                         .distinct()
                         .toList();
+        };
     }
 }

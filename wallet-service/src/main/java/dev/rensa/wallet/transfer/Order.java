@@ -1,7 +1,10 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
@@ -9,111 +12,164 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.wallet.asset.AssetOrder;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
-/**
- * The content of a payment.
- *
- * @param amount at least 1 mon; 0 for assets
- * @param validUntil last height at which it may be mined; 0 for always
- * @param memo at most 256 bytes of UTF-8
- * @param assets null for a payment of coins
- * @param expiresAtMillis when the wallet gives up a payment of coins, by its own clock; 0 if only the height counts
- */
-public record Order(
-        PublicKey recipient,
-        Amount amount,
-        Amount fee,
-        long validUntil,
-        String memo,
-        @Nullable AssetOrder assets,
-        long expiresAtMillis) {
+/** What a transfer is to pay: coins, or operations on assets. Its transaction adds the sender and the nonce. */
+public sealed interface Order {
 
-    /** A payment of coins. */
-    public Order(PublicKey recipient, Amount amount, Amount fee, long validUntil, String memo) {
-        this(recipient, amount, fee, validUntil, memo, null, 0);
+    /** An order of coins without fee, deadline or memo. */
+    static Coins of(PublicKey recipient, Amount amount) {
+        return new Coins(recipient, amount, Amount.ZERO, 0, "", Coins.NO_EXPIRY);
     }
 
-    /** Operations on assets. They move no coins, and the sender stands as the recipient. */
-    public static Order ofAssets(PublicKey sender, AssetOrder assets, Amount fee, String memo) {
-        return new Order(sender, Amount.ZERO, fee, 0, memo, assets, 0);
-    }
+    Amount fee();
 
-    /** An order without fee, expiry or memo. */
-    public static Order of(PublicKey recipient, Amount amount) {
-        return new Order(recipient, amount, Amount.ZERO, 0, "");
-    }
+    /** At most 256 bytes of UTF-8. */
+    String memo();
 
     /**
-     * The total cost to the sender.
+     * The coins that the sender pays, with the fee.
      *
      * @throws ArithmeticException if that is beyond 2⁶³ − 1 mon
      */
-    public Amount cost() {
-        return amount.plus(fee);
-    }
-
-    public Order withFee(Amount newFee) {
-        return new Order(recipient, amount, newFee, validUntil, memo, assets, expiresAtMillis);
-    }
-
-    public Order withValidUntil(long height) {
-        return new Order(recipient, amount, fee, height, memo, assets, expiresAtMillis);
-    }
-
-    public Order withMemo(String newMemo) {
-        return new Order(recipient, amount, fee, validUntil, newMemo, assets, expiresAtMillis);
-    }
-
-    public Order expiringAt(long millis) {
-        return new Order(recipient, amount, fee, validUntil, memo, assets, millis);
-    }
-
-    /** The same assets, paid with other operations. */
-    public Order withPlan(List<AssetOperation> operations) {
-        return ofAssets(recipient, requireAssets().withPlan(operations), fee, memo);
-    }
-
-    public AssetOrder requireAssets() {
-        return Objects.requireNonNull(assets, "the order is a payment of coins");
-    }
-
-    /** An order with the same expiry that only uses up the nonce. For assets it needs no coins except its fee. */
-    public Order cancelling(PublicKey sender, Amount newFee) {
-        return assets == null
-                ? selfPayment(sender, newFee, validUntil)
-                : withPlan(List.of()).withFee(newFee);
-    }
-
-    /** The unsigned transaction that pays this order of coins. */
-    public TransferBody toBody(int networkId, PublicKey sender, long nonce) {
-        return new TransferBody(networkId, sender, nonce, recipient, amount, fee, validUntil, memo);
-    }
-
-    /** Whether a transaction pays this order. Its fee and expiry may differ. */
-    boolean isPaidBy(Transaction candidate) {
-        return switch (candidate) {
-            case CoinTransaction coin ->
-                assets == null
-                        && coin.recipient().equals(recipient)
-                        && coin.amount().equals(amount)
-                        && coin.memo().equals(memo);
-            case AssetTransaction it -> assets != null && assets.isPaidBy(it.operations());
-        };
-    }
-
-    /** A payment that only uses up a nonce, to fill a gap or to cancel a transfer. */
-    public static Order selfPayment(PublicKey account, Amount fee, long validUntil) {
-        return of(account, Amount.ofMon(1)).withFee(fee).withValidUntil(validUntil);
-    }
-
-    boolean isSelfPaymentOf(PublicKey account) {
-        return recipient.equals(account) && amount.mon() == 1 && memo.isEmpty();
-    }
+    Amount cost();
 
     /** The number of lines that it is in a payout. */
-    public int lines() {
-        return assets == null ? 1 : assets.wanted().size();
+    int lines();
+
+    Order withFee(Amount newFee);
+
+    /** An order of the same kind and with the same signed deadline that only uses up the nonce. */
+    Order cancelling(PublicKey sender, Amount newFee);
+
+    /** The transaction that pays this order, without its signature. */
+    Unsigned toBody(int networkId, PublicKey sender, long nonce);
+
+    /** Whether a transaction pays this order. Its fee, deadline and lots may differ. */
+    boolean isPaidBy(Transaction candidate);
+
+    /** The body of a transaction of either version. */
+    interface Unsigned {
+        Transaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness);
+    }
+
+    /**
+     * A payment of coins.
+     *
+     * @param amount at least 1 mon
+     * @param validUntil last height at which it may be mined; 0 for always
+     * @param expiresAtMillis when the wallet gives it up, by its own clock; or {@link #NO_EXPIRY}
+     */
+    record Coins(PublicKey recipient, Amount amount, Amount fee, long validUntil, String memo, long expiresAtMillis)
+            implements Order {
+
+        /** The {@code expiresAtMillis} of an order that only its height limits. */
+        public static final long NO_EXPIRY = 0;
+
+        /** One mon from an account to itself. It uses up a nonce, to fill a gap or to cancel a transfer. */
+        public static Coins selfPayment(PublicKey account, Amount fee, long validUntil) {
+            return new Coins(account, Amount.ofMon(1), fee, validUntil, "", NO_EXPIRY);
+        }
+
+        boolean isSelfPaymentOf(PublicKey account) {
+            return recipient.equals(account) && amount.mon() == 1 && memo.isEmpty();
+        }
+
+        @Override
+        public Amount cost() {
+            return amount.plus(fee);
+        }
+
+        @Override
+        public int lines() {
+            return 1;
+        }
+
+        @Override
+        public Coins withFee(Amount newFee) {
+            return new Coins(recipient, amount, newFee, validUntil, memo, expiresAtMillis);
+        }
+
+        public Coins withValidUntil(long height) {
+            return new Coins(recipient, amount, fee, height, memo, expiresAtMillis);
+        }
+
+        public Coins withMemo(String newMemo) {
+            return new Coins(recipient, amount, fee, validUntil, newMemo, expiresAtMillis);
+        }
+
+        public Coins expiringAt(long millis) {
+            return new Coins(recipient, amount, fee, validUntil, memo, millis);
+        }
+
+        @Override
+        public Coins cancelling(PublicKey sender, Amount newFee) {
+            return selfPayment(sender, newFee, validUntil);
+        }
+
+        @Override
+        public Unsigned toBody(int networkId, PublicKey sender, long nonce) {
+            return new TransferBody(networkId, sender, nonce, recipient, amount, fee, validUntil, memo)::sign;
+        }
+
+        @Override
+        public boolean isPaidBy(Transaction candidate) {
+            return candidate instanceof CoinTransaction coin
+                    && coin.recipient().equals(recipient)
+                    && coin.amount().equals(amount)
+                    && coin.memo().equals(memo);
+        }
+    }
+
+    /**
+     * Operations on assets. They cost no coins except the fee.
+     *
+     * @param memo of the request. It is not signed, because each operation has a memo of its own
+     */
+    record Assets(AssetOrder operations, Amount fee, String memo) implements Order {
+
+        /** No operations and no deadline. It uses up a nonce, to fill a gap. */
+        public static Assets empty(Amount fee) {
+            return new Assets(AssetOrder.of(Map.of(), List.of(), 0), fee, "");
+        }
+
+        @Override
+        public Amount cost() {
+            return fee;
+        }
+
+        @Override
+        public int lines() {
+            return operations.wanted().size();
+        }
+
+        @Override
+        public Assets withFee(Amount newFee) {
+            return new Assets(operations, newFee, memo);
+        }
+
+        public Assets withOperations(AssetOrder others) {
+            return new Assets(others, fee, memo);
+        }
+
+        /** The same request, paid with other lots or without some lines. */
+        public Assets withPlan(List<AssetOperation> plan) {
+            return withOperations(operations.withPlan(plan));
+        }
+
+        @Override
+        public Assets cancelling(PublicKey sender, Amount newFee) {
+            return withPlan(List.of()).withFee(newFee);
+        }
+
+        @Override
+        public Unsigned toBody(int networkId, PublicKey sender, long nonce) {
+            return new AssetBody(networkId, sender, nonce, fee, operations.validUntilMillis(), operations.plan())::sign;
+        }
+
+        @Override
+        public boolean isPaidBy(Transaction candidate) {
+            return candidate instanceof AssetTransaction it && operations.isPaidBy(it.operations());
+        }
     }
 }

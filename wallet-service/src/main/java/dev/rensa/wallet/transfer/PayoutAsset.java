@@ -4,7 +4,6 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.OperationKind;
-import dev.rensa.wallet.asset.AssetOrder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,15 +17,14 @@ public record PayoutAsset(AssetDefinition definition, OperationKind kind, long t
 
     /** Sums the orders of a payout whose lines are covered, so the sum fits. Null for coins. */
     public static @Nullable PayoutAsset of(List<Order> orders) {
-        AssetOrder first = orders.getFirst().assets();
-        if (first == null) {
+        if (!(orders.getFirst() instanceof Order.Assets first)) {
             return null;
         }
-        AssetOperation line = first.wanted().getFirst();
+        AssetOperation line = first.operations().wanted().getFirst();
         long total = orders.stream()
-                .flatMap(order -> order.requireAssets().wanted().stream())
+                .flatMap(order -> ((Order.Assets) order).operations().wanted().stream())
                 .mapToLong(each -> ((Movement) each).amount())
                 .sum();
-        return new PayoutAsset(first.definition(line.asset()), line.kind(), total);
+        return new PayoutAsset(first.operations().definition(line.asset()), line.kind(), total);
     }
 }

@@ -1,8 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.asset.AssetSnapshot;
+import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.key.Account;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param orders of 1 to {@link Payout#MAX_LINES} lines. An order of assets has several lines
  * @param requestHash SHA-256 of what the client sent, in hexadecimal
  * @param actor the requester, for the audit log
- * @param snapshot what the lines of an asset depend on; null for coins
- * @param minimumFee the network's, if the fee may fall to it when the coins do not suffice; otherwise null
+ * @param planning null for coins
  */
 public record PayoutRequest(
         BlockHash network,
@@ -23,8 +21,7 @@ public record PayoutRequest(
         String idempotencyKey,
         String requestHash,
         String actor,
-        @Nullable AssetSnapshot snapshot,
-        @Nullable Amount minimumFee) {
+        @Nullable PlanningInput planning) {
 
     /** Creates a request for coins. */
     public PayoutRequest(
@@ -34,7 +31,7 @@ public record PayoutRequest(
             String idempotencyKey,
             String requestHash,
             String actor) {
-        this(network, from, orders, idempotencyKey, requestHash, actor, null, null);
+        this(network, from, orders, idempotencyKey, requestHash, actor, null);
     }
 
     public int lines() {

@@ -7,7 +7,6 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
@@ -311,7 +310,7 @@ public record Transfer(
 
     /** The last height at which it may be paid; 0 for always. A recognised transaction has a height of its own. */
     public long validUntil() {
-        long last = order().validUntil();
+        long last = order() instanceof Order.Coins coins ? coins.validUntil() : 0;
         for (Transaction each : transactions()) {
             last = later(last, each instanceof CoinTransaction coin ? coin.validUntil() : 0);
         }
@@ -320,8 +319,7 @@ public record Transfer(
 
     /** The same for assets, as a ledger time. */
     public long validUntilMillis() {
-        AssetOrder assets = order().assets();
-        long last = assets == null ? 0 : assets.validUntilMillis();
+        long last = order() instanceof Order.Assets assets ? assets.operations().validUntilMillis() : 0;
         for (Transaction each : transactions()) {
             last = later(last, each instanceof AssetTransaction it ? it.validUntilMillis() : 0);
         }
@@ -337,25 +335,19 @@ public record Transfer(
         if (signing.transaction() instanceof AssetTransaction signed) {
             return signed.operations();
         }
-        AssetOrder assets = order().assets();
-        return assets == null ? List.of() : assets.plan();
+        return order() instanceof Order.Assets assets ? assets.operations().plan() : List.of();
     }
 
     /** Its order with the fee and the lots of its current transaction. */
     public Order offeredOrder() {
         Transaction signed = signing.transaction();
         Order offered = signed == null ? order() : order().withFee(signed.fee());
-        return offered.assets() == null ? offered : offered.withPlan(paidOperations());
+        return offered instanceof Order.Assets assets ? assets.withPlan(paidOperations()) : offered;
     }
 
     /** The number of lines of a payout that its current transaction does not pay. */
     public int linesLeftOut() {
-        AssetOrder assets = order().assets();
-        return assets == null || !assets.isSeparable()
-                ? 0
-                : (int) assets.partsIn(paidOperations()).stream()
-                        .filter(List::isEmpty)
-                        .count();
+        return order() instanceof Order.Assets assets ? assets.operations().linesMissingIn(paidOperations()) : 0;
     }
 
     /** Whether a transaction pays what was ordered; one that only uses up the nonce does not. */
@@ -367,10 +359,15 @@ public record Transfer(
         return signing.transaction() != null && !isPaidBy(signing.transaction());
     }
 
-    /** Whether its time is over. An order that equals its own cancellation has only its height. */
+    /**
+     * Whether the wallet's clock has passed the expiry of its coins, so that it is to be cancelled. A payment of 1 mon to
+     * the sender itself without a memo is never overdue, because its cancellation would be the same payment.
+     */
     public boolean isOverdue(long now) {
-        Order order = order();
-        return order.expiresAtMillis() != 0 && now > order.expiresAtMillis() && !order.isSelfPaymentOf(sender());
+        return order() instanceof Order.Coins coins
+                && coins.expiresAtMillis() != Order.Coins.NO_EXPIRY
+                && now > coins.expiresAtMillis()
+                && !coins.isSelfPaymentOf(sender());
     }
 
     public boolean isGapFiller() {

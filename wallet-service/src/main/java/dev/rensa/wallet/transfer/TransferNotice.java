@@ -31,7 +31,7 @@ public record TransferNotice(
 
     @Override
     public NoticeType type() {
-        return NoticeType.of(event.state(), order.assets() != null);
+        return NoticeType.of(event.state(), order instanceof Order.Assets);
     }
 
     @Override

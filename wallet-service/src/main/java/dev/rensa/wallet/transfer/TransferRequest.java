@@ -1,8 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.asset.AssetSnapshot;
+import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.key.Account;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param requestHash SHA-256 of what the client sent, in hexadecimal
  * @param actor the requester, for the audit log
  * @param approval id of the approval that becomes this transfer, if one does
- * @param snapshot what the operations of an order of assets depend on; null for coins
- * @param minimumFee the network's, if the fee may fall to it when the coins do not suffice; otherwise null
+ * @param planning null for coins
  */
 public record TransferRequest(
         BlockHash network,
@@ -23,8 +21,7 @@ public record TransferRequest(
         String requestHash,
         String actor,
         @Nullable String approval,
-        @Nullable AssetSnapshot snapshot,
-        @Nullable Amount minimumFee) {
+        @Nullable PlanningInput planning) {
 
     /** Creates a request for coins. */
     public TransferRequest(
@@ -35,7 +32,7 @@ public record TransferRequest(
             String requestHash,
             String actor,
             @Nullable String approval) {
-        this(network, from, order, idempotencyKey, requestHash, actor, approval, null, null);
+        this(network, from, order, idempotencyKey, requestHash, actor, approval, null);
     }
 
     /** Creates a request that needed no approval. */
@@ -50,7 +47,6 @@ public record TransferRequest(
     }
 
     public TransferRequest withOrder(Order other) {
-        return new TransferRequest(
-                network, from, other, idempotencyKey, requestHash, actor, approval, snapshot, minimumFee);
+        return new TransferRequest(network, from, other, idempotencyKey, requestHash, actor, approval, planning);
     }
 }

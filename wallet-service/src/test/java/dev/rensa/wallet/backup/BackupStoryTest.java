@@ -207,7 +207,7 @@ class BackupStoryTest {
     }
 
     private Transaction signedElsewhere(Transfer transfer, long nonce) {
-        Order order = transfer.order();
+        Order.Coins order = (Order.Coins) transfer.order();
         PrivateKey key = former.wallets().signingKey(payer.wallet(), payer.index(), payer.key());
         return TransferBody.of(
                         Genesis.networkId(chain.network()), payer.key(), nonce, order.recipient(), order.amount())

@@ -22,7 +22,7 @@ import dev.rensa.wallet.api.event.EventPresenter;
 import dev.rensa.wallet.api.event.EventViews;
 import dev.rensa.wallet.api.payment.ReceivedPresenter;
 import dev.rensa.wallet.asset.AssetChoice;
-import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.fixture.AssetClient;
@@ -225,7 +225,7 @@ class AssetStoryTest {
         AssetOperation[] opening = {
             new Define(own, ""),
             new Issue(own.id(), SHOP, Day.NEVER, 5, ""),
-            new Reclaim(own.id(), SHOP, FROZEN, Day.NEVER, AssetOrder.ALL, "")
+            new Reclaim(own.id(), SHOP, FROZEN, Day.NEVER, Placeholders.EVERYTHING, "")
         };
         List<AssetOperation> lines = Collections.nCopies(60, new Send(issuer.asset(), SHOP, Day.NEVER, 2, ""));
         Supplier<Payout> requests = () -> {

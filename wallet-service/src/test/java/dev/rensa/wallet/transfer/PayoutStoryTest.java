@@ -77,7 +77,7 @@ class PayoutStoryTest {
 
     private static List<Order> lines(int count) {
         return IntStream.range(0, count)
-                .mapToObj(line -> Order.of(RECIPIENT, Amount.ofMon(1)).withMemo("line " + line))
+                .<Order>mapToObj(line -> Order.of(RECIPIENT, Amount.ofMon(1)).withMemo("line " + line))
                 .toList();
     }
 }

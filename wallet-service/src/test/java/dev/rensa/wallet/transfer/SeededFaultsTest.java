@@ -147,7 +147,7 @@ class SeededFaultsTest {
     }
 
     private void request(String key, Random random) {
-        Order order = order(random);
+        Order.Coins order = order(random);
         Runnable request = random.nextInt(4) == 0
                 ? () -> WriterReplies.await(wallet.payAll(payer, List.of(order, order), key))
                 : () -> wallet.pay(payer, order, key).join();
@@ -169,7 +169,7 @@ class SeededFaultsTest {
             case TWIN_PAYS -> {
                 // Both pay the same at the same moment, so they choose the same nonce.
                 twin.round();
-                Order order = order(random);
+                Order.Coins order = order(random);
                 CompletableFuture<Acceptance> other = twin.pay(twinPayer, order, key);
                 requests.add(() -> wallet.pay(payer, order, key).join());
                 requests.getLast().run();
@@ -178,7 +178,7 @@ class SeededFaultsTest {
         }
     }
 
-    private static Order order(Random random) {
+    private static Order.Coins order(Random random) {
         return Order.of(RECIPIENT, Amount.ofMon(1 + random.nextInt(2)));
     }
 

@@ -119,7 +119,7 @@ class TransferFeedTest {
             assertThat(ends.notices()).hasSize(1);
             TransferNotice end = (TransferNotice) ends.notices().getFirst();
             assertThat(end.event().transfer()).isEqualTo(mine.id());
-            assertThat(end.order().amount()).isEqualTo(Amount.ofMon(5));
+            assertThat(((Order.Coins) end.order()).amount()).isEqualTo(Amount.ofMon(5));
             assertThat(ends.upTo()).isEqualTo(feed.last());
             assertThat(steps.notices())
                     .extracting(notice -> ((TransferNotice) notice).event())

@@ -11,6 +11,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.Obstacle;
+import dev.rensa.wallet.asset.Placeholders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -137,7 +138,7 @@ public final class OperationPresenter {
         }
         return lots.stream()
                 .map(AssetViews.WalletLotView::amount)
-                .filter(units -> units != AssetOrder.ALL)
+                .filter(units -> units != Placeholders.EVERYTHING)
                 .reduce(Long::sum)
                 .orElse(null);
     }

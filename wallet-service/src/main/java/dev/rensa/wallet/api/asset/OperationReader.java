@@ -5,7 +5,6 @@ import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetId;
-import dev.rensa.protocol.asset.AssetTotals;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -23,7 +22,7 @@ import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.RequestReader;
-import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.Validity;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -46,9 +45,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the operations of one request. It checks their form; the writer checks them against the ledger. */
 public final class OperationReader {
-
-    /** Stands for a last day that the default validity gives, until the ledger time is known. */
-    public static final Day DEFAULT_LAST_DAY = new Day(0);
 
     private static final Pattern QUANTITY = Pattern.compile("-?[0-9]{1,30}(\\.[0-9]{1,30})?");
 
@@ -124,19 +120,19 @@ public final class OperationReader {
         boolean hasAmount = RequestReader.isGiven(body.amount()) || RequestReader.isGiven(body.quantity());
         return switch (kind) {
             case ISSUE -> new Issue(asset, recipient.get(), lastDay(body.lastDay()), units.getAsLong(), memo);
-            case TRANSFER -> new Send(asset, recipient.get(), Day.NEVER, units.getAsLong(), memo);
-            case REDEEM -> new Redeem(asset, recipient.get(), Day.NEVER, units.getAsLong(), memo);
+            case TRANSFER -> new Send(asset, recipient.get(), Placeholders.NO_LOT, units.getAsLong(), memo);
+            case REDEEM -> new Redeem(asset, recipient.get(), Placeholders.NO_LOT, units.getAsLong(), memo);
             case RECLAIM ->
                 new Reclaim(
                         asset,
                         holder.get(),
                         recipient.get(),
-                        Day.NEVER,
-                        hasAmount ? units.getAsLong() : AssetOrder.ALL,
+                        Placeholders.NO_LOT,
+                        hasAmount ? units.getAsLong() : Placeholders.EVERYTHING,
                         memo);
             case ADMIT, FREEZE, UNFREEZE -> new SetStanding(kind, asset, holder.get(), memo);
             case HAND_OVER -> new HandOver(asset, recipient.get(), memo);
-            case CERTIFY -> new Certify(asset, day(required(body.day(), "day"), "day"), AssetTotals.ZERO, memo);
+            case CERTIFY -> new Certify(asset, day(required(body.day(), "day"), "day"), Placeholders.NO_TOTALS, memo);
             case DEFINE, CLEAR -> throw new IllegalArgumentException(kind + " names no asset here");
         };
     }
@@ -241,10 +237,10 @@ public final class OperationReader {
 
     public static Day lastDay(@Nullable String text) {
         if (text == null) {
-            return DEFAULT_LAST_DAY;
+            return Placeholders.DEFAULT_LAST_DAY;
         }
         Day day = text.equals("never") ? Day.NEVER : day(text, "lastDay");
-        if (day.equals(DEFAULT_LAST_DAY)) {
+        if (day.equals(Placeholders.DEFAULT_LAST_DAY)) {
             throw new ProblemException(RejectionReason.LAST_DAY_PASSED, "the last day " + day + " has passed");
         }
         return day;

@@ -62,8 +62,14 @@ public final class RequestReader {
         return (int) value;
     }
 
-    public static String text(@Nullable JsonNode node) {
-        return node == null || node.isNull() ? "-" : node.asText();
+    /** A fee in mon; null if it was left out. */
+    public static @Nullable Amount optionalFee(@Nullable JsonNode node) {
+        return isGiven(node) ? Amount.ofMon(integer(node, "fee", 0)) : null;
+    }
+
+    /** An integer from 0 on; null if it was left out. */
+    public static @Nullable Long optionalInteger(@Nullable JsonNode node, String field) {
+        return isGiven(node) ? integer(node, field, 0) : null;
     }
 
     public static String memo(@Nullable String memo) {

@@ -46,4 +46,10 @@ public final class WalletLookup {
                     WalletProblem.WATCH_ONLY, "wallet " + wallet.id() + " is watch-only: it has no keys");
         }
     }
+
+    /** The account that is to pay. Its wallet must have keys. */
+    public static Account payingAccount(Wallet wallet, int index) {
+        requireKeys(wallet);
+        return account(wallet, index);
+    }
 }

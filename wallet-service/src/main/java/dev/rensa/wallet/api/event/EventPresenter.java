@@ -3,11 +3,12 @@ package dev.rensa.wallet.api.event;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.api.asset.OperationPresenter;
 import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.api.payment.CoinFields;
 import dev.rensa.wallet.api.payment.ReceivedPresenter;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferNotice;
@@ -61,11 +62,11 @@ public final class EventPresenter {
 
     private EventViews.TransferStepView step(TransferNotice notice) {
         TransferEvent event = notice.event();
-        AssetOrder assets = notice.order().assets();
-        OperationPresenter.Shown shown = assets == null
-                ? null
-                : new OperationPresenter(presenter.prefix(), notice.sender(), notice.sender())
-                        .show(assets, assets.plan(), notice.obstacles());
+        CoinFields coins = CoinFields.of(notice.order(), notice.sender());
+        OperationPresenter.Shown shown = notice.order() instanceof Order.Assets assets
+                ? new OperationPresenter(presenter.prefix(), notice.sender(), notice.sender())
+                        .show(assets.operations(), assets.operations().plan(), notice.obstacles())
+                : null;
         return new EventViews.TransferStepView(
                 notice.sequence(),
                 notice.type().code(),
@@ -74,9 +75,9 @@ public final class EventPresenter {
                 notice.account(),
                 notice.network().toHex(),
                 presenter.address(notice.sender()),
-                presenter.address(notice.order().recipient()),
-                notice.order().amount().mon(),
-                notice.order().amount().toCoins(),
+                presenter.address(coins.recipient()),
+                coins.amount().mon(),
+                coins.amount().toCoins(),
                 notice.order().fee().mon(),
                 notice.order().memo(),
                 notice.kind(),

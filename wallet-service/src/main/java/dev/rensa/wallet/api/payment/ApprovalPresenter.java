@@ -16,14 +16,14 @@ final class ApprovalPresenter {
     /** The {@code kind} of an approval that has operations. */
     static final String ASSETS = "assets";
 
-    private final PaymentReader reader;
+    private final ApprovalBodies bodies;
 
-    ApprovalPresenter(PaymentReader reader) {
-        this.reader = reader;
+    ApprovalPresenter(ApprovalBodies bodies) {
+        this.bodies = bodies;
     }
 
     PaymentViews.ApprovalView view(Approval approval) {
-        PaymentBodies.NewTransfer body = reader.body(approval);
+        PaymentBodies.NewTransfer body = bodies.read(approval);
         HeldOperations held = approval.operations();
         return new PaymentViews.ApprovalView(
                 approval.id(),

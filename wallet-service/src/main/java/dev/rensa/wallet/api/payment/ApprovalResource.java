@@ -38,26 +38,29 @@ public class ApprovalResource {
 
     private final Approvals approvals;
     private final WalletLookup lookup;
-    private final PaymentReader reader;
+    private final CoinReader coinReader;
     private final AssetLookup assets;
-    private final AssetRequests requests;
+    private final AssetReader assetReader;
     private final ApprovalPresenter presenter;
+    private final ApprovalBodies bodies;
     private final Caller caller;
 
     ApprovalResource(
             Approvals approvals,
             WalletLookup lookup,
-            PaymentReader reader,
+            CoinReader coinReader,
             AssetLookup assets,
-            AssetRequests requests,
+            AssetReader assetReader,
             ApprovalPresenter presenter,
+            ApprovalBodies bodies,
             Caller caller) {
         this.approvals = approvals;
         this.lookup = lookup;
-        this.reader = reader;
+        this.coinReader = coinReader;
         this.assets = assets;
-        this.requests = requests;
+        this.assetReader = assetReader;
         this.presenter = presenter;
+        this.bodies = bodies;
         this.caller = caller;
     }
 
@@ -130,9 +133,10 @@ public class ApprovalResource {
 
     private PreparedTransfer prepare(Approval approval) {
         Wallet wallet = lookup.wallet(approval.wallet());
+        PaymentBodies.NewTransfer stored = bodies.read(approval);
         return approval.operations() == null
-                ? reader.transfer(wallet, approval)
-                : requests.approved(wallet, approval, reader.body(approval));
+                ? coinReader.approved(wallet, approval, stored)
+                : assetReader.approved(wallet, approval, stored);
     }
 
     @POST

@@ -34,11 +34,11 @@ public class FaucetResource {
 
     private final Faucet faucet;
     private final Nodes nodes;
-    private final PaymentReader reader;
+    private final CoinReader reader;
     private final PaymentResponses responses;
     private final Caller caller;
 
-    FaucetResource(Nodes nodes, PaymentReader reader, Faucet faucet, PaymentResponses responses, Caller caller) {
+    FaucetResource(Nodes nodes, CoinReader reader, Faucet faucet, PaymentResponses responses, Caller caller) {
         this.nodes = nodes;
         this.reader = reader;
         this.faucet = faucet;

@@ -36,22 +36,22 @@ public class OperationResource {
 
     private final TransferSubmitter transfers;
     private final WalletLookup lookup;
-    private final AssetRequests requests;
-    private final PaymentReader reader;
+    private final AssetReader reader;
+    private final ApprovalBodies approvalBodies;
     private final PaymentResponses responses;
     private final Caller caller;
 
     OperationResource(
             TransferSubmitter transfers,
             WalletLookup lookup,
-            AssetRequests requests,
-            PaymentReader reader,
+            AssetReader reader,
+            ApprovalBodies approvalBodies,
             PaymentResponses responses,
             Caller caller) {
         this.transfers = transfers;
         this.lookup = lookup;
-        this.requests = requests;
         this.reader = reader;
+        this.approvalBodies = approvalBodies;
         this.responses = responses;
         this.caller = caller;
     }
@@ -87,7 +87,7 @@ public class OperationResource {
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull AssetBodies.NewOperations body) {
         Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
-        PreparedTransfer transfer = requests.operations(wallet, body, key, caller.actor());
-        return responses.of(transfers.submit(transfer, () -> reader.json(requests.envelope(transfer.request()))));
+        PreparedTransfer transfer = reader.operations(wallet, body, key, caller.actor());
+        return responses.of(transfers.submit(transfer, () -> approvalBodies.ofAssets(transfer.request())));
     }
 }

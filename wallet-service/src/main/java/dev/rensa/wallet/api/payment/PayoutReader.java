@@ -3,7 +3,6 @@ package dev.rensa.wallet.api.payment;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -15,13 +14,10 @@ import dev.rensa.wallet.sheet.Workbook;
 import dev.rensa.wallet.sheet.WrittenAmount;
 import dev.rensa.wallet.transfer.Payout;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -111,13 +107,12 @@ public final class PayoutReader {
         }
     }
 
-    /** Checks every line before any is accepted. */
-    static <T> List<T> orders(List<Line> lines, Function<PaymentBodies.NewTransfer, T> reader) {
+    /** Passes each line to a reader. If it refuses some, the problem names all of them. */
+    static void readEach(List<Line> lines, Consumer<PaymentBodies.NewTransfer> reader) {
         if (lines.isEmpty()) {
             throw ProblemException.malformed("the payout has no lines");
         }
         requireFewEnough(lines.size());
-        List<T> orders = new ArrayList<>(lines.size());
         List<String> wrong = new ArrayList<>();
         for (int number = 0; number < lines.size(); number++) {
             Line line = lines.get(number);
@@ -125,7 +120,7 @@ public final class PayoutReader {
                 if (line.problem() != null) {
                     throw ProblemException.malformed(line.problem());
                 }
-                orders.add(reader.apply(line.transfer()));
+                reader.accept(line.transfer());
             } catch (ProblemException e) {
                 wrong.add("line " + number + ": " + e.getMessage()
                         + (line.textLine() == 0 ? "" : " (line " + line.textLine() + " of the text)"));
@@ -138,14 +133,6 @@ public final class PayoutReader {
                             + String.join("; ", wrong.subList(0, Math.min(wrong.size(), MAX_NAMED)))
                             + (wrong.size() > MAX_NAMED ? "; and more" : ""));
         }
-        return orders;
-    }
-
-    /** Distinguishes a repeated payout from a different one. */
-    static String hash(List<String> lines) {
-        MessageDigest digest = Sha256.newDigest();
-        lines.forEach(line -> digest.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
-        return HexFormat.of().formatHex(digest.digest());
     }
 
     private static void requireFewEnough(int lines) {

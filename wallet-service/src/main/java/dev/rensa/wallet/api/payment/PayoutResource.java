@@ -63,8 +63,8 @@ public class PayoutResource {
 
     private final PayoutSubmitter payouts;
     private final WalletLookup lookup;
-    private final PaymentReader reader;
-    private final AssetRequests assets;
+    private final CoinReader reader;
+    private final AssetReader assets;
     private final AssetLookup assetLookup;
     private final Nodes nodes;
     private final PayoutStore store;
@@ -74,8 +74,8 @@ public class PayoutResource {
     PayoutResource(
             PayoutSubmitter payouts,
             WalletLookup lookup,
-            PaymentReader reader,
-            AssetRequests assets,
+            CoinReader reader,
+            AssetReader assets,
             AssetLookup assetLookup,
             Nodes nodes,
             PayoutStore store,
@@ -154,7 +154,7 @@ public class PayoutResource {
             @NotNull byte[] body) {
         Wallet wallet = lookup.wallet(id);
         String charset = headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER);
-        Optional<AssetRequests.PayoutTerms> terms = assets.terms(asset, kind, lastDay);
+        Optional<AssetReader.PayoutTerms> terms = assets.terms(asset, kind, lastDay);
         return accept(
                 wallet,
                 key,
@@ -246,7 +246,7 @@ public class PayoutResource {
             Wallet wallet,
             String key,
             int account,
-            Optional<AssetRequests.PayoutTerms> terms,
+            Optional<AssetReader.PayoutTerms> terms,
             List<PayoutReader.Line> lines) {
         Payouts.Accepted accepted =
                 payouts.submit(terms.map(it -> assets.payout(wallet, account, it, lines, key, caller.actor()))

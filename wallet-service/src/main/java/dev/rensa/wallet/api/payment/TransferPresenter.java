@@ -2,7 +2,7 @@ package dev.rensa.wallet.api.payment;
 
 import dev.rensa.wallet.api.asset.OperationPresenter;
 import dev.rensa.wallet.api.common.Presenter;
-import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferState;
@@ -60,14 +60,13 @@ public final class TransferPresenter {
             OperationPresenter.@Nullable Shown shown) {}
 
     OperationPresenter.@Nullable Shown operations(Transfer transfer) {
-        AssetOrder assets = transfer.order().assets();
-        return assets == null
-                ? null
-                : new OperationPresenter(presenter.prefix(), transfer.sender(), transfer.sender())
+        return transfer.order() instanceof Order.Assets assets
+                ? new OperationPresenter(presenter.prefix(), transfer.sender(), transfer.sender())
                         .show(
-                                assets,
+                                assets.operations(),
                                 transfer.paidOperations(),
-                                transfer.signing().obstacles());
+                                transfer.signing().obstacles())
+                : null;
     }
 
     PaymentViews.TransferView view(
@@ -76,22 +75,23 @@ public final class TransferPresenter {
             @Nullable List<PaymentViews.EventView> history,
             @Nullable Long blockAtMillis) {
         OperationPresenter.Shown shown = outcome.shown();
+        CoinFields coins = CoinFields.of(transfer.order(), transfer.sender());
         return new PaymentViews.TransferView(
                 transfer.id().value(),
                 transfer.wallet().value(),
                 transfer.payer().account(),
                 transfer.network().toHex(),
                 presenter.address(transfer.sender()),
-                presenter.address(transfer.order().recipient()),
-                transfer.order().amount().mon(),
-                transfer.order().amount().toCoins(),
+                presenter.address(coins.recipient()),
+                coins.amount().mon(),
+                coins.amount().toCoins(),
                 transfer.order().fee().mon(),
                 transfer.transaction() == null
                         ? null
                         : transfer.transaction().fee().mon(),
                 transfer.isBeingCancelled(),
                 outcome.memo(),
-                transfer.order().validUntil(),
+                coins.validUntil(),
                 transfer.request().kind(),
                 outcome.state().code(),
                 transfer.isOfFormerChain(),
@@ -108,10 +108,10 @@ public final class TransferPresenter {
                 transfer.request().createdAtMillis(),
                 transfer.status().updatedAtMillis(),
                 history,
-                shown == null ? null : transfer.order().requireAssets().validUntilMillis(),
-                transfer.order().expiresAtMillis() == 0
-                        ? null
-                        : transfer.order().expiresAtMillis(),
+                transfer.order() instanceof Order.Assets assets
+                        ? assets.operations().validUntilMillis()
+                        : null,
+                coins.expiresAtMillis(),
                 shown == null ? null : shown.operations(),
                 shown == null ? null : shown.leftOut(),
                 blockAtMillis);

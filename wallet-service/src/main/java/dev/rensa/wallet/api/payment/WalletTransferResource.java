@@ -61,7 +61,8 @@ public class WalletTransferResource {
     private final TransferEditor editor;
     private final WalletLookup lookup;
     private final TransferLookup transferLookup;
-    private final PaymentReader reader;
+    private final CoinReader reader;
+    private final ApprovalBodies approvalBodies;
     private final PaymentPages pages;
     private final TransferStore store;
     private final TransferPresenter presenter;
@@ -73,7 +74,8 @@ public class WalletTransferResource {
             TransferEditor editor,
             WalletLookup lookup,
             TransferLookup transferLookup,
-            PaymentReader reader,
+            CoinReader reader,
+            ApprovalBodies approvalBodies,
             PaymentPages pages,
             TransferStore store,
             TransferPresenter presenter,
@@ -84,6 +86,7 @@ public class WalletTransferResource {
         this.lookup = lookup;
         this.transferLookup = transferLookup;
         this.reader = reader;
+        this.approvalBodies = approvalBodies;
         this.pages = pages;
         this.store = store;
         this.presenter = presenter;
@@ -117,7 +120,7 @@ public class WalletTransferResource {
             @NotNull PaymentBodies.NewTransfer body) {
         Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
         PreparedTransfer transfer = reader.transfer(wallet, body, key, caller.actor());
-        return responses.of(transfers.submit(transfer, () -> reader.json(body)));
+        return responses.of(transfers.submit(transfer, () -> approvalBodies.ofCoins(body)));
     }
 
     @GET
@@ -174,7 +177,7 @@ public class WalletTransferResource {
             @PathParam("id") String id,
             @PathParam("transferId") String transferId,
             @NotNull PaymentBodies.NewFee body) {
-        return changed(editor.raiseFee(find(id, transferId), PaymentReader.fee(body), caller.actor()));
+        return changed(editor.raiseFee(find(id, transferId), CoinReader.fee(body), caller.actor()));
     }
 
     @POST

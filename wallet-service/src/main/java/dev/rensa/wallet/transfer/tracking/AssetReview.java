@@ -85,7 +85,7 @@ final class AssetReview {
         for (Transfer seen : candidates) {
             monitor.report();
             AssetSnapshot snapshot =
-                    assets.snapshot(seen.sender(), seen.order().requireAssets().wanted(), true);
+                    assets.snapshot(seen.sender(), offered(seen).operations().wanted(), true);
 
             writer.call(network, state -> review(state, seen, snapshot, fillerFee))
                     .ifPresent(replaced::add);
@@ -113,8 +113,8 @@ final class AssetReview {
             return Optional.empty();
         }
         try {
-            OperationPlanner.Plan plan =
-                    new OperationPlanner(snapshot, earlier).plan(current.order().requireAssets());
+            OperationPlanner.Plan plan = new OperationPlanner(snapshot, earlier)
+                    .plan(offered(current).operations());
             Transfer replaced = replace(state, current, plan, fillerFee);
             state.journal().commit();
             return Optional.of(replaced);
@@ -126,7 +126,7 @@ final class AssetReview {
 
     /** A replacement never costs more than the client offered. */
     private static Transfer replace(WriterState state, Transfer transfer, OperationPlanner.Plan plan, long fillerFee) {
-        Order offered = transfer.offeredOrder();
+        Order.Assets offered = offered(transfer);
         Order order = offered.withPlan(plan.operations());
         String cause = "its lots were chosen again";
         if (plan.operations().isEmpty()) {
@@ -142,5 +142,10 @@ final class AssetReview {
 
     private static long nonceOf(Transfer signed) {
         return Objects.requireNonNull(signed.nonce(), "a signed transfer has a nonce");
+    }
+
+    /** A candidate has operations, so its order is one of assets. */
+    private static Order.Assets offered(Transfer candidate) {
+        return (Order.Assets) candidate.offeredOrder();
     }
 }

@@ -6,7 +6,6 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
@@ -30,8 +29,8 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Fills nonce gaps with self-payments, so that later transfers can be mined. It also raises the fees of these fillers
- * and of cancellations. Only clients raise the fees of payments. Runs on the writer thread.
+ * Fills nonce gaps with transactions that pay nobody, so that later transfers can be mined. It also raises the fees of
+ * these fillers and of cancellations. Only clients raise the fees of payments. Runs on the writer thread.
  */
 final class NonceGapFiller {
 
@@ -137,12 +136,12 @@ final class NonceGapFiller {
             return Optional.empty();
         }
         Amount fee = Amount.ofMon(Math.clamp(requiredFee, least, maxFee));
-        Order selfPayment = transfer.order().cancelling(transfer.sender(), fee);
+        Order cancellation = transfer.order().cancelling(transfer.sender(), fee);
         try {
             return Optional.of(state.sequencer()
                     .signReplacement(
                             transfer,
-                            selfPayment,
+                            cancellation,
                             Transition.WALLET,
                             "the fee was raised to " + fee + " because the transaction was not mined"));
         } catch (VaultLockedException e) {
@@ -179,13 +178,14 @@ final class NonceGapFiller {
         return state.sequencer().commitRequested(fillers);
     }
 
-    /** One mon from the sender to itself with a nonce that later transfers wait for. */
+    /** A transfer that only uses up a nonce that later transfers wait for. */
     private static Transfer filler(TransferJournal journal, Transfer later, long nonce, Amount fee) {
         Account from = new Account(later.wallet(), later.payer().account(), later.sender(), journal.now(), null);
         // A holder of assets may have no mon to send.
-        Order order = later.order().assets() == null
-                ? Order.selfPayment(later.sender(), fee, 0)
-                : Order.ofAssets(later.sender(), AssetOrder.of(Map.of(), List.of(), 0), fee, "");
+        Order order = switch (later.order()) {
+            case Order.Coins _ -> Order.Coins.selfPayment(later.sender(), fee, 0);
+            case Order.Assets _ -> Order.Assets.empty(fee);
+        };
         Transfer transfer = Transfer.requested(
                 journal.nextId(),
                 new TransferRequest(journal.network(), from, order, null, "", Transition.WALLET),

@@ -97,8 +97,8 @@ final class OverdueTransfers {
     }
 
     /** Ends a transfer whose nonce is used by another transaction. Does not commit. */
-    static void end(WriterState state, Transfer transfer) {
-        Instant deadline = Instant.ofEpochMilli(transfer.order().expiresAtMillis());
+    static void end(WriterState state, Transfer transfer, Order.Coins order) {
+        Instant deadline = Instant.ofEpochMilli(order.expiresAtMillis());
         state.journal()
                 .endOverdue(
                         transfer,

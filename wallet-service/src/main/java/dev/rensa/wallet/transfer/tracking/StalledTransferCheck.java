@@ -12,6 +12,7 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
@@ -175,16 +176,17 @@ final class StalledTransferCheck {
         if (place.isPresent()) {
             Node.BlockPosition found = place.get().position();
             BlockApplier.mined(state.journal(), transfer, place.get().transaction(), found.height(), found.hash());
-        } else if (transfer.isBeingCancelled()
+        } else if (transfer.order() instanceof Order.Assets assets
+                && transfer.isBeingCancelled()
                 && !transfer.signing().obstacles().isEmpty()) {
             state.journal()
                     .endRefused(
                             transfer,
-                            transfer.order()
-                                    .requireAssets()
+                            assets.operations()
                                     .describe(transfer.signing().obstacles().getFirst()));
-        } else if (overdue.isExpiring(transfer, state.journal().now())) {
-            OverdueTransfers.end(state, transfer);
+        } else if (transfer.order() instanceof Order.Coins coins
+                && overdue.isExpiring(transfer, state.journal().now())) {
+            OverdueTransfers.end(state, transfer, coins);
         } else if (transfer.isBeingCancelled()) {
             state.journal()
                     .end(
@@ -296,9 +298,11 @@ final class StalledTransferCheck {
     }
 
     private static String deadline(Transfer transfer) {
-        return transfer.order().assets() == null
-                ? "height " + transfer.validUntil()
-                : Instant.ofEpochMilli(transfer.validUntilMillis()).toString();
+        return switch (transfer.order()) {
+            case Order.Coins _ -> "height " + transfer.validUntil();
+            case Order.Assets _ ->
+                Instant.ofEpochMilli(transfer.validUntilMillis()).toString();
+        };
     }
 
     private boolean isExpired(WriterState state, Transfer transfer, AccountView view, ChainFollower follower) {

@@ -1,11 +1,14 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationPlanner;
+import dev.rensa.wallet.asset.PlanningInput;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.util.ArrayList;
@@ -49,23 +52,36 @@ final class AssetAdmission {
         OperationPlanner planner = new OperationPlanner(snapshot, open);
         List<Transfer> planned = new ArrayList<>(requested.size());
         for (Transfer transfer : requested) {
-            AssetOrder order = transfer.order().requireAssets();
+            Order.Assets order = orderOf(transfer);
+            AssetOrder operations = order.operations();
             if (isPaid.test(transfer)) {
                 planned.add(transfer);
                 continue;
             }
-            if (order.validUntilMillis() != 0 && order.validUntilMillis() < snapshot.timeMillis()) {
+            if (operations.validUntilMillis() != 0 && operations.validUntilMillis() < snapshot.timeMillis()) {
                 throw new TransferRefusedException(new Rejection(
                         RejectionReason.EXPIRED,
                         "`validUntilMillis` has passed; the ledger time is " + snapshot.timeMillis()));
             }
-            OperationPlanner.Plan plan = planner.plan(order);
+            OperationPlanner.Plan plan = planner.plan(operations);
             if (!plan.obstacles().isEmpty()) {
                 throw new TransferRefusedException(
-                        order.describe(plan.obstacles().getFirst()));
+                        operations.describe(plan.obstacles().getFirst()));
             }
-            planned.add(transfer.ordering(transfer.order().withPlan(plan.operations())));
+            planned.add(transfer.ordering(order.withPlan(plan.operations())));
         }
         return planned;
+    }
+
+    /** A new request with the lowest fee that the network accepts for it. */
+    static Transfer withLeastFee(Transfer transfer, Amount minimumFee) {
+        Order.Assets order = orderOf(transfer);
+        return transfer.ordering(
+                order.withFee(AssetOrder.leastFee(order.operations().wanted(), minimumFee)));
+    }
+
+    /** Only requests for assets have a {@link PlanningInput}, and only those come here. */
+    private static Order.Assets orderOf(Transfer transfer) {
+        return (Order.Assets) transfer.order();
     }
 }

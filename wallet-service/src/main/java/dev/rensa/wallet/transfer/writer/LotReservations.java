@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OpenOperations;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import java.util.HashMap;
@@ -18,7 +19,9 @@ final class LotReservations {
     private OpenOperations sum = new OpenOperations();
 
     void add(Transfer transfer) {
-        if (transfer.order().assets() != null && transfers.put(transfer.id(), transfer) == null && counts(transfer)) {
+        if (transfer.order() instanceof Order.Assets
+                && transfers.put(transfer.id(), transfer) == null
+                && counts(transfer)) {
             sum.add(transfer.sender(), transfer.paidOperations());
         }
     }

@@ -9,6 +9,7 @@ import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -117,7 +118,7 @@ public final class Recognition {
 
     private void search(PublicKey sender, List<Transfer> transfers, Matches matches) {
         Set<PublicKey> parties = transfers.stream()
-                .flatMap(each -> Counterparties.of(each.order()).stream())
+                .flatMap(each -> Counterparties.of(each).stream())
                 .collect(Collectors.toSet());
         // Transfers got their nonces in order, so the first of several equal payments is usually the right one.
         Map<PublicKey, List<Transaction>> unknown = store.unknown(network, sender, parties).stream()
@@ -125,7 +126,7 @@ public final class Recognition {
                 .collect(Collectors.groupingBy(Counterparties::first, Collectors.toCollection(ArrayList::new)));
         for (Transfer transfer : transfers) {
             try {
-                Counterparties.of(transfer.order()).stream()
+                Counterparties.of(transfer).stream()
                         .flatMap(party -> unknown.getOrDefault(party, List.of()).stream())
                         .filter(each -> pays(each, transfer))
                         .findFirst()
@@ -151,7 +152,8 @@ public final class Recognition {
         return transfer.request().mark() == null
                 && (nonce == null
                         ? transaction instanceof CoinTransaction coin
-                                && coin.validUntil() == transfer.order().validUntil()
+                                && transfer.order() instanceof Order.Coins order
+                                && coin.validUntil() == order.validUntil()
                         : transaction.nonce() == nonce);
     }
 

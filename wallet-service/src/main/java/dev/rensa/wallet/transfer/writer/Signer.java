@@ -1,14 +1,11 @@
 package dev.rensa.wallet.transfer.writer;
 
-import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
@@ -33,35 +30,19 @@ public final class Signer {
     Transaction sign(Transfer transfer, Order order) {
         long nonce = Objects.requireNonNull(transfer.nonce(), "a transfer needs a nonce before it is signed");
         int network = Genesis.networkId(transfer.network());
-        AssetOrder assets = order.assets();
-        return assets == null
-                ? sign(transfer, order.toBody(network, transfer.sender(), nonce)::sign)
-                : sign(
-                        transfer,
-                        new AssetBody(
-                                network,
-                                transfer.sender(),
-                                nonce,
-                                order.fee(),
-                                assets.validUntilMillis(),
-                                assets.plan())::sign);
+        return sign(transfer, order.toBody(network, transfer.sender(), nonce));
     }
 
     /** Whether a transaction was signed for the request of a transfer, with whatever nonce, fee and expiry. */
     boolean isSignedFor(Transfer transfer, Transaction transaction) {
-        Unsigned body = switch (transaction) {
+        Order.Unsigned body = switch (transaction) {
             case CoinTransaction it -> it.body()::sign;
             case AssetTransaction it -> it.body()::sign;
         };
         return sign(transfer, body).equals(transaction);
     }
 
-    /** A body of either version. */
-    private interface Unsigned {
-        Transaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness);
-    }
-
-    private Transaction sign(Transfer transfer, Unsigned body) {
+    private Transaction sign(Transfer transfer, Order.Unsigned body) {
         Hash mark = Objects.requireNonNullElseGet(
                 transfer.request().mark(),
                 () -> Marks.of(transfer.wallet(), transfer.request().idempotencyKey(), transfer.id()));

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.util.Objects;
@@ -45,9 +46,7 @@ public final class SubmissionResults {
             return;
         }
         // Another node may know version 2, so only its nonce or its deadline ends a transfer of assets.
-        if (refusal.permanent()
-                && current.signing().former().isEmpty()
-                && current.order().assets() == null) {
+        if (refusal.permanent() && current.signing().former().isEmpty() && current.order() instanceof Order.Coins) {
             journal.end(current, TransferState.FAILED, refusal.code(), refusal.detail());
         } else if (!Objects.equals(current.reasonCode(), refusal.code())) {
             // Recorded once per reason, not per attempt, so that the audit log does not grow while a node is full.

@@ -3,9 +3,9 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.asset.OpenOperations;
+import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
@@ -44,8 +44,7 @@ final class TransferAdmission {
      */
     Transfer request(TransferRequest request, AccountView view) {
         Transfer transfer = Transfer.requested(journal.nextId(), request, kindOf(request.order()), journal.now());
-        return admit(List.of(transfer), view, request.snapshot(), request.minimumFee())
-                .getFirst();
+        return admit(List.of(transfer), view, request.planning()).getFirst();
     }
 
     /**
@@ -66,15 +65,17 @@ final class TransferAdmission {
                     journal.now()));
             line += order.lines();
         }
-        return admit(lines, view, payout.snapshot(), payout.minimumFee());
+        return admit(lines, view, payout.planning());
     }
 
     private static String kindOf(Order order) {
-        return order.assets() == null ? Transfer.PAYMENT : Transfer.ASSETS;
+        return switch (order) {
+            case Order.Coins _ -> Transfer.PAYMENT;
+            case Order.Assets _ -> Transfer.ASSETS;
+        };
     }
 
-    private List<Transfer> admit(
-            List<Transfer> offered, AccountView view, @Nullable AssetSnapshot snapshot, @Nullable Amount minimumFee) {
+    private List<Transfer> admit(List<Transfer> offered, AccountView view, @Nullable PlanningInput planning) {
         PublicKey sender = offered.getFirst().sender();
         boolean here = leases.holds(sender);
         AccountQueue queue = journal.open().queue(sender);
@@ -89,15 +90,17 @@ final class TransferAdmission {
                 ? queue.reservedMon(view.nextNonce())
                 : journal.foreignSpending()
                         .reservedMon(sender, store.reservedMon(journal.network(), sender, view.nextNonce()));
-        List<Transfer> requested = affordable(offered, view.balance() - reservedMon, minimumFee);
+        List<Transfer> requested =
+                planning == null ? offered : affordable(offered, view.balance() - reservedMon, planning.minimumFee());
         long cost = cost(requested);
         BooleanSupplier isBehind = () -> here ? !queue.isReconciled() : recognition.isBehind(sender, view);
         if (cost > view.balance() - reservedMon) {
             requirePaidOrPayable(requested, view, reservedMon, isBehind.getAsBoolean());
         }
-        List<Transfer> admitted = snapshot == null
+        List<Transfer> admitted = planning == null
                 ? requested
-                : new AssetAdmission(recognition).plan(requested, snapshot, reservedLots(queue, snapshot), isBehind);
+                : new AssetAdmission(recognition)
+                        .plan(requested, planning.state(), reservedLots(queue, planning.state()), isBehind);
 
         if (here) {
             admitted.forEach(journal.open()::add);
@@ -113,9 +116,7 @@ final class TransferAdmission {
             return offered;
         }
         return offered.stream()
-                .map(each -> each.ordering(each.order()
-                        .withFee(
-                                AssetOrder.leastFee(each.order().requireAssets().wanted(), minimumFee))))
+                .map(each -> AssetAdmission.withLeastFee(each, minimumFee))
                 .toList();
     }
 

@@ -80,7 +80,10 @@ public final class TransferReplacements {
             if (current.isBeingCancelled() && outbidsItsPayment(current)) {
                 return current;
             }
-            long fee = current.order().assets() == null ? leastFee(current) : current.highestFee();
+            long fee = switch (current.order()) {
+                case Order.Coins _ -> leastFee(current);
+                case Order.Assets _ -> current.highestFee();
+            };
             return state.sequencer()
                     .signReplacement(
                             current.withObstacles(List.of()),
@@ -92,7 +95,7 @@ public final class TransferReplacements {
 
     /** The fee of the wallet's own cancellations is limited, and can be too low to replace the payment. */
     private static boolean outbidsItsPayment(Transfer cancelled) {
-        return cancelled.order().assets() != null
+        return cancelled.order() instanceof Order.Assets
                 || cancelled.transactions().stream()
                         .filter(cancelled::isPaidBy)
                         .allMatch(payment -> raised(payment.fee().mon()) <= cancelled.highestFee());
@@ -100,9 +103,10 @@ public final class TransferReplacements {
 
     /** The transaction that cancels a transfer, in words. */
     public static String cancellation(Transfer transfer) {
-        return transfer.order().assets() == null
-                ? "a payment of 1 mon to its own account"
-                : "a transaction without operations";
+        return switch (transfer.order()) {
+            case Order.Coins _ -> "a payment of 1 mon to its own account";
+            case Order.Assets _ -> "a transaction without operations";
+        };
     }
 
     /** The database may have forgotten its signature. For a transfer of a backup the caller vouches for the rest. */

@@ -5,19 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.rensa.protocol.address.Address;
-import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.PayoutTexts;
 import dev.rensa.wallet.fixture.TestWorkbook;
 import dev.rensa.wallet.fixture.TestWorkbook.Cell;
-import dev.rensa.wallet.node.Network;
-import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.payment.CoinDraft;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,19 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PayoutReaderTest {
-
-    private static final Network NETWORK = new Network(
-            BlockHash.fromHex("ab".repeat(32)),
-            "test",
-            "rns",
-            "RNS",
-            true,
-            Amount.ofMon(1),
-            Amount.ofMon(1),
-            1,
-            5000,
-            false,
-            Transaction.LARGEST_BYTES);
 
     private static final String AIKO = new Address("rns", PublicKey.fromHex("44".repeat(32))).toString();
 
@@ -205,9 +189,9 @@ class PayoutReaderTest {
     }
 
     private static List<List<String>> read(byte[] file, @Nullable String charset, String symbol) {
-        List<Order> orders = PayoutReader.orders(
-                PayoutReader.table(file, charset, symbol),
-                line -> PaymentReader.order(line, NETWORK, (urgency, bytes) -> Amount.ofMon(1), () -> 0));
+        List<CoinDraft> orders = new ArrayList<>();
+        PayoutReader.readEach(
+                PayoutReader.table(file, charset, symbol), line -> orders.add(CoinReader.draft(line, "rns")));
         return orders.stream()
                 .map(order -> List.of(
                         new Address("rns", order.recipient()).toString(),

@@ -9,6 +9,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.api.asset.AssetBodies;
 import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.asset.ValidityStore;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestClock;
@@ -19,6 +20,9 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.AssetPreparer;
+import dev.rensa.wallet.payment.CoinPreparer;
+import dev.rensa.wallet.payment.Deadlines;
 import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.policy.Approval;
@@ -26,6 +30,7 @@ import dev.rensa.wallet.policy.HeldOperations;
 import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -167,7 +172,7 @@ class ReleasedFormsTest {
     }
 
     private PayoutSubmitter.PreparedPayout payout(String key, String kind) {
-        AssetRequests requests = requests();
+        AssetReader requests = requests();
         List<PayoutReader.Line> lines = lines("'amount':3,'memo':'a'", "'quantity':'2'");
         return requests.payout(wallet, 0, requests.terms("POINT", kind, null).orElseThrow(), lines, key, ACTOR);
     }
@@ -175,7 +180,8 @@ class ReleasedFormsTest {
     /** The request after it was stored for approval. */
     private PreparedTransfer approved(PreparedTransfer transfer) {
         TransferRequest request = transfer.request();
-        String stored = reader().json(requests().envelope(request));
+        ApprovalBodies bodies = new ApprovalBodies(bench.nodes(), json);
+        String stored = bodies.ofAssets(request);
         forms.add("approval: " + stored);
         Approval approval = new Approval(
                 "4711",
@@ -191,11 +197,11 @@ class ReleasedFormsTest {
                 2L,
                 null,
                 false,
-                new HeldOperations(request.order().requireAssets(), false));
+                new HeldOperations(((Order.Assets) request.order()).operations(), false));
         JdbcApprovalStore store = new JdbcApprovalStore(bench.database());
         store.add(approval, 0);
         store.approve(approval.id(), "key:boss", 2);
-        return requests().approved(wallet, approval, reader().body(approval));
+        return requests().approved(wallet, approval, bodies.read(approval));
     }
 
     private <T> T body(String text, Class<T> type) {
@@ -212,22 +218,19 @@ class ReleasedFormsTest {
     }
 
     /** A new one for each request, because its caches never age on a clock that stands still. */
-    private PaymentReader reader() {
+    private CoinReader reader() {
         Nodes nodes = bench.nodes();
-        return new PaymentReader(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), json, deadlines());
+        return new CoinReader(
+                nodes, new CoinPreparer(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), deadlines()));
     }
 
-    private AssetRequests requests() {
+    private AssetReader requests() {
         Nodes nodes = bench.nodes();
         Assets assets = new Assets(nodes);
-        return new AssetRequests(
-                nodes,
-                new AccountViews(nodes, clock),
-                assets,
-                new AssetLookup(assets),
-                new JdbcValidityStore(bench.database()),
-                new Fees(nodes, clock),
-                deadlines());
+        ValidityStore validities = new JdbcValidityStore(bench.database());
+        AssetPreparer preparer = new AssetPreparer(
+                nodes, new AccountViews(nodes, clock), assets, validities, new Fees(nodes, clock), deadlines());
+        return new AssetReader(nodes, new AssetLookup(assets), preparer);
     }
 
     private Deadlines deadlines() {

@@ -79,7 +79,7 @@ class TransferPresenterTest {
 
         ObjectNode view = view(
                 Transfer.ASSETS,
-                Order.ofAssets(SENDER, lines, Amount.ofMon(11), "tea"),
+                new Order.Assets(lines, Amount.ofMon(11), "tea"),
                 signed,
                 List.of(new Obstacle(1, RejectionReason.ACCOUNT_FROZEN, "it is frozen")));
 

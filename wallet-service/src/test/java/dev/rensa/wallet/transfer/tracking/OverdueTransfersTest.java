@@ -92,7 +92,7 @@ class OverdueTransfersTest {
 
     @Test
     void shouldNeverSignAPaymentAfterItsTime() {
-        Order order = order();
+        Order.Coins order = order();
         clock.pass(HOUR.multipliedBy(2));
 
         Transfer transfer = bench.pay(payer, order, "tea").join().transfer();
@@ -204,7 +204,7 @@ class OverdueTransfersTest {
         bench = new WalletBench(database, directory, chain, List.of(node), store -> store, clock);
     }
 
-    private Order order() {
+    private Order.Coins order() {
         return Order.of(SHOP, Amount.ofMon(5)).withValidUntil(36_000).expiringAt(clock.millis() + HOUR.toMillis());
     }
 

@@ -1,6 +1,8 @@
-package dev.rensa.wallet.api.payment;
+package dev.rensa.wallet.payment;
 
+import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.transfer.Order;
 import java.time.Clock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +29,13 @@ public record Deadlines(Duration validFor, @Nullable Integer validBlocks, Clock 
                         : BLOCKS_WHERE_MINED);
     }
 
-    /** When the wallet gives up a transfer of coins that is requested now; 0 if only its height counts. */
+    /** When the wallet gives up a transfer of coins that is requested now, unless only its height counts. */
     long expiresAtMillis(Network network) {
-        return validBlocks == null && network.isQuorum() ? clock.millis() + validFor.toMillis() : 0;
+        return validBlocks == null && network.isQuorum() ? clock.millis() + validFor.toMillis() : Order.Coins.NO_EXPIRY;
+    }
+
+    /** The latest ledger time at which operations on assets that are requested now may be mined. */
+    long lastLedgerTime(AssetSnapshot now) {
+        return now.timeMillis() + validFor.toMillis();
     }
 }

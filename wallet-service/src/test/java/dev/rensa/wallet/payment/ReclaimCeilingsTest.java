@@ -11,7 +11,7 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
-import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A reclaim of everything in a wallet with a policy. */
 @Tag("slow")
-class AssetPolicyTest {
+class ReclaimCeilingsTest {
 
     private static final PublicKey SHOP = PublicKey.fromHex("11".repeat(32));
 
@@ -73,8 +73,7 @@ class AssetPolicyTest {
 
         finish(client.accept(counted));
         assertThat(client.lots(SHOP)).isEmpty();
-        assertThat(DailyLimit.spending(counted.order()).assets().getFirst().units())
-                .isEqualTo(100);
+        assertThat(Spendings.of(counted.order()).assets().getFirst().units()).isEqualTo(100);
 
         finish(client.request("five", issue(5)));
         counted = reclaimAll("more");
@@ -83,8 +82,8 @@ class AssetPolicyTest {
         finish(limited);
         assertThat(client.lots(SHOP)).containsExactly(30L);
         assertThat(wallet.current(limited).order()).isEqualTo(limited.order());
-        assertThatThrownBy(
-                        () -> client.accept(limited(client.prepare("twice", 0, reclaim(30), reclaim(AssetOrder.ALL)))))
+        assertThatThrownBy(() -> client.accept(
+                        limited(client.prepare("twice", 0, reclaim(30), reclaim(Placeholders.EVERYTHING)))))
                 .hasMessageContaining("operation 1 (reclaim): the holder has no POINT");
     }
 
@@ -109,11 +108,11 @@ class AssetPolicyTest {
     }
 
     private TransferRequest reclaimAll(String key) {
-        return limited(client.prepare(key, 0, reclaim(AssetOrder.ALL)));
+        return limited(client.prepare(key, 0, reclaim(Placeholders.EVERYTHING)));
     }
 
     private TransferRequest limited(TransferRequest request) {
-        return AssetPolicy.withCeilings(new PreparedTransfer(request, wallet.account(account.key())))
+        return ReclaimCeilings.apply(new PreparedTransfer(request, wallet.account(account.key())))
                 .request();
     }
 

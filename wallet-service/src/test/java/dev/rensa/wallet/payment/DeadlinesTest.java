@@ -1,14 +1,13 @@
-package dev.rensa.wallet.api.payment;
+package dev.rensa.wallet.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Fees;
@@ -24,13 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 class DeadlinesTest {
 
     private final TestClock clock = new TestClock();
-    private final ObjectMapper json = new ObjectMapper();
 
     @TempDir
     Path directory;
 
     @Test
-    void shouldMeanATimeOnlyOnAQuorumNetworkAndOnlyIfNobodyNamedAHeight() throws JsonProcessingException {
+    void shouldMeanATimeOnlyOnAQuorumNetworkAndOnlyIfNobodyNamedAHeight() {
         FakeChain chain = FakeChain.quorum();
         chain.mine(2);
         try (WalletBench bench = new WalletBench(directory, chain, List.of(new FakeNode("a", chain)))) {
@@ -41,23 +39,21 @@ class DeadlinesTest {
 
             assertThat(deadline(bench.nodes(), wallet, null, null))
                     .containsExactly(36_002L, clock.millis() + 3_600_000);
-            assertThat(deadline(bench.nodes(), wallet, null, 7)).containsExactly(7L, 0L);
+            assertThat(deadline(bench.nodes(), wallet, null, 7L)).containsExactly(7L, 0L);
             assertThat(deadline(bench.nodes(), wallet, 50, null)).containsExactly(52L, 0L);
             assertThat(deadline(mining, wallet, null, null)).containsExactly(1_000L, 0L);
         }
     }
 
-    private List<Long> deadline(Nodes nodes, Wallet wallet, Integer validBlocks, Integer validUntil)
-            throws JsonProcessingException {
-        Address recipient = new Address("rns", wallet.accounts().getFirst().key());
-        PaymentBodies.NewTransfer body = json.readValue(
-                "{\"recipient\":\"%s\",\"amount\":5,\"validUntil\":%s}".formatted(recipient, validUntil),
-                PaymentBodies.NewTransfer.class);
+    private List<Long> deadline(Nodes nodes, Wallet wallet, Integer validBlocks, Long validUntil) {
+        Account from = wallet.accounts().getFirst();
+        CoinDraft draft = new CoinDraft(from.key(), Amount.ofMon(5), "", null, null, validUntil);
         Deadlines deadlines = new Deadlines(Duration.ofHours(1), validBlocks, clock);
-        Order order = new PaymentReader(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), json, deadlines)
-                .transfer(wallet, body, null, "alice")
-                .request()
-                .order();
+        Order.Coins order =
+                (Order.Coins) new CoinPreparer(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), deadlines)
+                        .transfer(from, draft, null, "alice")
+                        .request()
+                        .order();
         return List.of(order.validUntil(), order.expiresAtMillis());
     }
 }

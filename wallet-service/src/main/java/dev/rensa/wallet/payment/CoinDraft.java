@@ -1,0 +1,19 @@
+package dev.rensa.wallet.payment;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A payment of coins as the client wrote it. Null stands for a field that was left out.
+ *
+ * @param urgency only without a fee
+ * @param validUntil last height at which it may be mined; 0 for always
+ */
+public record CoinDraft(
+        PublicKey recipient,
+        Amount amount,
+        String memo,
+        @Nullable Amount fee,
+        @Nullable String urgency,
+        @Nullable Long validUntil) {}

@@ -1,0 +1,82 @@
+package dev.rensa.wallet.payment;
+
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.wallet.asset.OperationBytes;
+import dev.rensa.wallet.asset.Validity;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The hashes that distinguish a repeated request from a different one with the same idempotency key. A field that was
+ * left out counts as left out, not as its present default. Databases contain these hashes, so a request must always
+ * keep its hash: a new field may enter it only when it is given.
+ */
+final class RequestHashes {
+
+    private static final String LEFT_OUT = "-";
+
+    private RequestHashes() {}
+
+    static String of(int account, CoinDraft draft) {
+        String text = String.join(
+                "|",
+                Integer.toString(account),
+                draft.recipient().toHex(),
+                text(draft.amount()),
+                text(draft.fee()),
+                Objects.toString(draft.urgency(), LEFT_OUT),
+                Objects.toString(draft.validUntil(), LEFT_OUT),
+                draft.memo());
+        return HexFormat.of().formatHex(Sha256.hash(bytes(text)));
+    }
+
+    static String ofCoinPayout(int account, List<CoinDraft> lines) {
+        MessageDigest digest = Sha256.newDigest();
+        lines.forEach(line -> digest.update(bytes(of(account, line) + "\n")));
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    static String of(int account, AssetDraft draft) {
+        String fields = String.join(
+                "|",
+                Integer.toString(account),
+                text(draft.fee()),
+                Objects.toString(draft.validUntilMillis(), LEFT_OUT),
+                draft.memo());
+        return of(draft.operations(), draft.validities(), fields);
+    }
+
+    static String ofAssetPayout(int account, List<AssetOperation> lines) {
+        return of(lines, Map.of(), Integer.toString(account));
+    }
+
+    private static String of(List<AssetOperation> operations, Map<AssetId, Validity> validities, String fields) {
+        MessageDigest digest = Sha256.newDigest();
+        operations.stream()
+                .gather(Gatherers.windowFixed(AssetBody.MAX_OPERATIONS))
+                .forEachOrdered(some -> digest.update(OperationBytes.of(some)));
+        for (Validity validity : new TreeMap<>(validities).values()) {
+            digest.update(bytes(validity.months() + "|" + validity.days() + "|" + validity.monthEnd() + "|"));
+        }
+        return HexFormat.of().formatHex(digest.digest(bytes(fields)));
+    }
+
+    private static String text(@Nullable Amount amount) {
+        return amount == null ? LEFT_OUT : Long.toString(amount.mon());
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}
