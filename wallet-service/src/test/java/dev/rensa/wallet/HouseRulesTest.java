@@ -14,9 +14,9 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import dev.rensa.fixture.PackageRules;
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.asset.LinePacker;
 import dev.rensa.wallet.asset.OperationPlanner;
+import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.payment.Deadlines;
@@ -155,7 +155,7 @@ class HouseRulesTest extends PackageRules {
                 .resideInAPackage(API + ".")
                 .should()
                 .dependOnClassesThat()
-                .belongToAnyOf(Deadlines.class, AssetSnapshot.class, OperationPlanner.class, LinePacker.class)
+                .belongToAnyOf(Deadlines.class, PlanningState.class, OperationPlanner.class, LinePacker.class)
                 .orShould()
                 .callMethod(Fees.class, "estimate", String.class, int.class)
                 .orShould()

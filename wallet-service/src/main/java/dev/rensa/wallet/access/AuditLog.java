@@ -36,12 +36,12 @@ public final class AuditLog {
     /**
      * Applies a change and adds its audit entry atomically, so that every change has a recorded actor.
      *
-     * @param order writes to the store on the present thread; false if it changed nothing, and nothing is added then
-     * @return what the order returned
+     * @param change writes to the store on the present thread; false if it changed nothing, and nothing is added then
+     * @return what the change returned
      */
-    public boolean order(String actor, String action, String detail, BooleanSupplier order) {
+    public boolean apply(String actor, String action, String detail, BooleanSupplier change) {
         return store.inTransaction(() -> {
-            boolean changed = order.getAsBoolean();
+            boolean changed = change.getAsBoolean();
             if (changed) {
                 add(actor, action, detail);
             }
@@ -50,9 +50,9 @@ public final class AuditLog {
     }
 
     /** Applies and audits a change that always modifies something. */
-    public void order(String actor, String action, String detail, Runnable order) {
-        order(actor, action, detail, () -> {
-            order.run();
+    public void apply(String actor, String action, String detail, Runnable change) {
+        apply(actor, action, detail, () -> {
+            change.run();
             return true;
         });
     }

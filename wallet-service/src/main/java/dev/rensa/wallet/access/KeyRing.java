@@ -120,7 +120,7 @@ public final class KeyRing {
                 null,
                 null);
         String limit = scope.isLimited() ? ", limited to the wallets " + String.join(", ", scope.sorted()) : "";
-        audit.order(by, "key-created", role.code() + " key " + key.id() + " for " + name + limit, () -> {
+        audit.apply(by, "key-created", role.code() + " key " + key.id() + " for " + name + limit, () -> {
             forgotten.forEach(each -> store.forget(each.id()));
             store.add(key);
         });
@@ -144,7 +144,7 @@ public final class KeyRing {
                     WalletProblem.LAST_ADMIN_KEY,
                     "the last administrator's key cannot be revoked: create another one first");
         }
-        boolean revoked = audit.order(by, "key-revoked", "key " + id, () -> store.revoke(id, clock.millis(), by));
+        boolean revoked = audit.apply(by, "key-revoked", "key " + id, () -> store.revoke(id, clock.millis(), by));
         refresh();
         return revoked;
     }

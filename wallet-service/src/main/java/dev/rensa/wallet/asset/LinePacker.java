@@ -21,11 +21,11 @@ public final class LinePacker {
      *
      * @param maxBytes of one transaction
      */
-    public static List<AssetOrder> pack(
+    public static List<OperationList> pack(
             AssetDefinition definition, List<AssetOperation> lines, long validUntilMillis, int maxBytes) {
         Map<AssetId, AssetDefinition> definitions = Map.of(definition.id(), definition);
         int weight = lines.getFirst() instanceof Issue ? 1 : 2;
-        List<AssetOrder> orders = new ArrayList<>();
+        List<OperationList> lists = new ArrayList<>();
         for (int first = 0; first < lines.size(); ) {
             int limit = Math.min(lines.size(), first + AssetBody.MAX_OPERATIONS / weight);
             int end = first + 1;
@@ -33,10 +33,10 @@ public final class LinePacker {
             while (end < limit && (bytes += weight * lines.get(end).size()) <= maxBytes) {
                 end++;
             }
-            orders.add(AssetOrder.of(definitions, lines.subList(first, end), validUntilMillis)
+            lists.add(OperationList.of(definitions, lines.subList(first, end), validUntilMillis)
                     .asLinesFrom(first));
             first = end;
         }
-        return orders;
+        return lists;
     }
 }

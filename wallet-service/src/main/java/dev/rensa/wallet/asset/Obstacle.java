@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why an operation of a request cannot be carried out.
  *
- * @param index of the operation among those that its transfer wants
+ * @param index of the operation among the requested ones
  */
 public record Obstacle(int index, RejectionReason reason, String detail) {
 

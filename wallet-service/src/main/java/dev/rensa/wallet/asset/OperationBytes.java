@@ -9,7 +9,8 @@ import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 
-/** Up to 100 operations as a transaction without sender and signature, so they need no second codec. */
+/** Encodes up to 100 operations. They are wrapped in a transaction with an empty sender and signature, so that the
+ * protocol's codec serves. */
 public final class OperationBytes {
 
     private static final Signature NO_SIGNATURE = Signature.of(new byte[Signature.LENGTH]);

@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the lots of orders, those that expire first, and checks the result with the protocol's rules. Each order
+ * Chooses the lots of requests, those that expire first, and checks the result with the protocol's rules. Each request
  * sees the effects of those that were planned before it. Not thread-safe.
  */
 public final class OperationPlanner {
@@ -48,7 +48,7 @@ public final class OperationPlanner {
     /** The amount of a part that the rules must refuse. Such a part is never signed. */
     private static final long UNPAYABLE = Long.MAX_VALUE;
 
-    private final AssetSnapshot snapshot;
+    private final PlanningState initial;
     private final OpenOperations open;
     private final StateOverlay state;
     private final BlockContext context;
@@ -59,43 +59,43 @@ public final class OperationPlanner {
     private final List<LotKey> expired;
 
     /**
-     * The result for one order.
+     * The result for one list of operations.
      *
      * @param operations to sign; none if nothing can be carried out
      */
     public record Plan(List<AssetOperation> operations, List<Obstacle> obstacles) {}
 
     /**
-     * Starts from a snapshot.
+     * Starts from the state that a node has reported.
      *
-     * @param open the sender's transfers that the snapshot does not contain yet
+     * @param open the sender's transfers that this state does not contain yet
      */
-    public OperationPlanner(AssetSnapshot snapshot, OpenOperations open) {
-        this.snapshot = snapshot;
+    public OperationPlanner(PlanningState initial, OpenOperations open) {
+        this.initial = initial;
         this.open = open;
-        this.state = new StateOverlay(snapshot.after(open));
-        this.context = new BlockContext(RulesVersion.ASSETS, snapshot.timeMillis(), snapshot.coinSymbol());
-        this.lots = new TreeSet<>(snapshot.lots().keySet());
-        this.expired = new ArrayList<>(snapshot.expired());
+        this.state = new StateOverlay(initial.after(open));
+        this.context = new BlockContext(RulesVersion.ASSETS, initial.timeMillis(), initial.coinSymbol());
+        this.lots = new TreeSet<>(initial.lots().keySet());
+        this.expired = new ArrayList<>(initial.expired());
     }
 
-    /** Plans an order. Only the lines of a payout can be left out. */
-    public Plan plan(AssetOrder order) {
+    /** Plans the operations of one transfer. Only the lines of a payout can be left out. */
+    public Plan plan(OperationList list) {
         List<AssetOperation> planned = new ArrayList<>();
         List<Obstacle> obstacles = new ArrayList<>();
-        for (int index = 0; index < order.wanted().size(); index++) {
+        for (int index = 0; index < list.requested().size(); index++) {
             int position = index;
-            Optional<Rejection> broken = earlierObstacle(order, order.wanted().get(index), obstacles)
-                    .or(() -> plan(order, position, planned));
+            Optional<Rejection> broken = earlierObstacle(list, list.requested().get(index), obstacles)
+                    .or(() -> plan(list, position, planned));
             if (broken.isPresent()) {
                 obstacles.add(
                         new Obstacle(index, broken.get().reason(), broken.get().detail()));
-                if (!order.isSeparable()) {
+                if (!list.isSeparable()) {
                     return new Plan(List.of(), obstacles);
                 }
             }
         }
-        // The receipt of a certificate is a statement, and should show nothing else.
+        // The receipt of a `certify` serves as proof of a day's totals, and should show nothing else.
         if (!planned.isEmpty() && planned.stream().noneMatch(Certify.class::isInstance)) {
             addClearing(planned);
         }
@@ -103,14 +103,14 @@ public final class OperationPlanner {
     }
 
     /** What each reclaim of everything finds when its turn comes, by its position. Obstacles are passed over. */
-    public Map<Integer, Long> ceilings(AssetOrder order) {
+    public Map<Integer, Long> ceilings(OperationList list) {
         Map<Integer, Long> ceilings = new HashMap<>();
         List<AssetOperation> planned = new ArrayList<>();
-        for (int index = 0; index < order.wanted().size(); index++) {
-            if (order.wanted().get(index) instanceof Movement wish && AssetOrder.takesAll(wish)) {
-                ceilings.put(index, total(unexpired(wish, order.definition(wish.asset()))));
+        for (int index = 0; index < list.requested().size(); index++) {
+            if (list.requested().get(index) instanceof Movement requested && OperationList.takesAll(requested)) {
+                ceilings.put(index, total(unexpired(requested, list.definition(requested.asset()))));
             }
-            var _ = plan(order, index, planned);
+            var _ = plan(list, index, planned);
         }
         return ceilings;
     }
@@ -123,63 +123,70 @@ public final class OperationPlanner {
                 .isEmpty();
     }
 
-    /** A line that resembles one that was left out is left out too. A transaction would not show which one it pays. */
+    /**
+     * If a line was left out, later lines with the same recipient and memo are left out too. Otherwise the transaction
+     * would not show which of them it pays.
+     */
     private static Optional<Rejection> earlierObstacle(
-            AssetOrder order, AssetOperation wish, List<Obstacle> obstacles) {
+            OperationList list, AssetOperation requested, List<Obstacle> obstacles) {
         return obstacles.stream()
-                .filter(obstacle -> AssetOrder.isAlike(order.wanted().get(obstacle.index()), wish))
+                .filter(obstacle -> OperationList.isAlike(list.requested().get(obstacle.index()), requested))
                 .findFirst()
                 .map(obstacle -> new Rejection(obstacle.reason(), obstacle.detail()));
     }
 
-    private Optional<Rejection> plan(AssetOrder order, int index, List<AssetOperation> planned) {
-        AssetOperation wish = order.wanted().get(index);
-        List<AssetOperation> parts = switch (wish) {
-            case Issue _ -> List.of(wish);
+    private Optional<Rejection> plan(OperationList list, int index, List<AssetOperation> planned) {
+        AssetOperation requested = list.requested().get(index);
+        List<AssetOperation> parts = switch (requested) {
+            case Issue _ -> List.of(requested);
             case Movement movement ->
                 fromLots(
                         movement,
-                        order.ceilings().getOrDefault(index, movement.amount()),
-                        unexpired(movement, order.definition(wish.asset())),
-                        room(order, index, planned));
+                        list.ceilings().getOrDefault(index, movement.amount()),
+                        unexpired(movement, list.definition(requested.asset())),
+                        room(list, index, planned));
             case Certify it ->
                 List.of(new Certify(it.asset(), it.day(), totals(it).orElse(Placeholders.NO_TOTALS), it.memo()));
-            default -> List.of(wish);
+            default -> List.of(requested);
         };
         Optional<Rejection> broken =
                 state.atomically(() -> applyAll(parts).or(() -> checkSender()).or(() -> checkRoom(planned, parts)));
         if (broken.isEmpty()) {
             planned.addAll(parts);
-        } else if (broken.get().reason() == RejectionReason.INSUFFICIENT_LOT && wish instanceof Movement movement) {
-            return Optional.of(shortage(movement, order.definition(wish.asset())));
+        } else if (broken.get().reason() == RejectionReason.INSUFFICIENT_LOT
+                && requested instanceof Movement movement) {
+            return Optional.of(shortage(movement, list.definition(requested.asset())));
         }
         return broken;
     }
 
-    /** The lots that a wish may use, so that each later wish keeps room for one operation. */
-    private int room(AssetOrder order, int index, List<AssetOperation> planned) {
+    /** The number of lots that an operation may use, so that each later one still has room for one. */
+    private int room(OperationList list, int index, List<AssetOperation> planned) {
         List<AssetOperation> later =
-                order.wanted().subList(index + 1, order.wanted().size());
+                list.requested().subList(index + 1, list.requested().size());
         return Math.min(
                 AssetBody.MAX_OPERATIONS - planned.size() - later.size(),
-                (snapshot.maxBytes() - bytes(planned, later))
-                        / order.wanted().get(index).size());
+                (initial.maxBytes() - bytes(planned, later))
+                        / list.requested().get(index).size());
     }
 
     /**
      * Divides an amount among lots. If they do not cover it, the last part is {@link #UNPAYABLE}. The rules then check
      * the operation all the same, and report another cause, such as a freeze, before the shortage.
      */
-    private List<AssetOperation> fromLots(Movement wish, long amount, Set<LotKey> held, int room) {
-        List<AssetOperation> parts = inOrder(wish, amount, held);
+    private List<AssetOperation> fromLots(Movement requested, long amount, Set<LotKey> held, int room) {
+        List<AssetOperation> parts = inOrder(requested, amount, held);
         return parts.size() <= room
                 ? parts
                 : earliestAndLargest(amount, held, room)
-                        .map(chosen -> inOrder(wish, amount, chosen))
+                        .map(chosen -> inOrder(requested, amount, chosen))
                         .orElse(parts);
     }
 
-    /** As many of the earliest lots as the room permits if the largest ones pay the rest. Anybody can send tiny lots. */
+    /**
+     * Chooses lots when the earliest ones are too many for one transaction, which anybody can cause by sending tiny lots.
+     * It keeps as many of the earliest as it can, and pays the rest from the largest.
+     */
     private Optional<Set<LotKey>> earliestAndLargest(long amount, Set<LotKey> held, int room) {
         Map<LotKey, Long> amounts = new HashMap<>();
         held.forEach(lot -> amounts.put(lot, state.lot(lot).amount()));
@@ -201,21 +208,21 @@ public final class OperationPlanner {
     }
 
     /** The parts must ascend by their last days, because a transaction is recognised by that order. */
-    private List<AssetOperation> inOrder(Movement wish, long amount, Set<LotKey> held) {
+    private List<AssetOperation> inOrder(Movement requested, long amount, Set<LotKey> held) {
         List<AssetOperation> parts = new ArrayList<>();
         long left = amount;
         for (LotKey lot : held) {
             long taken = Math.min(left, state.lot(lot).amount());
             if (taken > 0) {
-                parts.add(part(wish, lot.lastDay(), taken));
+                parts.add(part(requested, lot.lastDay(), taken));
                 left -= taken;
             }
             if (left == 0) {
                 break;
             }
         }
-        if (AssetOrder.takesAll(wish) ? parts.isEmpty() : left > 0) {
-            parts.add(part(wish, Placeholders.NO_LOT, UNPAYABLE));
+        if (OperationList.takesAll(requested) ? parts.isEmpty() : left > 0) {
+            parts.add(part(requested, Placeholders.NO_LOT, UNPAYABLE));
         }
         return parts;
     }
@@ -224,15 +231,18 @@ public final class OperationPlanner {
         return held.stream().mapToLong(lot -> state.lot(lot).amount()).sum();
     }
 
-    private Set<LotKey> unexpired(Movement wish, AssetDefinition definition) {
-        PublicKey holder = OperationView.holderOf(wish).orElse(snapshot.sender());
-        Day today = definition.dayAt(snapshot.timeMillis());
+    private Set<LotKey> unexpired(Movement requested, AssetDefinition definition) {
+        PublicKey holder = OperationView.holderOf(requested).orElse(initial.sender());
+        Day today = definition.dayAt(initial.timeMillis());
         return lots.subSet(
-                new LotKey(holder, wish.asset(), today), true, new LotKey(holder, wish.asset(), Day.NEVER), true);
+                new LotKey(holder, requested.asset(), today),
+                true,
+                new LotKey(holder, requested.asset(), Day.NEVER),
+                true);
     }
 
-    private static Movement part(Movement wish, Day lastDay, long amount) {
-        return switch (wish) {
+    private static Movement part(Movement requested, Day lastDay, long amount) {
+        return switch (requested) {
             case Issue it -> it;
             case Send it -> new Send(it.asset(), it.recipient(), lastDay, amount, it.memo());
             case Redeem it -> new Redeem(it.asset(), it.shop(), lastDay, amount, it.memo());
@@ -240,13 +250,13 @@ public final class OperationPlanner {
         };
     }
 
-    private Rejection shortage(Movement wish, AssetDefinition definition) {
-        Set<LotKey> held = unexpired(wish, definition);
+    private Rejection shortage(Movement requested, AssetDefinition definition) {
+        Set<LotKey> held = unexpired(requested, definition);
         long available = total(held);
-        String detail = AssetOrder.takesAll(wish)
+        String detail = OperationList.takesAll(requested)
                 ? "the holder has no " + definition.symbol() + " to reclaim"
-                : "it needs " + definition.format(wish.amount()) + ", but the "
-                        + (wish instanceof Reclaim ? "holder" : "account") + " has " + definition.format(available)
+                : "it needs " + definition.format(requested.amount()) + ", but the "
+                        + (requested instanceof Reclaim ? "holder" : "account") + " has " + definition.format(available)
                         + " available";
         boolean isReserved = held.stream().anyMatch(lot -> open.debit(lot) > 0);
         return new Rejection(
@@ -258,30 +268,30 @@ public final class OperationPlanner {
         for (AssetOperation operation : operations) {
             Optional<Rejection> broken = operation instanceof Certify certify
                     ? check(certify)
-                    : OperationRules.apply(operation, snapshot.sender(), context, state);
+                    : OperationRules.apply(operation, initial.sender(), context, state);
             if (broken.isPresent()) {
                 return broken;
             }
-            LotChange.of(operation, snapshot.sender()).forEach(change -> lots.add(change.lot()));
+            LotChange.of(operation, initial.sender()).forEach(change -> lots.add(change.lot()));
         }
         return Optional.empty();
     }
 
-    /** The snapshot has the totals of a day instead of the calendar that the rules would read. */
+    /** The rules compute a day's totals from entries that the planning state lacks, so the node's totals are compared. */
     private Optional<Rejection> check(Certify certify) {
         return totals(certify)
                 .map(real -> real.equals(certify.totals())
                         ? Optional.<Rejection>empty()
                         : Optional.of(new Rejection(RejectionReason.WRONG_TOTALS, "the totals have changed")))
-                .orElseGet(() -> OperationRules.apply(certify, snapshot.sender(), context, state));
+                .orElseGet(() -> OperationRules.apply(certify, initial.sender(), context, state));
     }
 
     private Optional<AssetTotals> totals(Certify certify) {
-        return Optional.ofNullable(snapshot.totals().get(new AssetSnapshot.AssetDay(certify.asset(), certify.day())));
+        return Optional.ofNullable(initial.totals().get(new PlanningState.AssetDay(certify.asset(), certify.day())));
     }
 
     private Optional<Rejection> checkSender() {
-        return snapshot.known()
+        return initial.known()
                 ? Optional.empty()
                 : Optional.of(new Rejection(
                         RejectionReason.UNKNOWN_SENDER,
@@ -291,7 +301,7 @@ public final class OperationPlanner {
     /** Only a network with small blocks needs the sizes of the operations. */
     private int bytes(List<AssetOperation> planned, List<AssetOperation> more) {
         return Transaction.SMALLEST_BYTES
-                + (snapshot.maxBytes() < Transaction.LARGEST_BYTES
+                + (initial.maxBytes() < Transaction.LARGEST_BYTES
                         ? Stream.concat(planned.stream(), more.stream())
                                 .mapToInt(AssetOperation::size)
                                 .sum()
@@ -299,12 +309,12 @@ public final class OperationPlanner {
     }
 
     private Optional<Rejection> checkRoom(List<AssetOperation> planned, List<AssetOperation> more) {
-        return planned.size() + more.size() <= AssetBody.MAX_OPERATIONS && bytes(planned, more) <= snapshot.maxBytes()
+        return planned.size() + more.size() <= AssetBody.MAX_OPERATIONS && bytes(planned, more) <= initial.maxBytes()
                 ? Optional.empty()
                 : Optional.of(new Rejection(
                         RejectionReason.SIZE_LIMIT,
                         "a transaction has at most " + AssetBody.MAX_OPERATIONS + " operations and "
-                                + snapshot.maxBytes() + " bytes, and each lot takes one operation: split the request"));
+                                + initial.maxBytes() + " bytes, and each lot takes one operation: split the request"));
     }
 
     /** Anybody can leave expired lots in an account. Clearing those would put a stranger's asset into the receipt. */

@@ -9,4 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param state what the lots are chosen from
  * @param minimumFee the network's, if the fee may fall to it when the coins do not suffice; otherwise null
  */
-public record PlanningInput(AssetSnapshot state, @Nullable Amount minimumFee) {}
+public record PlanningInput(PlanningState state, @Nullable Amount minimumFee) {}

@@ -15,7 +15,7 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
-import dev.rensa.wallet.asset.AssetSnapshot;
+import dev.rensa.wallet.asset.PlanningState;
 import jakarta.inject.Singleton;
 import java.time.LocalDate;
 import java.util.List;
@@ -109,7 +109,7 @@ public final class Assets {
     /** The lots and standings of an account. {@code next} is present if it has more than the wallet reads. */
     public LotsView lots(PublicKey account, @Nullable AssetId asset) {
         Network network = nodes.requireNetwork();
-        return nodes.ask(node -> new SnapshotReader(node, network).lots(account, asset));
+        return nodes.ask(node -> new PlanningStateReader(node, network).lots(account, asset));
     }
 
     /**
@@ -117,9 +117,9 @@ public final class Assets {
      *
      * @param withRecipients whether to read the standings of their recipients, which takes one call for each
      */
-    public AssetSnapshot snapshot(PublicKey sender, List<AssetOperation> wanted, boolean withRecipients) {
+    public PlanningState planningState(PublicKey sender, List<AssetOperation> requested, boolean withRecipients) {
         Network network = nodes.requireNetwork();
-        return nodes.ask(node -> new SnapshotReader(node, network).read(sender, wanted, withRecipients));
+        return nodes.ask(node -> new PlanningStateReader(node, network).read(sender, requested, withRecipients));
     }
 
     private String prefix() {

@@ -32,10 +32,10 @@ public record Network(
     /**
      * Blocks from the one that holds a payment to the tip, both included, after which nothing undoes the payment.
      *
-     * @param wanted the configured number where blocks are mined
+     * @param configured the configured number where blocks are mined
      */
-    public int confirmations(int wanted) {
-        return isQuorum ? 1 : wanted;
+    public int confirmations(int configured) {
+        return isQuorum ? 1 : configured;
     }
 
     /** New coins of the block at a height. */

@@ -2,8 +2,8 @@ package dev.rensa.wallet.payment;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
-import dev.rensa.wallet.policy.HeldOperations;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
@@ -48,7 +48,7 @@ final class ApprovalRequests {
     Optional<Approval> createIfNeeded(PreparedTransfer transfer, Policy policy, Supplier<String> json) {
         TransferRequest request = transfer.request();
         Spending spending = Spendings.of(request.order());
-        if (!policy.wantsApproval(spending)) {
+        if (!policy.needsApproval(spending)) {
             return Optional.empty();
         }
         rules.requireAllowed(policy, spending);
@@ -67,7 +67,7 @@ final class ApprovalRequests {
                 null,
                 false,
                 request.order() instanceof Order.Assets assets
-                        ? new HeldOperations(assets.operations(), transfer.namesDeadline())
+                        ? new ApprovalOperations(assets.operations(), transfer.namesDeadline())
                         : null);
         return approvals.add(approval, clock.millis() - Approval.MAX_AGE.toMillis())
                 ? Optional.of(approval)

@@ -73,7 +73,7 @@ public final class Approvals {
                             + "?kind=assets");
         }
         requirePayable(requested, unpaid);
-        audit.order(
+        audit.apply(
                 actor,
                 "transfer-approved",
                 describe(requested) + (requested.restored() ? ", confirmed as not paid by the original wallet" : ""),
@@ -120,7 +120,7 @@ public final class Approvals {
     }
 
     private Approval refuse(Approval requested, String actor, String action) {
-        boolean refused = audit.order(
+        boolean refused = audit.apply(
                 actor, action, describe(requested), () -> store.refuse(requested.id(), actor, clock.millis()));
         Approval approval = get(requested.id());
         if (!refused) {

@@ -8,11 +8,11 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
-import dev.rensa.wallet.asset.AssetOrder;
-import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.asset.LinePacker;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.PlanningInput;
+import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.asset.ValidityStore;
 import dev.rensa.wallet.key.Account;
@@ -23,7 +23,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter.PreparedPayout;
 import dev.rensa.wallet.policy.Approval;
-import dev.rensa.wallet.policy.HeldOperations;
+import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -68,11 +68,11 @@ public final class AssetPreparer {
     public PreparedTransfer transfer(Account from, AssetDraft draft, @Nullable String key, String actor) {
         Network network = nodes.requireNetwork();
         AccountView sender = accounts.get(from.key());
-        AssetSnapshot state = assets.snapshot(from.key(), draft.operations(), true);
+        PlanningState state = assets.planningState(from.key(), draft.operations(), true);
         List<AssetOperation> dated = withLastDays(draft.operations(), draft.definitions(), draft.validities(), state);
         long deadline = Objects.requireNonNullElse(draft.validUntilMillis(), deadlines.lastLedgerTime(state));
         Order order = new Order.Assets(
-                AssetOrder.of(draft.definitions(), dated, deadline).withValidities(draft.validities()),
+                OperationList.of(draft.definitions(), dated, deadline).withValidities(draft.validities()),
                 fees.forAssets(draft.fee(), dated, network.minimumFee(), sender),
                 draft.memo());
         String hash = RequestHashes.of(from.index(), draft);
@@ -85,14 +85,14 @@ public final class AssetPreparer {
 
     /** Prepares the operations of an approval as they were shown. Only their lots and a default deadline are new. */
     public PreparedTransfer approved(Account from, Approval approval, Amount fee, String memo) {
-        HeldOperations held = Objects.requireNonNull(approval.operations());
-        AssetOrder shown = held.order();
+        ApprovalOperations awaiting = Objects.requireNonNull(approval.operations());
+        OperationList shown = awaiting.list();
         Amount minimumFee = nodes.requireNetwork().minimumFee();
         AccountView sender = accounts.get(from.key());
-        AssetSnapshot state = assets.snapshot(from.key(), shown.wanted(), true);
+        PlanningState state = assets.planningState(from.key(), shown.requested(), true);
         Order order = new Order.Assets(
-                held.namesDeadline() ? shown : shown.withDeadline(deadlines.lastLedgerTime(state)),
-                fees.forAssets(fee, shown.wanted(), minimumFee, sender),
+                awaiting.namesDeadline() ? shown : shown.withDeadline(deadlines.lastLedgerTime(state)),
+                fees.forAssets(fee, shown.requested(), minimumFee, sender),
                 memo);
         return new PreparedTransfer(
                 new TransferRequest(
@@ -112,12 +112,13 @@ public final class AssetPreparer {
             Account from, AssetDefinition definition, List<AssetOperation> lines, String key, String actor) {
         Network network = nodes.requireNetwork();
         AccountView sender = accounts.get(from.key());
-        AssetSnapshot state = assets.snapshot(from.key(), lines, false);
+        PlanningState state = assets.planningState(from.key(), lines, false);
         List<AssetOperation> dated = withLastDays(lines, Map.of(definition.id(), definition), Map.of(), state);
         List<Order> orders = new ArrayList<>();
-        for (AssetOrder some :
+        for (OperationList some :
                 LinePacker.pack(definition, dated, deadlines.lastLedgerTime(state), network.maxTransactionBytes())) {
-            orders.add(new Order.Assets(some, fees.forAssets(null, some.wanted(), network.minimumFee(), sender), ""));
+            orders.add(
+                    new Order.Assets(some, fees.forAssets(null, some.requested(), network.minimumFee(), sender), ""));
         }
         String hash = RequestHashes.ofAssetPayout(from.index(), lines);
         PlanningInput planning = new PlanningInput(state, network.minimumFee());
@@ -129,7 +130,7 @@ public final class AssetPreparer {
             List<AssetOperation> operations,
             Map<AssetId, AssetDefinition> definitions,
             Map<AssetId, Validity> defined,
-            AssetSnapshot state) {
+            PlanningState state) {
         Map<AssetId, Day> defaults = new HashMap<>();
         Function<AssetId, Day> lastDay =
                 asset -> Objects.requireNonNullElseGet(defined.get(asset), () -> validities.find(asset))

@@ -1,6 +1,6 @@
 package dev.rensa.wallet.payment;
 
-import dev.rensa.wallet.asset.AssetSnapshot;
+import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.transfer.Order;
 import java.time.Clock;
@@ -35,7 +35,7 @@ public record Deadlines(Duration validFor, @Nullable Integer validBlocks, Clock 
     }
 
     /** The latest ledger time at which operations on assets that are requested now may be mined. */
-    long lastLedgerTime(AssetSnapshot now) {
+    long lastLedgerTime(PlanningState now) {
         return now.timeMillis() + validFor.toMillis();
     }
 }

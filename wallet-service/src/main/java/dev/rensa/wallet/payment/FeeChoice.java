@@ -8,7 +8,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
-import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.node.Fees;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -62,7 +62,7 @@ final class FeeChoice {
      * @param given null if the request names none
      */
     Amount forAssets(@Nullable Amount given, List<AssetOperation> operations, Amount minimum, AccountView sender) {
-        Amount least = AssetOrder.leastFee(operations, minimum);
+        Amount least = OperationList.leastFee(operations, minimum);
         if (given == null) {
             int bytes = Transaction.SMALLEST_BYTES
                     + operations.stream().mapToInt(AssetOperation::size).sum();

@@ -1,8 +1,8 @@
 package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.OpenOperations;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.OperationPlanner;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -20,7 +20,7 @@ final class ReclaimCeilings {
     static PreparedTransfer apply(PreparedTransfer transfer) {
         TransferRequest request = transfer.request();
         if (!(request.order() instanceof Order.Assets order)
-                || order.operations().wanted().stream().noneMatch(ReclaimCeilings::takesAll)) {
+                || order.operations().requested().stream().noneMatch(ReclaimCeilings::takesAll)) {
             return transfer;
         }
         OperationPlanner planner =
@@ -30,6 +30,6 @@ final class ReclaimCeilings {
     }
 
     private static boolean takesAll(AssetOperation operation) {
-        return operation instanceof AssetOperation.Movement it && AssetOrder.takesAll(it);
+        return operation instanceof AssetOperation.Movement it && OperationList.takesAll(it);
     }
 }

@@ -25,7 +25,7 @@ final class Spendings {
             case Order.Coins coins -> Stream.of(of(coins));
             case Order.Assets assets ->
                 Stream.concat(
-                        assets.operations().wanted().stream()
+                        assets.operations().requested().stream()
                                 .map(line -> Spending.of(List.of(line), assets.operations()::definition, Amount.ZERO)),
                         Stream.of(Spending.ofFee(assets.fee())));
         };

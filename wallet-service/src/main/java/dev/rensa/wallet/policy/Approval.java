@@ -27,7 +27,7 @@ public record Approval(
         @Nullable Long decidedAtMillis,
         @Nullable String transferId,
         boolean restored,
-        @Nullable HeldOperations operations) {
+        @Nullable ApprovalOperations operations) {
 
     public static final String WAITING = "awaiting-approval";
     public static final String APPROVED = "approved";

@@ -18,7 +18,7 @@ public record AssetLimits(
         @Nullable Long approvalAbove) {
 
     /** A new issuer can issue any amount, so handing over is above every threshold. */
-    boolean wantsApproval(AssetSpending spending) {
+    boolean needsApproval(AssetSpending spending) {
         return approvalAbove != null && (spending.handsOver() || spending.units() > approvalAbove);
     }
 }

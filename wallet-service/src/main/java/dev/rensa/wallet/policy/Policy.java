@@ -67,10 +67,10 @@ public record Policy(
     }
 
     /** Whether a payment waits for approval. */
-    public boolean wantsApproval(Spending payment) {
+    public boolean needsApproval(Spending payment) {
         for (AssetSpending asset : payment.assets()) {
             AssetLimits limits = assets.get(asset.definition().id());
-            if (limits != null && limits.wantsApproval(asset)) {
+            if (limits != null && limits.needsApproval(asset)) {
                 return true;
             }
         }

@@ -46,7 +46,10 @@ public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending
         return new Spending(recipients, fee.mon(), byAsset(assets));
     }
 
-    /** A new asset cannot have an entry yet, a lost card must be frozen at once, and the others change no total. */
+    /**
+     * Whether the policy must list the asset. A new asset cannot be listed yet, a freeze must work at once when a card is
+     * lost, and certifying and clearing move nothing.
+     */
     private static boolean needsEntry(AssetOperation operation) {
         return switch (operation.kind()) {
             case DEFINE, FREEZE, CERTIFY, CLEAR -> false;

@@ -174,7 +174,7 @@ public final class SpendingRules {
     }
 
     private static void requireNoApproval(String wallet, Policy policy, Spending payment) {
-        if (policy.wantsApproval(payment)) {
+        if (policy.needsApproval(payment)) {
             throw new ProblemException(
                     WalletProblem.APPROVAL_NEEDED,
                     "this amount needs another person's approval: request it as a single transfer with POST"

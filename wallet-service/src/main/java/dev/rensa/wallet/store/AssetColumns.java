@@ -7,9 +7,9 @@ import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.verdict.RejectionReason;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OperationBytes;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.policy.AssetLimits;
@@ -32,27 +32,27 @@ final class AssetColumns {
 
     private AssetColumns() {}
 
-    /** Definitions, deadline, first line, validities, ceilings, what is wanted, and the plan if it differs. */
-    static String encode(AssetOrder order) {
+    /** Definitions, deadline, first line, validities, ceilings, the requested operations, and the plan if it differs. */
+    static String encode(OperationList list) {
         ByteWriter out = new ByteWriter(EXPECTED_BYTES);
-        writeDefinitions(out, order.definitions());
-        out.writeU63(order.validUntilMillis()).writeInt(Objects.requireNonNullElse(order.firstLine(), NO_LINE));
-        out.writeU8(order.validities().size());
-        order.validities()
+        writeDefinitions(out, list.definitions());
+        out.writeU63(list.validUntilMillis()).writeInt(Objects.requireNonNullElse(list.firstLine(), NO_LINE));
+        out.writeU8(list.validities().size());
+        list.validities()
                 .forEach((asset, validity) -> out.writeFixed(asset)
                         .writeU16(validity.months())
                         .writeU16(validity.days())
                         .writeFlag(validity.monthEnd()));
-        out.writeU8(order.ceilings().size());
-        order.ceilings().forEach((index, units) -> out.writeU8(index).writeU63(units));
-        out.writeBytes(OperationBytes.of(order.wanted()));
-        if (!order.plan().equals(order.wanted())) {
-            out.writeBytes(OperationBytes.of(order.plan()));
+        out.writeU8(list.ceilings().size());
+        list.ceilings().forEach((index, units) -> out.writeU8(index).writeU63(units));
+        out.writeBytes(OperationBytes.of(list.requested()));
+        if (!list.plan().equals(list.requested())) {
+            out.writeBytes(OperationBytes.of(list.plan()));
         }
         return text(out.toBytes());
     }
 
-    static AssetOrder order(String text) {
+    static OperationList operations(String text) {
         return ByteReader.decodeAll(bytes(text), in -> {
             Map<AssetId, AssetDefinition> definitions = readDefinitions(in);
             long validUntilMillis = in.readU63();
@@ -65,10 +65,16 @@ final class AssetColumns {
             for (int left = in.readU8(); left > 0; left--) {
                 ceilings.put(in.readU8(), in.readU63());
             }
-            List<AssetOperation> wanted = OperationBytes.read(in);
-            List<AssetOperation> plan = in.remaining() == 0 ? wanted : OperationBytes.read(in);
-            return new AssetOrder(
-                    definitions, wanted, plan, validUntilMillis, line == NO_LINE ? null : line, validities, ceilings);
+            List<AssetOperation> requested = OperationBytes.read(in);
+            List<AssetOperation> plan = in.remaining() == 0 ? requested : OperationBytes.read(in);
+            return new OperationList(
+                    definitions,
+                    requested,
+                    plan,
+                    validUntilMillis,
+                    line == NO_LINE ? null : line,
+                    validities,
+                    ceilings);
         });
     }
 

@@ -5,8 +5,8 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
-import dev.rensa.wallet.policy.HeldOperations;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -52,7 +52,7 @@ public final class JdbcApprovalStore implements ApprovalStore {
             if (sql.number(COUNT_WAITING, approval.wallet(), Approval.WAITING, sinceMillis) >= Approval.MAX_WAITING) {
                 return false;
             }
-            HeldOperations held = approval.operations();
+            ApprovalOperations awaiting = approval.operations();
             int added = sql.update(
                     INSERT,
                     approval.id(),
@@ -65,15 +65,17 @@ public final class JdbcApprovalStore implements ApprovalStore {
                     approval.requestedBy(),
                     approval.createdAtMillis(),
                     approval.restored() ? 1 : 0,
-                    held == null ? null : AssetColumns.encode(held.order()),
-                    held == null ? null : assetIds(held),
-                    held != null && held.namesDeadline() ? 1 : 0);
+                    awaiting == null ? null : AssetColumns.encode(awaiting.list()),
+                    awaiting == null ? null : assetIds(awaiting),
+                    awaiting != null && awaiting.namesDeadline() ? 1 : 0);
             return added == 1;
         });
     }
 
-    private static String assetIds(HeldOperations held) {
-        return held.order().definitions().keySet().stream().map(AssetId::toHex).collect(Collectors.joining(","));
+    private static String assetIds(ApprovalOperations awaiting) {
+        return awaiting.list().definitions().keySet().stream()
+                .map(AssetId::toHex)
+                .collect(Collectors.joining(","));
     }
 
     @Override
@@ -176,6 +178,7 @@ public final class JdbcApprovalStore implements ApprovalStore {
                 row.getInt("restored") != 0,
                 operations == null
                         ? null
-                        : new HeldOperations(AssetColumns.order(operations), row.getInt("names_deadline") != 0));
+                        : new ApprovalOperations(
+                                AssetColumns.operations(operations), row.getInt("names_deadline") != 0));
     }
 }

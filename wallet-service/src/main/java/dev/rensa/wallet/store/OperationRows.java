@@ -3,7 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.Order;
@@ -27,10 +27,10 @@ final class OperationRows {
             if (!(transfer.order() instanceof Order.Assets assets)) {
                 continue;
             }
-            List<AssetOperation> operations = assets.operations().wanted();
+            List<AssetOperation> operations = assets.operations().requested();
             for (int position = 0; position < operations.size(); position++) {
                 AssetOperation operation = operations.get(position);
-                for (PublicKey counterparty : AssetOrder.counterparties(operation, transfer.sender())) {
+                for (PublicKey counterparty : OperationList.counterparties(operation, transfer.sender())) {
                     rows.add(Sql.values(transfer.id().value(), values(position, operation, counterparty)));
                 }
             }

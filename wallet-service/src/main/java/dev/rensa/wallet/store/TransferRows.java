@@ -225,7 +225,8 @@ final class TransferRows {
     static Order readOrder(Row row) throws SQLException {
         String operations = row.optionalText("operations");
         if (operations != null) {
-            return new Order.Assets(AssetColumns.order(operations), Amount.ofMon(row.number("fee")), row.text("memo"));
+            return new Order.Assets(
+                    AssetColumns.operations(operations), Amount.ofMon(row.number("fee")), row.text("memo"));
         }
         return new Order.Coins(
                 PublicKey.fromHex(row.text("recipient")),

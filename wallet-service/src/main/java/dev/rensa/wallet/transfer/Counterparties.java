@@ -4,10 +4,13 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.OperationList;
 import java.util.List;
 
-/** The accounts by which unknown transactions are stored and found. */
+/**
+ * The key by which a transaction that no transfer explains is stored: the first other account that it concerns. A
+ * transfer is compared only with the transactions that are stored under its own counterparties.
+ */
 public final class Counterparties {
 
     private Counterparties() {}
@@ -19,18 +22,18 @@ public final class Counterparties {
             case AssetTransaction it ->
                 it.operations().isEmpty()
                         ? it.sender()
-                        : AssetOrder.counterparty(it.operations().getFirst(), it.sender());
+                        : OperationList.counterparty(it.operations().getFirst(), it.sender());
         };
     }
 
-    /** Those that can be the first of a transaction that pays a transfer. */
+    /** The keys under which a transaction that pays a transfer can be stored. Any line of a payout may be its first. */
     public static List<PublicKey> of(Transfer transfer) {
         return switch (transfer.order()) {
             case Order.Coins coins -> List.of(coins.recipient());
             case Order.Assets assets when assets.lines() == 0 -> List.of(transfer.sender());
             case Order.Assets assets ->
-                assets.operations().wanted().stream()
-                        .map(each -> AssetOrder.counterparty(each, transfer.sender()))
+                assets.operations().requested().stream()
+                        .map(each -> OperationList.counterparty(each, transfer.sender()))
                         .distinct()
                         .toList();
         };

@@ -4,7 +4,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 
 /**
- * What newly followed blocks reveal about the database. It is written together with them.
+ * What new blocks show that the database has lost or never knew. It is stored in the same commit as these blocks.
  *
  * @param unknown transactions of paying accounts that belong to no transfer
  */

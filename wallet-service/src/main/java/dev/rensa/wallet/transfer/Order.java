@@ -10,7 +10,7 @@ import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
-import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.OperationList;
 import java.util.List;
 import java.util.Map;
 
@@ -126,11 +126,11 @@ public sealed interface Order {
      *
      * @param memo of the request. It is not signed, because each operation has a memo of its own
      */
-    record Assets(AssetOrder operations, Amount fee, String memo) implements Order {
+    record Assets(OperationList operations, Amount fee, String memo) implements Order {
 
         /** No operations and no deadline. It uses up a nonce, to fill a gap. */
         public static Assets empty(Amount fee) {
-            return new Assets(AssetOrder.of(Map.of(), List.of(), 0), fee, "");
+            return new Assets(OperationList.of(Map.of(), List.of(), 0), fee, "");
         }
 
         @Override
@@ -140,7 +140,7 @@ public sealed interface Order {
 
         @Override
         public int lines() {
-            return operations.wanted().size();
+            return operations.requested().size();
         }
 
         @Override
@@ -148,7 +148,7 @@ public sealed interface Order {
             return new Assets(operations, newFee, memo);
         }
 
-        public Assets withOperations(AssetOrder others) {
+        public Assets withOperations(OperationList others) {
             return new Assets(others, fee, memo);
         }
 

@@ -20,9 +20,9 @@ public record PayoutAsset(AssetDefinition definition, OperationKind kind, long t
         if (!(orders.getFirst() instanceof Order.Assets first)) {
             return null;
         }
-        AssetOperation line = first.operations().wanted().getFirst();
+        AssetOperation line = first.operations().requested().getFirst();
         long total = orders.stream()
-                .flatMap(order -> ((Order.Assets) order).operations().wanted().stream())
+                .flatMap(order -> ((Order.Assets) order).operations().requested().stream())
                 .mapToLong(each -> ((Movement) each).amount())
                 .sum();
         return new PayoutAsset(first.operations().definition(line.asset()), line.kind(), total);

@@ -136,7 +136,7 @@ public record Transfer(
         return requested(id, request, Marks.of(request.from().wallet(), request.idempotencyKey(), id), kind, now);
     }
 
-    /** The same with a mark that does not follow from the request alone. */
+    /** The same for a line of a payout, whose mark follows from the payout's key and the number of the line. */
     public static Transfer requested(TransferId id, TransferRequest request, Hash mark, String kind, long now) {
         Account from = request.from();
         return requested(
@@ -161,14 +161,14 @@ public record Transfer(
                 id, payer, request, status, new Signing(nonce(), transaction(), former, signing.obstacles()), minedIn);
     }
 
-    /** Before its next transaction is signed. */
+    /** With the reasons why its next transaction leaves operations out. */
     public Transfer withObstacles(List<Obstacle> obstacles) {
         return new Transfer(
                 id, payer, request, status, new Signing(nonce(), transaction(), signing.former(), obstacles), minedIn);
     }
 
     /** A new request with the lots or the fee that were chosen for it. */
-    public Transfer ordering(Order chosen) {
+    public Transfer withOrder(Order chosen) {
         return requested(
                 id,
                 payer,
@@ -301,14 +301,20 @@ public record Transfer(
         return fee;
     }
 
-    /** The fee that a replacement must exceed. For assets the current one can be below that of a refused transaction. */
+    /**
+     * The fee that a replacement must exceed. For coins it is the highest one offered so far. For assets it is that of the
+     * current transaction, because nodes have dropped an earlier one that the ledger refused, whatever its fee.
+     */
     public long competingFee() {
         return signing.transaction() instanceof AssetTransaction current
                 ? current.fee().mon()
                 : highestFee();
     }
 
-    /** The last height at which it may be paid; 0 for always. A recognised transaction has a height of its own. */
+    /**
+     * The last height at which it may be paid; 0 for always. That can be later than its order says, if the wallet has found
+     * a transaction that it signed for the same request before the database lost it.
+     */
     public long validUntil() {
         long last = order() instanceof Order.Coins coins ? coins.validUntil() : 0;
         for (Transaction each : transactions()) {

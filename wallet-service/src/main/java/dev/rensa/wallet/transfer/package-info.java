@@ -32,10 +32,9 @@
 /// (`Recognition`).
 ///
 /// **An account gets no nonce while a used nonce is unexplained** (`NonceMismatch`). It waits until these transactions
-/// are in
-/// stored blocks. The mempool is not searched instead, because its content differs between nodes and is not final.
-/// A transfer that has expired, or that no node has confirmed, explains no nonce: lost commits may have passed it on.
-/// Without unknown transactions all this costs one hash per transfer and one query per account.
+/// are in stored blocks. The mempool is not searched instead, because its content differs between nodes and is not
+/// final. A transfer that has expired, or that no node has confirmed, explains no nonce: lost commits may have passed
+/// it on. Without unknown transactions all this costs one hash per transfer and one query per account.
 ///
 /// **A shorter chain frees no nonce.** If the chain has lost a final transfer, its bytes are submitted again. Neither
 /// a later transfer nor a gap filler takes its nonce meanwhile.
@@ -49,9 +48,10 @@
 /// cancellation. The chain ends the transfer, so a wrong clock never makes `expired` untrue. Signing short heights
 /// again and again would not work, because an idle chain does not pass even those.
 ///
-/// **Assets use the same states.** Their order has operations instead of an amount. The ledger can refuse a transaction
-/// that was valid, and accept it again later. `AssetReview` therefore replaces it at its nonce, and the transfer fails
-/// only when that nonce is used. The lines of a payout share transfers, so a transaction is stored once.
+/// **Assets use the same states.** An `Order` is either coins or operations on assets. The ledger can refuse operations
+/// that were valid, and accept them again later. `AssetReview` therefore replaces their transaction at its nonce, and
+/// the transfer fails only when that nonce is used. The lines of a payout share transfers, so a transaction is stored
+/// once.
 ///
 /// **Several replicas share the accounts on PostgreSQL.** A replica is alive as long as its row in `replica`
 /// exists. Each of its transactions first extends the row's expiry and so holds the row's lock. After another

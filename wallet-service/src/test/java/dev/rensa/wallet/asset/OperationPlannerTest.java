@@ -48,7 +48,7 @@ class OperationPlannerTest {
 
     @Test
     void shouldRefuseARequestThatNeedsMoreLotsThanATransactionHolds() {
-        AssetOrder order = AssetOrder.of(Map.of(POINT.id(), POINT), List.of(send(101, "")), 0);
+        OperationList order = OperationList.of(Map.of(POINT.id(), POINT), List.of(send(101, "")), 0);
 
         assertThat(planner(Transaction.LARGEST_BYTES, 101, 1).plan(order).obstacles())
                 .extracting(Obstacle::reason)
@@ -58,7 +58,7 @@ class OperationPlannerTest {
     @Test
     void shouldTellFromATransactionWhichLinesItPays() {
         List<AssetOperation> lines = List.of(send(6, ""), send(50, ""), send(1, ""), send(3, "other"));
-        AssetOrder order =
+        OperationList order =
                 LinePacker.pack(POINT, lines, 0, Transaction.LARGEST_BYTES).getFirst();
 
         OperationPlanner.Plan plan = planner(Transaction.LARGEST_BYTES, 3, 4).plan(order);
@@ -72,7 +72,7 @@ class OperationPlannerTest {
 
     @Test
     void shouldPayFromALargeLotBehindManyTinyOnes() {
-        AssetOrder order = AssetOrder.of(Map.of(POINT.id(), POINT), List.of(send(500, "")), 0);
+        OperationList order = OperationList.of(Map.of(POINT.id(), POINT), List.of(send(500, "")), 0);
 
         OperationPlanner.Plan plan = planner(Transaction.LARGEST_BYTES, 151, day -> day < 150 ? 1 : 1_000)
                 .plan(order);
@@ -89,7 +89,7 @@ class OperationPlannerTest {
     void shouldKeepRoomForEachLineOfAPayout(int maxBytes) {
         OperationPlanner planner = planner(maxBytes, 151, day -> day < 150 ? 1 : 10_000);
 
-        for (AssetOrder order : LinePacker.pack(POINT, Collections.nCopies(60, send(70, "")), 0, maxBytes)) {
+        for (OperationList order : LinePacker.pack(POINT, Collections.nCopies(60, send(70, "")), 0, maxBytes)) {
             OperationPlanner.Plan plan = planner.plan(order);
 
             assertThat(plan.obstacles()).isEmpty();
@@ -104,7 +104,7 @@ class OperationPlannerTest {
         List<LotKey> expired = Stream.concat(Collections.nCopies(20, junk).stream(), Stream.of(POINT.id()))
                 .map(asset -> new LotKey(HOLDER, asset, new Day(0)))
                 .toList();
-        AssetOrder order = AssetOrder.of(Map.of(POINT.id(), POINT), List.of(send(1, "")), 0);
+        OperationList order = OperationList.of(Map.of(POINT.id(), POINT), List.of(send(1, "")), 0);
 
         assertThat(planner(Transaction.LARGEST_BYTES, 1, _ -> 5, expired)
                         .plan(order)
@@ -132,7 +132,7 @@ class OperationPlannerTest {
         IntStream.range(0, lotCount)
                 .forEach(day -> lots.put(new LotKey(HOLDER, POINT.id(), new Day(day)), amounts.applyAsLong(day)));
         return new OperationPlanner(
-                new AssetSnapshot(
+                new PlanningState(
                         HOLDER,
                         0,
                         0,

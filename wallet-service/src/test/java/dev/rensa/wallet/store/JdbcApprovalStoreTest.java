@@ -8,14 +8,14 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.wallet.asset.AssetChoice;
-import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
-import dev.rensa.wallet.policy.HeldOperations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +121,8 @@ class JdbcApprovalStoreTest {
         PublicKey key = PublicKey.fromHex("11".repeat(32));
         AssetDefinition points = new AssetDefinition(key, "POINT", "Points", 0, 0, 0, Set.of());
         AssetOperation issue = new AssetOperation.Issue(points.id(), key, Day.NEVER, 5, "");
-        HeldOperations held = new HeldOperations(AssetOrder.of(Map.of(points.id(), points), List.of(issue), 7), true);
+        ApprovalOperations held =
+                new ApprovalOperations(OperationList.of(Map.of(points.id(), points), List.of(issue), 7), true);
         Approval approval = new Approval(
                 "points", HERE, "till", "{}", null, HERE, Approval.WAITING, "key:a", 2, null, null, null, false, held);
         store.add(approval("coins", HERE, null, 1), 0);

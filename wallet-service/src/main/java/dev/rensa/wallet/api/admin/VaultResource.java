@@ -110,7 +110,7 @@ public class VaultResource {
         }
         requireEnough(former);
         Vault.Resealed resealed = traced("passphrase-changed", () -> vault.reseal(former, next));
-        if (!audit.order(caller.actor(), "passphrase-changed", "", () -> vault.install(resealed))) {
+        if (!audit.apply(caller.actor(), "passphrase-changed", "", () -> vault.install(resealed))) {
             throw new ProblemException(
                     WalletProblem.CHANGED_MEANWHILE,
                     "another request changed the passphrase at the same time: this change was not applied");
@@ -119,9 +119,9 @@ public class VaultResource {
     }
 
     /** Failed attempts are audited too. */
-    private <T> T traced(String action, Supplier<T> order) {
+    private <T> T traced(String action, Supplier<T> attempt) {
         try {
-            return order.get();
+            return attempt.get();
         } catch (WrongSecretException e) {
             audit.add(caller.actor(), "wrong-secret", "not " + action);
             throw e;

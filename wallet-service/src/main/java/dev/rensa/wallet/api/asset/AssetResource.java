@@ -130,7 +130,7 @@ public class AssetResource {
             @PathParam("asset") @NodeParameters.AssetName String asset, @NotNull AssetBodies.NewValidity body) {
         Validity validity = body.toValidity();
         AssetView found = lookup.view(asset);
-        audit.order(
+        audit.apply(
                 caller.actor(), "validity-changed", found.definition().symbol() + ": " + validity.describe(), () -> {
                     validities.save(AssetId.fromHex(found.id()), validity);
                     return true;

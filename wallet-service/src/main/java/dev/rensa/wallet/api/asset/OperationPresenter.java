@@ -9,8 +9,8 @@ import dev.rensa.protocol.execution.LotChange;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.Obstacle;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.Placeholders;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,32 +49,32 @@ public final class OperationPresenter {
     }
 
     /**
-     * Shows what an order wants.
+     * Shows the requested operations.
      *
      * @param paying the operations of its transaction; none if that only uses up the nonce
      */
-    public Shown show(AssetOrder order, List<AssetOperation> paying, List<Obstacle> obstacles) {
+    public Shown show(OperationList list, List<AssetOperation> paying, List<Obstacle> obstacles) {
         List<AssetViews.WalletOperationView> operations = new ArrayList<>();
         List<AssetViews.WalletOperationView> leftOut = new ArrayList<>();
-        List<List<AssetOperation>> parts = order.partsIn(paying);
-        List<AssetOperation> atMost = order.atMost();
+        List<List<AssetOperation>> parts = list.partsIn(paying);
+        List<AssetOperation> atMost = list.atMost();
         for (int index = 0; index < parts.size(); index++) {
-            AssetOperation wish = (parts.get(index).isEmpty() ? atMost : order.wanted()).get(index);
+            AssetOperation requested = (parts.get(index).isEmpty() ? atMost : list.requested()).get(index);
             boolean isLeftOut = parts.get(index).isEmpty() && !paying.isEmpty();
-            Remark remark = remark(order, index, parts.get(index).isEmpty() ? obstacles : List.of(), isLeftOut);
+            Remark remark = remark(list, index, parts.get(index).isEmpty() ? obstacles : List.of(), isLeftOut);
             (isLeftOut ? leftOut : operations)
-                    .add(view(wish, parts.get(index), order.definition(wish.asset()), remark));
+                    .add(view(requested, parts.get(index), list.definition(requested.asset()), remark));
         }
         return new Shown(operations, leftOut.isEmpty() ? null : leftOut);
     }
 
-    /** Shows an order that has no transaction yet. */
-    public List<AssetViews.WalletOperationView> show(AssetOrder order) {
-        return show(order, List.of(), List.of()).operations();
+    /** Shows operations that have no transaction yet. */
+    public List<AssetViews.WalletOperationView> show(OperationList list) {
+        return show(list, List.of(), List.of()).operations();
     }
 
-    private static Remark remark(AssetOrder order, int index, List<Obstacle> obstacles, boolean isLeftOut) {
-        Integer line = order.firstLine() == null ? null : order.firstLine() + index;
+    private static Remark remark(OperationList list, int index, List<Obstacle> obstacles, boolean isLeftOut) {
+        Integer line = list.firstLine() == null ? null : list.firstLine() + index;
         return obstacles.stream()
                 .filter(obstacle -> obstacle.index() == index)
                 .findFirst()
@@ -94,14 +94,14 @@ public final class OperationPresenter {
     }
 
     private AssetViews.WalletOperationView view(
-            AssetOperation wish, List<AssetOperation> parts, AssetDefinition definition, Remark remark) {
-        OperationView plain = OperationView.of(parts.isEmpty() ? wish : parts.getFirst(), prefix);
+            AssetOperation requested, List<AssetOperation> parts, AssetDefinition definition, Remark remark) {
+        OperationView plain = OperationView.of(parts.isEmpty() ? requested : parts.getFirst(), prefix);
         List<AssetViews.WalletLotView> lots = parts.stream()
                 .filter(Movement.class::isInstance)
                 .map(Movement.class::cast)
                 .map(part -> lot(part.lastDay(), part.amount(), definition))
                 .toList();
-        Long amount = amount(wish, lots);
+        Long amount = amount(requested, lots);
         long change = parts.stream()
                 .flatMap(part -> LotChange.of(part, sender).stream())
                 .filter(each -> each.holder().equals(account))
@@ -117,7 +117,7 @@ public final class OperationPresenter {
                 amount,
                 amount == null ? null : definition.toQuantity(amount),
                 lots.isEmpty() ? null : change,
-                wish instanceof Issue || !account.equals(sender) ? plain.lastDay() : null,
+                requested instanceof Issue || !account.equals(sender) ? plain.lastDay() : null,
                 lots.isEmpty() ? null : lots,
                 plain.definition(),
                 plain.day(),
@@ -129,11 +129,11 @@ public final class OperationPresenter {
     }
 
     /** A reclaim of everything has the amount of its lots. */
-    private static @Nullable Long amount(AssetOperation wish, List<AssetViews.WalletLotView> lots) {
-        if (!(wish instanceof Movement movement)) {
+    private static @Nullable Long amount(AssetOperation requested, List<AssetViews.WalletLotView> lots) {
+        if (!(requested instanceof Movement movement)) {
             return null;
         }
-        if (!AssetOrder.takesAll(movement)) {
+        if (!OperationList.takesAll(movement)) {
             return movement.amount();
         }
         return lots.stream()

@@ -26,7 +26,7 @@ public class Caller {
     private static final int MAX_LENGTH = 300;
 
     /** Holds a check of whether a caller without a token is still authorised. */
-    static final String STANDING = "rensa.standing";
+    static final String VALIDITY_CHECK = "rensa.validity-check";
 
     /** Where the framework notes when a token expires, in seconds since 1970. */
     private static final String EXPIRY = "quarkus.identity.expire-time";
@@ -47,23 +47,23 @@ public class Caller {
     /**
      * The caller of a long-lived stream.
      *
-     * @param stillHolds whether the caller is still authorised: a key until it is revoked, a token until it expires, a
+     * @param check whether the caller is still authorised: a key until it is revoked, a token until it expires, a
      *     local caller until the first key exists
      */
-    public record Standing(String name, WalletScope scope, BooleanSupplier stillHolds) {
-        public boolean holds() {
-            return stillHolds.getAsBoolean();
+    public record Session(String name, WalletScope scope, BooleanSupplier check) {
+        public boolean isValid() {
+            return check.getAsBoolean();
         }
     }
 
     /** The caller, with a check that can be repeated later. */
-    public Standing standing() {
-        BooleanSupplier known = identity.getIdentity().getAttribute(STANDING);
+    public Session session() {
+        BooleanSupplier known = identity.getIdentity().getAttribute(VALIDITY_CHECK);
         Long expiry = identity.getIdentity().getAttribute(EXPIRY);
-        BooleanSupplier holds = known != null
+        BooleanSupplier check = known != null
                 ? known
                 : () -> expiry == null || expiry == 0 || clock.instant().getEpochSecond() < expiry;
-        return new Standing(actor(), scope(), holds);
+        return new Session(actor(), scope(), check);
     }
 
     /** The wallets that the caller may see and spend from. */

@@ -69,11 +69,11 @@ class KeyMechanism implements HttpAuthenticationMechanism {
         return Set.of();
     }
 
-    private static SecurityIdentity identity(String name, Role role, BooleanSupplier standing) {
+    private static SecurityIdentity identity(String name, Role role, BooleanSupplier isValid) {
         return QuarkusSecurityIdentity.builder()
                 .setPrincipal(new QuarkusPrincipal(name))
                 .addAttribute(Caller.ATTRIBUTE, name)
-                .addAttribute(Caller.STANDING, standing)
+                .addAttribute(Caller.VALIDITY_CHECK, isValid)
                 .addRoles(role.includedCodes())
                 .build();
     }

@@ -90,7 +90,7 @@ public class EventsResource {
                 transfer == null ? null : new TransferId(transfer),
                 EventTypes.parse(types));
         String place = lastId == null ? after : lastId;
-        return streams.open(filter, place == null ? null : EventPosition.of(place), caller.standing())
+        return streams.open(filter, place == null ? null : EventPosition.of(place), caller.session())
                 .map(line -> write(sse, line));
     }
 

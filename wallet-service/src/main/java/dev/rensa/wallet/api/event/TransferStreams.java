@@ -113,7 +113,7 @@ public final class TransferStreams implements AutoCloseable {
      *
      * @param after the place that the listener saw last; null for all from now on
      */
-    Multi<Line> open(TransferFeed.Filter filter, @Nullable EventPosition after, Caller.Standing who) {
+    Multi<Line> open(TransferFeed.Filter filter, @Nullable EventPosition after, Caller.Session who) {
         if (!hasRoom(who.name())) {
             throw new ProblemException(
                     WalletProblem.TOO_MANY_LISTENERS,
@@ -164,7 +164,7 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     private record Listener(
-            MultiEmitter<? super Line> emitter, Semaphore demand, TransferFeed.Filter filter, Caller.Standing who) {
+            MultiEmitter<? super Line> emitter, Semaphore demand, TransferFeed.Filter filter, Caller.Session who) {
         boolean sees(Notice notice) {
             return switch (notice) {
                 case TransferNotice it -> who.scope().permits(it.wallet().value());
@@ -212,7 +212,7 @@ public final class TransferStreams implements AutoCloseable {
     private void follow(Listener listener, EventPosition from) throws InterruptedException {
         EventPosition place = from;
         long sentNanos = System.nanoTime();
-        while (!stopping && !listener.emitter().isCancelled() && listener.who().holds()) {
+        while (!stopping && !listener.emitter().isCancelled() && listener.who().isValid()) {
             Reading reading = read(place, listener.filter());
             TransferFeed.Page page = reading.page();
             if (!reading.continues()) {

@@ -4,7 +4,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.wallet.api.asset.AssetViews;
 import dev.rensa.wallet.api.asset.OperationPresenter;
 import dev.rensa.wallet.policy.Approval;
-import dev.rensa.wallet.policy.HeldOperations;
+import dev.rensa.wallet.policy.ApprovalOperations;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +24,7 @@ final class ApprovalPresenter {
 
     PaymentViews.ApprovalView view(Approval approval) {
         PaymentBodies.NewTransfer body = bodies.read(approval);
-        HeldOperations held = approval.operations();
+        ApprovalOperations awaiting = approval.operations();
         return new PaymentViews.ApprovalView(
                 approval.id(),
                 approval.network(),
@@ -37,14 +37,14 @@ final class ApprovalPresenter {
                 approval.decidedAtMillis(),
                 approval.transferId(),
                 approval.restored(),
-                held == null ? null : ASSETS,
-                held == null ? null : operations(held, Objects.requireNonNull(body.recipient())),
-                held != null && held.namesDeadline() ? held.order().validUntilMillis() : null);
+                awaiting == null ? null : ASSETS,
+                awaiting == null ? null : operations(awaiting, Objects.requireNonNull(body.recipient())),
+                awaiting != null && awaiting.namesDeadline() ? awaiting.list().validUntilMillis() : null);
     }
 
     /** The sender's stored address has the prefix of the approval's network, which may not be the present one. */
-    private static List<AssetViews.WalletOperationView> operations(HeldOperations held, String sender) {
+    private static List<AssetViews.WalletOperationView> operations(ApprovalOperations awaiting, String sender) {
         Address address = Address.parse(sender, sender.substring(0, sender.lastIndexOf('1')));
-        return new OperationPresenter(address.prefix(), address.key(), address.key()).show(held.order());
+        return new OperationPresenter(address.prefix(), address.key(), address.key()).show(awaiting.list());
     }
 }

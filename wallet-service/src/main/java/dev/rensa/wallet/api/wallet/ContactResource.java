@@ -118,7 +118,7 @@ public class ContactResource {
         }
         long createdAt = former.map(Contact::createdAtMillis).orElseGet(clock::millis);
         Contact contact = new Contact(label, key, note, createdAt);
-        boolean written = audit.order(
+        boolean written = audit.apply(
                 caller.actor(),
                 "contact-written",
                 label + ": " + presenter.address(key)
@@ -150,7 +150,7 @@ public class ContactResource {
     @APIResponse(responseCode = "204", description = "The contact was removed")
     @APIResponse(responseCode = "404", description = "unknown-contact")
     public Response deleteNamedContact(@QueryParam("name") @NotNull @ContactName String name) {
-        if (!audit.order(caller.actor(), "contact-removed", name, () -> contacts.remove(name))) {
+        if (!audit.apply(caller.actor(), "contact-removed", name, () -> contacts.remove(name))) {
             throw new ProblemException(WalletProblem.UNKNOWN_CONTACT, "no contact has this name");
         }
         return Response.noContent().build();

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "wallets")
 public class NameResource {
 
-    private static final int MAX_ASKED = 100;
+    private static final int MAX_LINES = 100;
 
     /** Two would show that a label is ambiguous. More let a person choose. */
     private static final int MAX_PER_LABEL = 10;
@@ -76,8 +76,8 @@ public class NameResource {
         List<String> lines = text == null
                 ? List.of()
                 : text.lines().filter(line -> !line.isEmpty()).toList();
-        if (lines.size() > MAX_ASKED) {
-            throw ProblemException.malformed("`" + parameter + "` must have at most " + MAX_ASKED + " lines");
+        if (lines.size() > MAX_LINES) {
+            throw ProblemException.malformed("`" + parameter + "` must have at most " + MAX_LINES + " lines");
         }
         return lines.stream();
     }

@@ -111,7 +111,7 @@ public class PolicyResource {
                     "without its last asset this policy would permit every asset without a limit: add ?unlimited=true"
                             + " if you want that, or set the asset's `maxTransfer` to 0 to permit none");
         }
-        audit.order(caller.actor(), "policy-set", describe(wallet, policy), () -> {
+        audit.apply(caller.actor(), "policy-set", describe(wallet, policy), () -> {
             if (entries == null) {
                 policies.saveKeepingAssets(wallet.id().value(), policy);
             } else {

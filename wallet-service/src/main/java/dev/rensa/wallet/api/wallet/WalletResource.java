@@ -106,7 +106,7 @@ public class WalletResource {
         boolean hasPast = body.mnemonic() != null || body.addresses() != null;
         return maker.answer(
                 body,
-                (wallet, write) -> audit.order(
+                (wallet, write) -> audit.apply(
                         actor,
                         "wallet-made",
                         (wallet.watchOnly() ? "watching wallet " : "wallet ") + wallet.id(),

@@ -7,10 +7,10 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
-import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationPlanner;
+import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.node.Assets;
@@ -66,7 +66,7 @@ final class AssetReview {
             if (nonce >= view.pendingNextNonce() && !operations.isEmpty()) {
                 candidates.add(transfer);
             }
-            // A snapshot lacks the effects of an operation that is not mined, such as the admission of a member.
+            // A planning state lacks the effects of an operation that is not mined, such as the admission of a member.
             if (candidates.size() == MAX_PER_ROUND
                     || (nonce >= view.nextNonce() && operations.stream().anyMatch(SetStanding.class::isInstance))) {
                 break;
@@ -84,10 +84,10 @@ final class AssetReview {
         List<Transfer> replaced = new ArrayList<>();
         for (Transfer seen : candidates) {
             monitor.report();
-            AssetSnapshot snapshot =
-                    assets.snapshot(seen.sender(), offered(seen).operations().wanted(), true);
+            PlanningState planningState = assets.planningState(
+                    seen.sender(), offered(seen).operations().requested(), true);
 
-            writer.call(network, state -> review(state, seen, snapshot, fillerFee))
+            writer.call(network, state -> review(state, seen, planningState, fillerFee))
                     .ifPresent(replaced::add);
             if (replaced.isEmpty()) {
                 // The first one stays, so the others only wait for it.
@@ -97,23 +97,24 @@ final class AssetReview {
         return replaced;
     }
 
-    private static Optional<Transfer> review(WriterState state, Transfer seen, AssetSnapshot snapshot, long fillerFee) {
+    private static Optional<Transfer> review(
+            WriterState state, Transfer seen, PlanningState planningState, long fillerFee) {
         Transfer current = state.open().current(seen.id());
         if (current == null
                 || !current.state().isUnderWay()
                 || !Objects.equals(current.transaction(), seen.transaction())
-                || nonceOf(current) < snapshot.nextNonce()) {
+                || nonceOf(current) < planningState.nextNonce()) {
             return Optional.empty();
         }
         OpenOperations earlier = new OpenOperations();
         state.open().queue(current.sender()).underWay().stream()
-                .filter(other -> nonceOf(other) >= snapshot.nextNonce() && nonceOf(other) < nonceOf(current))
+                .filter(other -> nonceOf(other) >= planningState.nextNonce() && nonceOf(other) < nonceOf(current))
                 .forEach(other -> earlier.add(other.sender(), other.paidOperations()));
-        if (new OperationPlanner(snapshot, earlier).accepts(current.paidOperations())) {
+        if (new OperationPlanner(planningState, earlier).accepts(current.paidOperations())) {
             return Optional.empty();
         }
         try {
-            OperationPlanner.Plan plan = new OperationPlanner(snapshot, earlier)
+            OperationPlanner.Plan plan = new OperationPlanner(planningState, earlier)
                     .plan(offered(current).operations());
             Transfer replaced = replace(state, current, plan, fillerFee);
             state.journal().commit();

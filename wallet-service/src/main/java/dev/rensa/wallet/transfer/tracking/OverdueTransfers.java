@@ -93,7 +93,7 @@ final class OverdueTransfers {
         return transfer.isBeingCancelled()
                 && transfer.isOverdue(now)
                 && store.history(transfer.id()).stream()
-                        .noneMatch(step -> step.cause().startsWith(TransferReplacements.ASKED));
+                        .noneMatch(step -> step.cause().startsWith(TransferReplacements.CANCELLED_BY_CLIENT));
     }
 
     /** Ends a transfer whose nonce is used by another transaction. Does not commit. */

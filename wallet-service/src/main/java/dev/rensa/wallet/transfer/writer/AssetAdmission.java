@@ -3,11 +3,11 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
-import dev.rensa.wallet.asset.AssetOrder;
-import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.asset.OpenOperations;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.OperationPlanner;
 import dev.rensa.wallet.asset.PlanningInput;
+import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -32,15 +32,16 @@ final class AssetAdmission {
      * @throws TransferRefusedException if an operation cannot be carried out
      */
     List<Transfer> plan(
-            List<Transfer> requested, AssetSnapshot snapshot, OpenOperations open, BooleanSupplier isBehind) {
+            List<Transfer> requested, PlanningState planningState, OpenOperations open, BooleanSupplier isBehind) {
         try {
-            return planUnpaid(requested, snapshot, open, _ -> false);
+            return planUnpaid(requested, planningState, open, _ -> false);
         } catch (TransferRefusedException first) {
-            // The obstacle may be that a forgotten request was carried out. A refusal would say that it was not.
+            // The lots may be gone because this very request was carried out before the database lost it. A refusal
+            // would wrongly tell the client that nothing was paid.
             recognition.refresh();
             Recognition.Matches matches = recognition.search(requested);
             try {
-                return planUnpaid(requested, snapshot, open, matches::mayBePaid);
+                return planUnpaid(requested, planningState, open, matches::mayBePaid);
             } catch (TransferRefusedException second) {
                 throw isBehind.getAsBoolean() ? TransferRefusedException.reconciling() : second;
             }
@@ -48,27 +49,27 @@ final class AssetAdmission {
     }
 
     private static List<Transfer> planUnpaid(
-            List<Transfer> requested, AssetSnapshot snapshot, OpenOperations open, Predicate<Transfer> isPaid) {
-        OperationPlanner planner = new OperationPlanner(snapshot, open);
+            List<Transfer> requested, PlanningState planningState, OpenOperations open, Predicate<Transfer> isPaid) {
+        OperationPlanner planner = new OperationPlanner(planningState, open);
         List<Transfer> planned = new ArrayList<>(requested.size());
         for (Transfer transfer : requested) {
             Order.Assets order = orderOf(transfer);
-            AssetOrder operations = order.operations();
+            OperationList operations = order.operations();
             if (isPaid.test(transfer)) {
                 planned.add(transfer);
                 continue;
             }
-            if (operations.validUntilMillis() != 0 && operations.validUntilMillis() < snapshot.timeMillis()) {
+            if (operations.validUntilMillis() != 0 && operations.validUntilMillis() < planningState.timeMillis()) {
                 throw new TransferRefusedException(new Rejection(
                         RejectionReason.EXPIRED,
-                        "`validUntilMillis` has passed; the ledger time is " + snapshot.timeMillis()));
+                        "`validUntilMillis` has passed; the ledger time is " + planningState.timeMillis()));
             }
             OperationPlanner.Plan plan = planner.plan(operations);
             if (!plan.obstacles().isEmpty()) {
                 throw new TransferRefusedException(
                         operations.describe(plan.obstacles().getFirst()));
             }
-            planned.add(transfer.ordering(order.withPlan(plan.operations())));
+            planned.add(transfer.withOrder(order.withPlan(plan.operations())));
         }
         return planned;
     }
@@ -76,8 +77,8 @@ final class AssetAdmission {
     /** A new request with the lowest fee that the network accepts for it. */
     static Transfer withLeastFee(Transfer transfer, Amount minimumFee) {
         Order.Assets order = orderOf(transfer);
-        return transfer.ordering(
-                order.withFee(AssetOrder.leastFee(order.operations().wanted(), minimumFee)));
+        return transfer.withOrder(
+                order.withFee(OperationList.leastFee(order.operations().requested(), minimumFee)));
     }
 
     /** Only requests for assets have a {@link PlanningInput}, and only those come here. */

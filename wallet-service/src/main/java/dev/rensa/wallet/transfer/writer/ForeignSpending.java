@@ -13,12 +13,12 @@ import java.util.Map;
  */
 final class ForeignSpending {
 
-    private final Map<PublicKey, MonSum> asked = new HashMap<>();
+    private final Map<PublicKey, MonSum> uncommittedMon = new HashMap<>();
 
     private final List<Transfer> transfers = new ArrayList<>();
 
     void add(PublicKey sender, long mon, List<Transfer> requested) {
-        asked.computeIfAbsent(sender, key -> new MonSum()).add(mon);
+        uncommittedMon.computeIfAbsent(sender, key -> new MonSum()).add(mon);
         transfers.addAll(requested);
     }
 
@@ -31,7 +31,7 @@ final class ForeignSpending {
     long reservedMon(PublicKey sender, long written) {
         MonSum reservedMon = new MonSum();
         reservedMon.add(written);
-        MonSum unwritten = asked.get(sender);
+        MonSum unwritten = uncommittedMon.get(sender);
         if (unwritten != null) {
             reservedMon.addAll(unwritten);
         }
@@ -40,7 +40,7 @@ final class ForeignSpending {
 
     /** Called after the spending is committed. */
     void clear() {
-        asked.clear();
+        uncommittedMon.clear();
         transfers.clear();
     }
 }

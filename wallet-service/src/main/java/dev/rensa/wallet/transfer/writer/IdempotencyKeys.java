@@ -27,15 +27,16 @@ final class IdempotencyKeys {
 
     /** Loads the existing transfers for the keys of these requests. */
     IdempotencyKeys(TransferStore store, BlockHash network, Collection<TransferRequest> requests) {
-        Map<WalletId, Set<String>> asked = new HashMap<>();
+        Map<WalletId, Set<String>> keysByWallet = new HashMap<>();
         for (TransferRequest request : requests) {
             String key = request.idempotencyKey();
             if (key != null) {
-                asked.computeIfAbsent(request.from().wallet(), wallet -> new HashSet<>())
+                keysByWallet
+                        .computeIfAbsent(request.from().wallet(), wallet -> new HashSet<>())
                         .add(key);
             }
         }
-        asked.forEach((wallet, keys) ->
+        keysByWallet.forEach((wallet, keys) ->
                 store.findByIdempotencyKeys(network, wallet, List.copyOf(keys)).forEach(this::add));
     }
 

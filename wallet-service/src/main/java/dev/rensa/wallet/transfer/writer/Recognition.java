@@ -146,7 +146,10 @@ public final class Recognition {
                 && (signer.isSignedFor(transfer, transaction) || paysUnmarked(transaction, transfer));
     }
 
-    /** Fresh randomness cannot be repeated. For such a transfer the nonce or the expiry is the only evidence. */
+    /**
+     * A transfer without a mark was signed with fresh randomness, so signing it again proves nothing. It matches a
+     * transaction with its nonce or, if it has no nonce yet, with its last valid height.
+     */
     private static boolean paysUnmarked(Transaction transaction, Transfer transfer) {
         Long nonce = transfer.nonce();
         return transfer.request().mark() == null

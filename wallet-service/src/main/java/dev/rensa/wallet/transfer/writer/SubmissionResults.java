@@ -45,7 +45,9 @@ public final class SubmissionResults {
         if (current == null || !isPresent(current, refusal.transfer())) {
             return;
         }
-        // Another node may know version 2, so only its nonce or its deadline ends a transfer of assets.
+        // A node without assets refuses their transactions for good, but another node may mine them. A transfer of
+        // assets
+        // therefore ends only when its nonce is used or its deadline has passed.
         if (refusal.permanent() && current.signing().former().isEmpty() && current.order() instanceof Order.Coins) {
             journal.end(current, TransferState.FAILED, refusal.code(), refusal.detail());
         } else if (!Objects.equals(current.reasonCode(), refusal.code())) {

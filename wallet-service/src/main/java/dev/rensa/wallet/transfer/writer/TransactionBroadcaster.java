@@ -34,7 +34,8 @@ public final class TransactionBroadcaster implements AutoCloseable {
 
     /**
      * Minimum time between submissions, unless a full batch is waiting. A single transfer is sent immediately. Under
-     * load, batching reduces the cost for nodes, wallet and database. The block interval is a hundred times longer.
+     * load, batching reduces the cost for nodes, wallet and database. It is a quarter of the 100 ms between
+     * the blocks of a new quorum network.
      */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 

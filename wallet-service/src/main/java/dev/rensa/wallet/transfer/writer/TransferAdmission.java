@@ -3,9 +3,9 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.PlanningInput;
+import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
@@ -120,17 +120,20 @@ final class TransferAdmission {
                 .toList();
     }
 
-    private OpenOperations reservedLots(AccountQueue queue, AssetSnapshot snapshot) {
-        if (leases.holds(snapshot.sender())) {
-            return queue.reservedLots(snapshot.nextNonce());
+    private OpenOperations reservedLots(AccountQueue queue, PlanningState planningState) {
+        if (leases.holds(planningState.sender())) {
+            return queue.reservedLots(planningState.nextNonce());
         }
         LotReservations reserved = new LotReservations();
-        store.open(journal.network(), snapshot.sender()).forEach(reserved::add);
-        journal.foreignSpending().of(snapshot.sender()).forEach(reserved::add);
-        return reserved.from(snapshot.nextNonce());
+        store.open(journal.network(), planningState.sender()).forEach(reserved::add);
+        journal.foreignSpending().of(planningState.sender()).forEach(reserved::add);
+        return reserved.from(planningState.nextNonce());
     }
 
-    /** The money may be missing because a forgotten request was paid. A refusal would say that it was not. */
+    /**
+     * The coins may be gone because this very request was paid before the database lost it. A refusal would wrongly tell
+     * the client that nothing was paid.
+     */
     private void requirePaidOrPayable(List<Transfer> requested, AccountView view, long reservedMon, boolean isBehind) {
         recognition.refresh();
         Recognition.Matches matches = recognition.search(requested);

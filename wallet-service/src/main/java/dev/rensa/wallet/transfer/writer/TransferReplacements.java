@@ -31,7 +31,7 @@ public final class TransferReplacements {
     public static final String OVERDUE = "its time is over, so a payment of 1 mon to its own account is to end it";
 
     /** How the cause of a client's cancellation begins. */
-    public static final String ASKED = "to be cancelled by ";
+    public static final String CANCELLED_BY_CLIENT = "to be cancelled by ";
 
     private final TransferWriter writer;
     private final Outbox outbox;
@@ -89,7 +89,7 @@ public final class TransferReplacements {
                             current.withObstacles(List.of()),
                             current.order().cancelling(current.sender(), Amount.ofMon(fee)),
                             actor,
-                            ASKED + cancellation(current));
+                            CANCELLED_BY_CLIENT + cancellation(current));
         });
     }
 
@@ -109,7 +109,11 @@ public final class TransferReplacements {
         };
     }
 
-    /** The database may have forgotten its signature. For a transfer of a backup the caller vouches for the rest. */
+    /**
+     * A transfer that looks unsigned may have been signed in a commit that the database has lost, so the account's
+     * transactions must be known first. A held transfer of a backup is compared only with those known so far: whoever
+     * cancels it confirms that the original wallet will not pay it.
+     */
     private static void requireUnpaid(WriterState state, Transfer unsigned) {
         if (!(unsigned.isHeld() || state.open().queue(unsigned.sender()).isReconciled())
                 || state.recognition().search(List.of(unsigned)).mayBePaid(unsigned)) {

@@ -3,7 +3,6 @@ package dev.rensa.wallet.api.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.microsoft.playwright.Page;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
@@ -37,7 +36,7 @@ class TransferStreamsTest {
 
     private static final long EPOCH = 77;
 
-    private static final Caller.Standing SHOP = new Caller.Standing("key:shop", WalletScope.ALL, () -> true);
+    private static final Caller.Session SHOP = new Caller.Session("key:shop", WalletScope.ALL, () -> true);
 
     private final AtomicLong epoch = new AtomicLong(EPOCH);
     private final AtomicLong last = new AtomicLong(1000);
@@ -125,7 +124,7 @@ class TransferStreamsTest {
     @Test
     void shouldTellNothingMoreToWhoMayNotCallAnyMore() {
         AtomicBoolean holds = new AtomicBoolean(true);
-        var listener = listen((Long) null, 1000, new Caller.Standing("key:shop", WalletScope.ALL, holds::get));
+        var listener = listen((Long) null, 1000, new Caller.Session("key:shop", WalletScope.ALL, holds::get));
         await(() -> listener.getItems().size() >= 2);
 
         holds.set(false);
@@ -142,8 +141,8 @@ class TransferStreamsTest {
 
     @Test
     void shouldTellALimitedKeyOnlyOfItsWallets() {
-        var own = listen(990L, 1000, new Caller.Standing("key:own", new WalletScope(Set.of("w")), () -> true));
-        var other = listen(990L, 1000, new Caller.Standing("key:other", new WalletScope(Set.of("x")), () -> true));
+        var own = listen(990L, 1000, new Caller.Session("key:own", new WalletScope(Set.of("w")), () -> true));
+        var other = listen(990L, 1000, new Caller.Session("key:other", new WalletScope(Set.of("x")), () -> true));
 
         await(() -> notices(own).size() == 10);
         await(() -> List.copyOf(other.getItems()).stream()
@@ -160,7 +159,7 @@ class TransferStreamsTest {
 
         assertThatThrownBy(() -> listen((Long) null, 1000)).isInstanceOf(ProblemException.class);
 
-        var other = listen(990L, 1000, new Caller.Standing("key:other", WalletScope.ALL, () -> true));
+        var other = listen(990L, 1000, new Caller.Session("key:other", WalletScope.ALL, () -> true));
         await(() -> notices(other).size() == 10);
     }
 
@@ -226,7 +225,7 @@ class TransferStreamsTest {
         return listen(after, takes, SHOP);
     }
 
-    private AssertSubscriber<TransferStreams.Line> listen(@Nullable Long after, long takes, Caller.Standing who) {
+    private AssertSubscriber<TransferStreams.Line> listen(@Nullable Long after, long takes, Caller.Session who) {
         return listen(after == null ? null : new EventPosition(null, after), takes, who);
     }
 
@@ -235,7 +234,7 @@ class TransferStreamsTest {
     }
 
     private AssertSubscriber<TransferStreams.Line> listen(
-            @Nullable EventPosition after, long takes, Caller.Standing who) {
+            @Nullable EventPosition after, long takes, Caller.Session who) {
         var subscriber = AssertSubscriber.<TransferStreams.Line>create(takes);
         streams.open(TransferFeed.Filter.ALL, after, who).subscribe().withSubscriber(subscriber);
         return subscriber;

@@ -26,7 +26,7 @@ import dev.rensa.wallet.payment.Deadlines;
 import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.policy.Approval;
-import dev.rensa.wallet.policy.HeldOperations;
+import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
@@ -197,7 +197,7 @@ class ReleasedFormsTest {
                 2L,
                 null,
                 false,
-                new HeldOperations(((Order.Assets) request.order()).operations(), false));
+                new ApprovalOperations(((Order.Assets) request.order()).operations(), false));
         JdbcApprovalStore store = new JdbcApprovalStore(bench.database());
         store.add(approval, 0);
         store.approve(approval.id(), "key:boss", 2);

@@ -18,8 +18,8 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.wallet.api.common.Presenter;
-import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.Obstacle;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.OutsideIssuer;
@@ -72,7 +72,7 @@ class TransferPresenterTest {
         AssetDefinition points = OutsideIssuer.definition(SENDER, "POINT");
         AssetOperation paid = new AssetOperation.Send(points.id(), SHOP, Day.NEVER, 21, "paid");
         AssetOperation frozen = new AssetOperation.Send(points.id(), SHOP, Day.NEVER, 22, "frozen");
-        AssetOrder lines = AssetOrder.of(Map.of(points.id(), points), List.of(paid, frozen), 8_000)
+        OperationList lines = OperationList.of(Map.of(points.id(), points), List.of(paid, frozen), 8_000)
                 .asLinesFrom(50);
         Transaction signed = new AssetBody(1, SENDER, 5, Amount.ofMon(13), 8_001, List.of(paid))
                 .sign(KEY, chain.network(), new byte[32]);

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 
 /**
- * What a node says about the entries that some operations read.
+ * The part of the ledger that some operations depend on, as one node has reported it.
  *
  * @param nextNonce of the sender. The lots include all its transactions with lower nonces
  * @param timeMillis the ledger time
@@ -31,7 +31,7 @@ import java.util.NavigableMap;
  * @param totals of the days to certify that are over
  * @param expired lots of the sender that can be cleared
  */
-public record AssetSnapshot(
+public record PlanningState(
         PublicKey sender,
         long nextNonce,
         long timeMillis,

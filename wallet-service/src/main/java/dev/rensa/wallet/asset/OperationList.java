@@ -20,73 +20,74 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a transfer.
+ * The operations of one transfer: those that were requested, and those that carry them out.
  *
- * @param definitions of the assets that {@code wanted} names
- * @param wanted what was requested. A transfer, a redemption or a reclaim names no lot yet, and a certificate no totals
+ * @param definitions of the assets that {@code requested} names
+ * @param requested as the client named them, with {@link Placeholders} for lots and totals
  * @param plan the operations to sign, with their lots
  * @param validUntilMillis the latest ledger time at which it may be mined; 0 for always
  * @param firstLine the number of its first line in a payout; null for a request that succeeds only as a whole
  * @param validities the default validity of the assets that it defines
  * @param ceilings the most that each reclaim of everything may take, by its position. A policy has counted these
  */
-public record AssetOrder(
+public record OperationList(
         Map<AssetId, AssetDefinition> definitions,
-        List<AssetOperation> wanted,
+        List<AssetOperation> requested,
         List<AssetOperation> plan,
         long validUntilMillis,
         @Nullable Integer firstLine,
         Map<AssetId, Validity> validities,
         Map<Integer, Long> ceilings) {
 
-    public AssetOrder {
+    public OperationList {
         definitions = Map.copyOf(definitions);
-        wanted = List.copyOf(wanted);
+        requested = List.copyOf(requested);
         plan = List.copyOf(plan);
         validities = Map.copyOf(validities);
         ceilings = Map.copyOf(ceilings);
     }
 
     /** A request that is not planned yet. */
-    public static AssetOrder of(
-            Map<AssetId, AssetDefinition> definitions, List<AssetOperation> wanted, long validUntilMillis) {
-        return new AssetOrder(definitions, wanted, wanted, validUntilMillis, null, Map.of(), Map.of());
+    public static OperationList of(
+            Map<AssetId, AssetDefinition> definitions, List<AssetOperation> requested, long validUntilMillis) {
+        return new OperationList(definitions, requested, requested, validUntilMillis, null, Map.of(), Map.of());
     }
 
-    public AssetOrder withPlan(List<AssetOperation> operations) {
-        return new AssetOrder(definitions, wanted, operations, validUntilMillis, firstLine, validities, ceilings);
+    public OperationList withPlan(List<AssetOperation> chosen) {
+        return new OperationList(definitions, requested, chosen, validUntilMillis, firstLine, validities, ceilings);
     }
 
-    public AssetOrder withValidities(Map<AssetId, Validity> defaults) {
-        return new AssetOrder(definitions, wanted, plan, validUntilMillis, firstLine, defaults, ceilings);
+    public OperationList withValidities(Map<AssetId, Validity> defaults) {
+        return new OperationList(definitions, requested, plan, validUntilMillis, firstLine, defaults, ceilings);
     }
 
-    public AssetOrder asLinesFrom(int line) {
-        return new AssetOrder(definitions, wanted, plan, validUntilMillis, line, validities, ceilings);
+    public OperationList asLinesFrom(int line) {
+        return new OperationList(definitions, requested, plan, validUntilMillis, line, validities, ceilings);
     }
 
-    public AssetOrder withCeilings(Map<Integer, Long> amounts) {
-        return new AssetOrder(definitions, wanted, plan, validUntilMillis, firstLine, validities, amounts);
+    public OperationList withCeilings(Map<Integer, Long> amounts) {
+        return new OperationList(definitions, requested, plan, validUntilMillis, firstLine, validities, amounts);
     }
 
-    public AssetOrder withDeadline(long millis) {
-        return new AssetOrder(definitions, wanted, plan, millis, firstLine, validities, ceilings);
+    public OperationList withDeadline(long millis) {
+        return new OperationList(definitions, requested, plan, millis, firstLine, validities, ceilings);
     }
 
-    /** What is wanted, with each ceiling as the amount of its reclaim. */
+    /** The requested operations, with each ceiling as the amount of its reclaim. */
     public List<AssetOperation> atMost() {
-        List<AssetOperation> limited = new ArrayList<>(wanted);
+        List<AssetOperation> limited = new ArrayList<>(requested);
         ceilings.forEach((index, units) -> {
-            Reclaim it = (Reclaim) wanted.get(index);
+            Reclaim it = (Reclaim) requested.get(index);
             limited.set(index, new Reclaim(it.asset(), it.holder(), it.recipient(), it.lastDay(), units, it.memo()));
         });
         return limited;
     }
 
     /** The network's minimum fee, or one coin for each definition. */
-    public static Amount leastFee(List<AssetOperation> wanted, Amount minimum) {
-        long definitions =
-                wanted.stream().filter(AssetOperation.Define.class::isInstance).count();
+    public static Amount leastFee(List<AssetOperation> requested, Amount minimum) {
+        long definitions = requested.stream()
+                .filter(AssetOperation.Define.class::isInstance)
+                .count();
         return Amount.ofMon(Math.max(minimum.mon(), definitions * OperationRules.DEFINITION_FEE.mon()));
     }
 
@@ -96,7 +97,7 @@ public record AssetOrder(
     }
 
     public AssetDefinition definition(AssetId asset) {
-        return Objects.requireNonNull(definitions.get(asset), "an order has the definitions of its assets");
+        return Objects.requireNonNull(definitions.get(asset), "a list has the definitions of its assets");
     }
 
     /** An obstacle with the operation or the line that it concerns. */
@@ -105,7 +106,7 @@ public record AssetOrder(
                 ? new Rejection(obstacle.reason(), obstacle.detail())
                         .inOperation(
                                 obstacle.index(),
-                                wanted.get(obstacle.index()).kind().code())
+                                requested.get(obstacle.index()).kind().code())
                 : new Rejection(obstacle.reason(), "line " + (firstLine + obstacle.index()) + ": " + obstacle.detail());
     }
 
@@ -123,47 +124,46 @@ public record AssetOrder(
                 .toList();
     }
 
-    /** Whether the operations of a transaction carry out this order, with whatever lots. */
-    public boolean isPaidBy(List<AssetOperation> operations) {
-        List<List<AssetOperation>> parts = partsIn(operations);
-        long needed =
-                operations.stream().filter(each -> !(each instanceof Clear)).count();
+    /** Whether the operations of a transaction carry out this list, with whatever lots. */
+    public boolean isPaidBy(List<AssetOperation> signed) {
+        List<List<AssetOperation>> parts = partsIn(signed);
+        long needed = signed.stream().filter(each -> !(each instanceof Clear)).count();
         long paid = parts.stream().filter(part -> !part.isEmpty()).count();
         return parts.stream().mapToLong(List::size).sum() == needed
-                && (isSeparable() ? paid > 0 : paid == wanted.size());
+                && (isSeparable() ? paid > 0 : paid == requested.size());
     }
 
     /** The number of its lines of a payout that the operations of a transaction do not pay. */
-    public int linesMissingIn(List<AssetOperation> operations) {
+    public int linesMissingIn(List<AssetOperation> signed) {
         return isSeparable()
-                ? (int) partsIn(operations).stream().filter(List::isEmpty).count()
+                ? (int) partsIn(signed).stream().filter(List::isEmpty).count()
                 : 0;
     }
 
-    /** For each wanted operation, those of a transaction that carry it out: one per lot, or none. */
-    public List<List<AssetOperation>> partsIn(List<AssetOperation> operations) {
-        List<List<AssetOperation>> parts = new ArrayList<>(wanted.size());
+    /** For each requested operation, those of a transaction that carry it out: one per lot, or none. */
+    public List<List<AssetOperation>> partsIn(List<AssetOperation> signed) {
+        List<List<AssetOperation>> parts = new ArrayList<>(requested.size());
         int next = 0;
-        for (AssetOperation wish : wanted) {
-            int count = leading(wish, operations.subList(next, operations.size()));
-            parts.add(operations.subList(next, next + count));
+        for (AssetOperation operation : requested) {
+            int count = leading(operation, signed.subList(next, signed.size()));
+            parts.add(signed.subList(next, next + count));
             next += count;
         }
         return parts;
     }
 
-    /** How many operations at the start of a list carry out a wish. Their lots come in the order of their last days. */
-    private static int leading(AssetOperation wish, List<AssetOperation> operations) {
-        if (!(wish instanceof Movement movement)) {
-            return !operations.isEmpty() && isAlike(wish, operations.getFirst()) ? 1 : 0;
+    /** How many operations at the start of a list carry out a requested one. Their last days ascend. */
+    private static int leading(AssetOperation operation, List<AssetOperation> signed) {
+        if (!(operation instanceof Movement movement)) {
+            return !signed.isEmpty() && isAlike(operation, signed.getFirst()) ? 1 : 0;
         }
         int count = 0;
         long left = movement.amount();
         int lastDay = -1;
         while (left > 0
-                && count < operations.size()
-                && operations.get(count) instanceof Movement part
-                && isAlike(wish, part)
+                && count < signed.size()
+                && signed.get(count) instanceof Movement part
+                && isAlike(operation, part)
                 && part.lastDay().number() > lastDay) {
             left -= part.amount();
             lastDay = part.lastDay().number();
@@ -172,8 +172,8 @@ public record AssetOrder(
         return left == 0 || takesAll(movement) ? count : 0;
     }
 
-    public static boolean takesAll(Movement wish) {
-        return wish instanceof Reclaim && wish.amount() == Placeholders.EVERYTHING;
+    public static boolean takesAll(Movement operation) {
+        return operation instanceof Reclaim && operation.amount() == Placeholders.EVERYTHING;
     }
 
     /** Whether two operations differ at most in their lots, amounts and totals. */

@@ -22,7 +22,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
-import dev.rensa.wallet.asset.AssetSnapshot;
+import dev.rensa.wallet.asset.PlanningState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,8 +35,8 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one {@link AssetSnapshot} from one node. */
-final class SnapshotReader {
+/** Reads one {@link PlanningState} from one node. */
+final class PlanningStateReader {
 
     /** An asset has at most 7,307 lots in an account that have not expired. */
     private static final int MAX_PAGES = 20;
@@ -49,25 +49,25 @@ final class SnapshotReader {
     private final Map<AssetId, AssetState> assets = new HashMap<>();
     private final NavigableMap<LotKey, Long> lots = new TreeMap<>();
     private final Map<StandingKey, Standing> standings = new HashMap<>();
-    private final Map<AssetSnapshot.AssetDay, AssetTotals> totals = new HashMap<>();
+    private final Map<PlanningState.AssetDay, AssetTotals> totals = new HashMap<>();
 
-    SnapshotReader(Node node, Network network) {
+    PlanningStateReader(Node node, Network network) {
         this.node = node;
         this.network = network;
     }
 
     /**
-     * The sender's nonce is read last. If a block arrives meanwhile, the snapshot then permits too much, which the
+     * The sender's nonce is read last. If a block arrives meanwhile, the state then permits too much, which the
      * ledger refuses. In the other order it would count a debit twice, and refuse a valid request.
      */
-    AssetSnapshot read(PublicKey sender, List<AssetOperation> wanted, boolean withRecipients) {
-        wanted.stream()
+    PlanningState read(PublicKey sender, List<AssetOperation> requested, boolean withRecipients) {
+        requested.stream()
                 .map(each -> each instanceof Define it
                         ? it.definition().symbol()
                         : each.asset().toHex())
                 .distinct()
                 .forEach(this::readAsset);
-        readOthers(sender, wanted, withRecipients);
+        readOthers(sender, requested, withRecipients);
 
         LotsView own = page(sender, null, null);
         List<LotKey> expired = new ArrayList<>();
@@ -82,12 +82,12 @@ final class SnapshotReader {
         long nextNonce = own.next() == null
                 ? own.nextNonce()
                 : node.account(address(sender)).nextNonce();
-        for (AssetOperation operation : wanted) {
+        for (AssetOperation operation : requested) {
             if (operation instanceof Certify certify) {
                 readTotals(certify, own.timeMillis());
             }
         }
-        return new AssetSnapshot(
+        return new PlanningState(
                 sender,
                 nextNonce,
                 own.timeMillis(),
@@ -119,9 +119,9 @@ final class SnapshotReader {
         });
     }
 
-    private void readOthers(PublicKey sender, List<AssetOperation> wanted, boolean withRecipients) {
+    private void readOthers(PublicKey sender, List<AssetOperation> requested, boolean withRecipients) {
         Set<StandingKey> others = new HashSet<>();
-        for (AssetOperation operation : wanted) {
+        for (AssetOperation operation : requested) {
             AssetState asset = assets.get(operation.asset());
             Optional<StandingKey> recipient = OperationView.recipientOf(operation)
                     .filter(_ -> withRecipients && operation instanceof Movement)
@@ -165,7 +165,7 @@ final class SnapshotReader {
             String next = new Day(certify.day().number() + 1).toString();
             AssetDaysView days = require(_ -> node.assetDays(asset.id().toHex(), next, next));
             totals.put(
-                    new AssetSnapshot.AssetDay(asset.id(), certify.day()),
+                    new PlanningState.AssetDay(asset.id(), certify.day()),
                     days.opening().toTotals());
         }
     }
