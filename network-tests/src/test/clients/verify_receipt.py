@@ -1,11 +1,14 @@
 #!/usr/bin/env python3
-"""Verifies offline that a Rensa transaction is final: python3 verify_receipt.py RECEIPT GENESIS
+"""Verifies offline that a Rensa transaction is final: python3 verify_receipt.py RECEIPT GENESIS [RESTORE…]
+
+A RESTORE is the value HEIGHT:HASH:SLOT of a restore from a backup. Receipts of the blocks that it has lost are invalid.
 
 Only the genesis document has to be trusted. The exit status is 0 for a valid receipt and 1 otherwise. The sections (§)
 and rules (R-…) are those of protocol.md and protocol-assets.md.
 """
 
 import json
+import re
 import struct
 import sys
 from datetime import date, timedelta
@@ -223,13 +226,15 @@ class Header(NamedTuple):
     state_root: bytes
     ends_epoch: bool
     rules: int
+    slot: int
 
 
 def decode_header(value: Any) -> Header:
     data = unhex(value, "a header", HEADER.size)
     version, height, parent, transactions_root, state_root, timestamp, _, _, nonce = HEADER.unpack(data)
     check(version in (1, 2) and max(height, timestamp, nonce) <= MAX, "a header has an invalid number")
-    return Header(hash_of(hash_of(data)), height, parent, transactions_root, state_root, nonce % 2 == 1, version)
+    slot, ends_epoch = divmod(nonce, 2)
+    return Header(hash_of(hash_of(data)), height, parent, transactions_root, state_root, ends_epoch == 1, version, slot)
 
 
 def check_signature(data: bytes, network: Network) -> None:
@@ -366,7 +371,16 @@ def check_certificate(value: Any, block: bytes, network: Network, epoch: int, va
     check(all(map(is_signed, keys, [message] * len(keys), signatures)), "a certificate has an invalid signature")
 
 
-def verify(receipt: str, genesis: str) -> str:
+def check_restore(value: str, chain: List[Header]) -> None:
+    """Checks that the receipt's block belongs to the ledger that was restored (§11)."""
+    parts = re.fullmatch("([0-9]{1,18}):([0-9a-fA-F]{64}):([0-9]{1,18})", value)
+    check(parts is not None and int(parts[3]) > 0, "a restore is not HEIGHT:HASH:SLOT")
+    height, block, slot = int(parts[1]), bytes.fromhex(parts[2]), int(parts[3])
+    check(all(header.hash == block for header in chain if header.height == height), "the receipt is of another ledger")
+    check(chain[0].height <= height or chain[0].slot > slot, "the block was lost when the ledger was restored")
+
+
+def verify(receipt: str, genesis: str, restores: List[str]) -> str:
     """Verifies a receipt (§12) and returns what it proves."""
     network = network_of(json.loads(genesis, object_pairs_hook=unique))
     check(len(network.validators) > 0, "only quorum networks have receipts")
@@ -396,6 +410,8 @@ def verify(receipt: str, genesis: str) -> str:
         validators, last_height = sorted({*validators} ^ {header.state_root}), header.height
         check(1 <= len(validators) <= 63, "a change leaves no valid number of validators")
     check_certificate(certificate, chain[-1].hash, network, len(pairs), validators)
+    for restore in restores:
+        check_restore(restore, chain)
     if not has_assets:
         return f"{describe_payment(data, network)} in block {chain[0].height}"
     title = f"operations of {address_of(network.prefix, data[5:37])} in block {chain[0].height}"
@@ -404,9 +420,9 @@ def verify(receipt: str, genesis: str) -> str:
 
 def main() -> int:
     try:
-        check(len(sys.argv) == 3, "usage: verify_receipt.py RECEIPT GENESIS")
-        receipt, genesis = (Path(name).read_bytes().decode() for name in sys.argv[1:])
-        print("valid:", verify(receipt, genesis))
+        check(len(sys.argv) >= 3, "usage: verify_receipt.py RECEIPT GENESIS [RESTORE...]")
+        receipt, genesis = (Path(name).read_bytes().decode() for name in sys.argv[1:3])
+        print("valid:", verify(receipt, genesis, sys.argv[3:]))
         return 0
     except (OSError, ValueError, RecursionError) as reason:
         print("invalid:", reason)

@@ -127,10 +127,11 @@ function readHeader(bytes) {
   const stateRoot = reader.hex(32);
   const timestampMillis = Number(reader.number(8));
   reader.take(4 + 32);
-  const endsEpoch = (reader.number(8) & 1n) === 1n;
+  const nonce = reader.number(8);
+  const [slot, endsEpoch] = [nonce >> 1n, (nonce & 1n) === 1n];
   reader.end();
   const hash = toHex(sha256(sha256(bytes)));
-  return { rules, height, parent, transactionsRoot, stateRoot, timestampMillis, endsEpoch, hash };
+  return { rules, height, parent, transactionsRoot, stateRoot, timestampMillis, slot, endsEpoch, hash };
 }
 
 function readCertificate(bytes) {
@@ -198,13 +199,28 @@ function change(validators, header, genesis) {
   return goes ? validators.filter((other) => other !== key) : [...validators, key].sort();
 }
 
+/** Reads the value HEIGHT:HASH:SLOT that a restore from a backup has printed. Throws for any other text. */
+export function readRestore(text) {
+  const [, height, hash, slot] = /^(\d{1,18}):([0-9a-f]{64}):(\d{1,18})$/i.exec(text) ?? [];
+  if (!hash || BigInt(slot) === 0n) {
+    throw new Error("no restore");
+  }
+  return { height: BigInt(height), hash: hash.toLowerCase(), slot: BigInt(slot) };
+}
+
+/** The ledger continues after the restored block, in slots above that of the restore (docs/protocol.md, section 11). */
+function checkRestore({ height, hash, slot }, headers) {
+  must(headers.every((header) => header.height !== height || header.hash === hash), "ledger");
+  must(headers[0].height <= height || headers[0].slot > slot, "lost");
+}
+
 /**
  * Verifies every part and returns what the receipt proves. Only a payment of coins has recipient, amount and memo.
  *
  * bytes: the file. genesis: of readGenesis. anchor: optional, the id of a trusted epoch or the hash of a trusted block.
- * Throws InvalidReceipt.
+ * restores: optional, of readRestore. Throws InvalidReceipt.
  */
-export function verifyReceipt(bytes, genesis, anchor) {
+export function verifyReceipt(bytes, genesis, anchor, restores = []) {
   const { networkHash, transaction, path, headers, certificate, changes, definitions } = reading(() => parse(bytes));
   must(networkHash === genesis.networkHash, "network");
   must(genesis.validators, "mined");
@@ -224,6 +240,7 @@ export function verifyReceipt(bytes, genesis, anchor) {
   });
   must(isFinal({ certificate, header: headers.at(-1), validators, epoch: changes.length, network }), "votes");
   must(!anchor || anchors.includes(anchor), "anchor");
+  restores.forEach((restore) => checkRestore(restore, headers));
   return {
     id: toHex(transaction.id),
     sender: toAddress(genesis.addressPrefix, transaction.sender),

@@ -2,7 +2,7 @@
 import { toAddress } from "./address.js";
 import { readGenesis } from "./genesis.js";
 import { addressOf, strict } from "./place.js";
-import { InvalidReceipt, verifyReceipt } from "./receipt.js";
+import { InvalidReceipt, readRestore, verifyReceipt } from "./receipt.js";
 
 const mostBytes = 16 * 2 ** 20;
 const coinDecimals = 8;
@@ -10,6 +10,7 @@ const dayMillis = 86_400_000;
 const receipt = document.getElementById("receipt");
 const genesis = document.getElementById("genesis");
 const anchor = document.getElementById("anchor");
+const restored = document.getElementById("restored");
 const outcomes = document.getElementById("outcomes");
 let latest = 0;
 
@@ -41,6 +42,14 @@ async function knownNetwork() {
     return readGenesis(json);
   } catch {
     throw new Undecided("genesis");
+  }
+}
+
+function knownRestores() {
+  try {
+    return restored.value.split(/[\s,]+/).filter(Boolean).map(readRestore);
+  } catch {
+    throw new Undecided("restored");
   }
 }
 
@@ -159,7 +168,7 @@ async function check() {
   let said;
   try {
     const [bytes, network] = await Promise.all([bytesOf(receipt.files[0]), knownNetwork()]);
-    const proof = verifyReceipt(bytes, network, anchor.value.trim().toLowerCase());
+    const proof = verifyReceipt(bytes, network, anchor.value.trim().toLowerCase(), knownRestores());
     said = () => {
       fill(proof, network);
       show("valid");
@@ -194,5 +203,6 @@ for (const field of [receipt, genesis]) {
   offerDrop(field);
 }
 anchor.addEventListener("input", check);
+restored.addEventListener("input", check);
 // A browser that comes back to the page may have kept the chosen files.
 check();

@@ -9,6 +9,7 @@ record ProofHeader(
         String transactionsRoot,
         String ballot,
         long timeMillis,
+        long slot,
         boolean endsEpoch) {
 
     private static final int BYTES = 160;
@@ -25,8 +26,8 @@ record ProofHeader(
         long timeMillis = in.u64();
         // The target and the proposer.
         in.bytes(4 + ProofBytes.HASH_BYTES);
-        // R-Q1: an odd nonce marks a change of the validators.
-        boolean endsEpoch = in.u64() % 2 == 1;
+        // R-Q1: the nonce is twice the slot, and odd for a change of the validators.
+        long nonce = in.u64();
         return new ProofHeader(
                 ProofBytes.hex(ProofBytes.hash(ProofBytes.hash(bytes))),
                 rules,
@@ -35,6 +36,7 @@ record ProofHeader(
                 root,
                 ballot,
                 timeMillis,
-                endsEpoch);
+                nonce / 2,
+                nonce % 2 == 1);
     }
 }

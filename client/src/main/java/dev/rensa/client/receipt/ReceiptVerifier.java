@@ -19,10 +19,12 @@ public final class ReceiptVerifier {
 
     private final TrustedNetwork network;
     private final @Nullable String anchor;
+    private final List<LedgerRestore> restores;
 
-    private ReceiptVerifier(TrustedNetwork network, @Nullable String anchor) {
+    private ReceiptVerifier(TrustedNetwork network, @Nullable String anchor, List<LedgerRestore> restores) {
         this.network = network;
         this.anchor = anchor;
+        this.restores = restores;
     }
 
     /**
@@ -33,7 +35,7 @@ public final class ReceiptVerifier {
      */
     public static ReceiptVerifier of(String genesis) {
         try {
-            return new ReceiptVerifier(TrustedNetwork.of(JsonObject.parse(genesis)), null);
+            return new ReceiptVerifier(TrustedNetwork.of(JsonObject.parse(genesis)), null, List.of());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("the genesis document cannot be used: " + e.getMessage(), e);
         }
@@ -48,7 +50,24 @@ public final class ReceiptVerifier {
         if (!trusted.matches("[0-9a-fA-F]{64}")) {
             throw new IllegalArgumentException("a trust anchor has 64 hexadecimal digits");
         }
-        return new ReceiptVerifier(network, trusted.toLowerCase(Locale.ROOT));
+        return new ReceiptVerifier(network, trusted.toLowerCase(Locale.ROOT), restores);
+    }
+
+    /**
+     * A copy that refuses receipts of the blocks that a restore from a backup has lost. Their signatures stay valid, so
+     * no verifier can tell without this. Call it for each restore that no later one has undone.
+     *
+     * <p>It cannot check a block below the restored one. To exclude a second ledger there, trust the block's hash.
+     *
+     * @param trustedBlock the value {@code HEIGHT:HASH:SLOT} of {@code rensa.trusted-block} that the restore has printed
+     * @throws IllegalArgumentException if the value has another form
+     */
+    public ReceiptVerifier restored(String trustedBlock) {
+        return new ReceiptVerifier(
+                network,
+                anchor,
+                Stream.concat(restores.stream(), Stream.of(LedgerRestore.parse(trustedBlock)))
+                        .toList());
     }
 
     /** The hash of the network's block 0. Compare it with one that you got from its operator. */
@@ -91,6 +110,7 @@ public final class ReceiptVerifier {
                 root(transaction, receipt.texts("path")).equals(block.transactionsRoot()),
                 "the block does not contain the transaction");
         SigningEpoch epoch = verifyVotes(receipt, headers);
+        restores.forEach(restore -> restore.requireKept(headers));
         return new ProvenPayment(content.with("height", block.height())
                 .with("block", block.hash())
                 .with("timeMillis", block.timeMillis())

@@ -2,6 +2,7 @@ package dev.rensa.client.receipt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rensa.protocol.api.asset.OperationView;
@@ -39,6 +40,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The library's verifier and that of the services give the same verdict. {@code -Dseed=N} repeats a run. */
 class ReceiptAgreementTest {
@@ -212,6 +215,40 @@ class ReceiptAgreementTest {
         Receipt.Change selfMade = new Receipt.Change(change, votes(change, VoteKind.FINALIZE, 0, 4, 1));
         assertThat(verdict(genesis, receipt(transactions().get(0), List.of(block), byFive, List.of(selfMade)), null))
                 .isFalse();
+    }
+
+    /** The tests of the node, the command line, the browser and Python read the same verdicts. */
+    @ParameterizedTest
+    @CsvFileSource(files = "../protocol/src/test/resources/vectors/assets/restores.csv", numLinesToSkip = 1)
+    void shouldAgreeOnRestores(String name, String restores, boolean valid) {
+        Throwable refusal = catchThrowable(() -> {
+            ReceiptVerifier verifier = ReceiptVerifier.of(asset("genesis"));
+            for (String restore : restores.split(" ", -1)) {
+                verifier = verifier.restored(restore);
+            }
+            assertThat(verifier.verify(asset("payment")).height()).isEqualTo(2);
+        });
+
+        assertThat(refusal == null).as("%s: %s", name, refusal).isEqualTo(valid);
+    }
+
+    @Test
+    void shouldCompareEveryHeaderWithARestoreAndKeepItBesideAnAnchor() {
+        BlockHeader block = header(1, network, Hash.ZERO);
+        BlockHeader child = header(2, block.hash(), Hash.ZERO);
+        String receipt = receipt(
+                transactions().get(0), List.of(block, child), votes(child, VoteKind.FINALIZE, 0, 4, 3), List.of());
+        ReceiptVerifier verifier = ReceiptVerifier.of(genesis);
+
+        assertThat(verifier.restored("2:" + child.hash().toHex() + ":9")
+                        .verify(receipt)
+                        .height())
+                .isOne();
+        assertThatThrownBy(() -> verifier.restored("2:" + FIFTH.toHex() + ":9")
+                        .trusting(block.hash().toHex())
+                        .verify(receipt))
+                .isInstanceOf(UnprovenReceiptException.class)
+                .hasMessageContaining("another ledger");
     }
 
     private boolean verdict(

@@ -129,6 +129,25 @@ class VerifyBrowserTest extends BrowserStories {
         assertThat(page.locator("#outcomes dt:visible")).not().containsText(new String[] {"Memo"});
     }
 
+    @Test
+    void shouldAgreeWithTheOtherVerifiersOnRestores() throws IOException {
+        List<String> rows = Files.readAllLines(Path.of("../protocol/src/test/resources/vectors/assets/restores.csv"));
+        Page page = browser.desk();
+        page.navigate("/verify");
+        choose(page, "#genesis", sample("genesis"));
+        choose(page, "#receipt", sample("payment"));
+
+        for (String row : rows.subList(1, rows.size())) {
+            String[] cells = row.split(",", -1);
+            page.locator("#restored").fill(cells[1]);
+            if (Boolean.parseBoolean(cells[2])) {
+                assertThat(page.locator("#outcomes h2:visible")).hasText("The receipt is valid");
+            } else {
+                assertThat(page.locator("#outcomes [data-reason]:visible")).containsText("restore");
+            }
+        }
+    }
+
     private static String sample(String name) throws IOException {
         return Files.readString(Path.of("../protocol/src/test/resources/vectors/assets", name + ".json"));
     }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
  * A second implementation of receipts, in Python, reads the example of docs/protocol.md. It was written from that document alone,
@@ -80,6 +82,15 @@ class OtherVerifierTest {
                         .verify(sample("copy-payment"))
                         .exitCode())
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(files = "../protocol/src/test/resources/vectors/assets/restores.csv", numLinesToSkip = 1)
+    void shouldAgreeWithTheOtherVerifiersOnRestores(String name, String restores, boolean valid) throws IOException {
+        PythonVerifier.Answer answer =
+                PythonVerifier.in(directory, sample("genesis")).verify(sample("payment"), restores.split(" "));
+
+        assertThat(answer.output()).as(name).startsWith(valid ? "valid: " : "invalid: ");
     }
 
     private static String sample(String name) throws IOException {

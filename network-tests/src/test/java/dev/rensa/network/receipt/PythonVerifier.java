@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Runs the verifier of the test clients. Without Python its tests are skipped. */
 public final class PythonVerifier {
@@ -35,13 +36,14 @@ public final class PythonVerifier {
         }
     }
 
-    public Answer verify(String receipt) throws IOException {
+    public Answer verify(String receipt, String... restores) throws IOException {
         Path file = Files.writeString(directory.resolve("receipt.json"), receipt);
-        return run(
+        Stream<String> command = Stream.of(
                 "python3",
                 PROGRAM.toString(),
                 file.toString(),
                 directory.resolve("genesis.json").toString());
+        return run(Stream.concat(command, Stream.of(restores)).toArray(String[]::new));
     }
 
     private static Answer run(String... command) throws IOException {

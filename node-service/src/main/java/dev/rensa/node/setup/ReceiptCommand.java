@@ -127,10 +127,13 @@ final class ReceiptCommand implements Callable<Integer> {
         out.println("  block hash   " + receipt.headers().getFirst().hash().toHex());
         out.println(
                 "  epoch        " + epoch + ", id " + validators.epochId(epoch).toHex());
-        validators
-                .keys()
-                .forEach(
-                        key -> out.println("  validator    " + key.toHex() + (signers.contains(key) ? " signed" : "")));
+        for (PublicKey key : validators.keys()) {
+            out.println("  validator    " + key.toHex() + (signers.contains(key) ? " signed" : " not needed"));
+        }
+        if (signers.size() < validators.keys().size()) {
+            out.println("A block is final with the signatures of " + validators.quorum() + " of the "
+                    + validators.keys().size() + " validators.");
+        }
         if (trust == null) {
             out.println(
                     "This relies on the keys of these and all earlier validators. To exclude former ones, use --trust.");

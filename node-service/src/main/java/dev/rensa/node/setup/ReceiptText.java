@@ -40,8 +40,7 @@ record ReceiptText(Receipt receipt, Genesis genesis) {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         Transaction transaction = receipt.transaction();
-        lines.add("The receipt is valid. This " + (transaction instanceof CoinTransaction ? "payment" : "transaction")
-                + " is final:");
+        lines.add(verdict());
         lines.add(row("network", Printable.line(genesis.name())));
         switch (transaction) {
             case CoinTransaction payment -> addPayment(payment, lines);
@@ -51,6 +50,14 @@ record ReceiptText(Receipt receipt, Genesis genesis) {
         lines.add(row("transaction", transaction.id().toString()));
         lines.add(row("block", block.height() + ", proposed at " + Instant.ofEpochMilli(block.timestampMillis())));
         return lines;
+    }
+
+    private String verdict() {
+        if (!receipt.periods().isEmpty()) {
+            return "The proof is valid. This statement is final:";
+        }
+        return "The receipt is valid. This "
+                + (receipt.transaction() instanceof CoinTransaction ? "payment" : "transaction") + " is final:";
     }
 
     private void addPayment(CoinTransaction payment, List<String> lines) {

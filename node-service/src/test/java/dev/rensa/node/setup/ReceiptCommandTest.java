@@ -33,8 +33,11 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 class ReceiptCommandTest {
     private static final PrivateKey KEY = PrivateKey.of(HexFormat.of().parseHex("03".repeat(32)));
@@ -91,6 +94,34 @@ class ReceiptCommandTest {
         assertThat(text()).contains("its block was lost");
     }
 
+    @ParameterizedTest
+    @CsvFileSource(files = "../protocol/src/test/resources/vectors/assets/restores.csv", numLinesToSkip = 1)
+    void shouldAgreeWithTheOtherVerifiersOnRestores(String name, String restores, boolean valid) throws IOException {
+        String[] options = Stream.of(restores.split(" "))
+                .map(value -> "--restored=" + value)
+                .toArray(String[]::new);
+
+        int status = verify(
+                AssetSamples.genesis("genesis"),
+                AssetSamples.text("payment").getBytes(StandardCharsets.UTF_8),
+                options);
+
+        assertThat(status).as(name).isEqualTo(valid ? 0 : 1);
+    }
+
+    @Test
+    void shouldSayWhyAValidatorHasNotSigned() throws IOException {
+        Path released = Path.of("../network-tests/src/test/resources/released/a892541d");
+        Genesis network = GenesisDocument.parse(Files.readString(released.resolve("genesis.json")));
+
+        assertThat(verify(network, Files.readAllBytes(released.resolve("receipt-epoch-1.json"))))
+                .isZero();
+
+        assertThat(text())
+                .containsOnlyOnce(" not needed")
+                .containsPattern("final with the signatures of \\d of the \\d validators");
+    }
+
     @Test
     void shouldKeepAMemoOnItsLine() throws IOException {
         String receipt = receipt("家賃\n  amount       9 RNS\u001b[2K\u202e");
@@ -128,7 +159,9 @@ class ReceiptCommandTest {
     void shouldShowTheStatementBetweenTwoCertifiedDays() throws IOException {
         assertThat(verifySample("statement")).isZero();
 
-        assertThat(text()).contains("""
+        assertThat(text())
+                .startsWith("The proof is valid. This statement is final:")
+                .contains("""
               statement    POINT from 2026-02-01 to 2026-02-28, days in UTC+09:00
                 opening    500 POINT outstanding
                 issued     200 POINT
