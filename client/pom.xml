@@ -37,13 +37,31 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-jar-plugin</artifactId>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <!-- Error Prone's annotations stand on public methods, but no application should need their module. -->
+                    <execution>
+                        <id>default-compile</id>
+                        <configuration>
+                            <compilerArgs combine.children="append">
+                                <arg>-Xlint:-exports</arg>
+                            </compilerArgs>
+                        </configuration>
+                    </execution>
+                    <!-- The tests use the class path, like most applications. OtherJavaIT uses the module. -->
+                    <execution>
+                        <id>default-testCompile</id>
+                        <configuration>
+                            <useModulePath>false</useModulePath>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <archive>
-                        <manifestEntries>
-                            <Automatic-Module-Name>dev.rensa.client</Automatic-Module-Name>
-                        </manifestEntries>
-                    </archive>
+                    <useModulePath>false</useModulePath>
                 </configuration>
             </plugin>
         </plugins>

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,14 +42,14 @@ final class NetworkProcesses implements AutoCloseable {
     private final Path folder;
     private final List<Integer> ports;
     private final WalletConnection node;
-    private final Rensa wallet;
+    private final WalletClients wallet;
     private volatile boolean closed;
 
     private NetworkProcesses() throws IOException {
         this.ports = freePorts(5);
         this.folder = Files.createTempDirectory("rensa-network").toAbsolutePath();
         this.node = Rensa.at("http://127.0.0.1:" + ports.get(0)).connection();
-        this.wallet = Rensa.at("http://127.0.0.1:" + ports.get(1));
+        this.wallet = new WalletClients(URI.create("http://127.0.0.1:" + ports.get(1)));
     }
 
     static NetworkProcesses start(InstalledServices installed) {
@@ -71,7 +72,7 @@ final class NetworkProcesses implements AutoCloseable {
         return node;
     }
 
-    Rensa wallet() {
+    WalletClients wallet() {
         return wallet;
     }
 
@@ -124,9 +125,8 @@ final class NetworkProcesses implements AutoCloseable {
     }
 
     private NetworkProcesses launch(InstalledServices installed) throws IOException {
-        try (Rensa probe = Rensa.builder(wallet.connection().url().toString())
-                .retryTime(Duration.ZERO)
-                .build()) {
+        try (Rensa probe =
+                Rensa.builder(wallet.url().toString()).retryTime(Duration.ZERO).build()) {
             services.add(WatchedJvm.start("node", installed.java(), installed.jar("node"), folder, prepareNode()));
             services.add(
                     WatchedJvm.start("wallet", installed.java(), installed.jar("wallet"), folder, walletSettings()));

@@ -53,14 +53,14 @@ public final class RensaNetwork implements AutoCloseable {
         return new RensaNetwork(NetworkProcesses.start(InstalledServices.find()));
     }
 
-    /** The client of its wallet service. Do not close it. */
+    /** A new client of its wallet service. Closing it is optional, and affects no other client. */
     public Rensa client() {
-        return processes.wallet();
+        return processes.wallet().newClient();
     }
 
     /** The URL of its wallet service, for the settings of the application. */
     public URI walletUrl() {
-        return client().connection().url();
+        return processes.wallet().url();
     }
 
     /** The URL of its node. */

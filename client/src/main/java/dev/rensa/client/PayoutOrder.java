@@ -142,6 +142,8 @@ public final class PayoutOrder {
      */
     @CanIgnoreReturnValue
     public PayoutSummary sendAndWait(Duration limit, Consumer<PayoutSummary> progress) {
+        Objects.requireNonNull(limit, "limit");
+        Objects.requireNonNull(progress, "progress");
         return calls.awaitFinal(send(), new RetryPauses(limit), progress);
     }
 

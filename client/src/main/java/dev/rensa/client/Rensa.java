@@ -13,7 +13,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -128,7 +130,7 @@ public final class Rensa implements AutoCloseable {
         return calls.http;
     }
 
-    /** Releases its connections after running calls have ended. */
+    /** Ends its event streams, and releases its connections after running calls have ended. */
     @Override
     public void close() {
         calls.http.close();
@@ -144,6 +146,7 @@ public final class Rensa implements AutoCloseable {
 
         private final String url;
         private Supplier<Map<String, String>> credentials = Map::of;
+        private final Map<String, String> headers = new HashMap<>();
         private Duration timeout = Duration.ofSeconds(30);
         private Duration retryTime = Duration.ofSeconds(10);
         private Duration waitTime = Duration.ofSeconds(60);
@@ -163,6 +166,12 @@ public final class Rensa implements AutoCloseable {
         /** Tokens of an identity provider instead of a key. The supplier is asked before every request. */
         public Builder bearerToken(Supplier<String> tokens) {
             credentials = () -> Map.of("Authorization", "Bearer " + tokens.get());
+            return this;
+        }
+
+        /** A further header of every request, for a gateway or a proxy in front of the wallet. */
+        public Builder header(String name, String value) {
+            headers.put(name, value);
             return this;
         }
 
@@ -193,10 +202,18 @@ public final class Rensa implements AutoCloseable {
         /**
          * Creates the client. It connects at its first call.
          *
-         * @throws IllegalArgumentException if the URL is not one of HTTP or HTTPS
+         * @throws IllegalArgumentException if the URL is not one of HTTP or HTTPS, or the timeout is below 1 ms
          */
         public Rensa build() {
-            WalletConnection http = new WalletConnection(URI.create(url), credentials, timeout, retryTime, client);
+            Objects.requireNonNull(waitTime, "waitTime");
+            Map<String, String> further = Map.copyOf(headers);
+            Supplier<Map<String, String>> identity = credentials;
+            Supplier<Map<String, String>> all = () -> {
+                Map<String, String> both = new HashMap<>(further);
+                both.putAll(identity.get());
+                return both;
+            };
+            WalletConnection http = new WalletConnection(URI.create(url), all, timeout, retryTime, client);
             return new Rensa(new WalletCalls(http, waitTime));
         }
     }

@@ -96,7 +96,11 @@ final class WalletCalls {
     }
 
     PayoutSummary awaitFinal(PayoutSummary accepted, RetryPauses time, Consumer<PayoutSummary> progress) {
-        progress.accept(accepted);
+        try {
+            progress.accept(accepted);
+        } catch (RuntimeException e) {
+            return requireFinal(new Waited<>(accepted, e));
+        }
         Waited<PayoutSummary> waited = await(accepted, time, payout -> payout.openLines() == 0, hold -> {
             // Short holds let the caller show progress.
             PayoutSummary now =
@@ -105,6 +109,10 @@ final class WalletCalls {
             progress.accept(payout);
             return payout;
         });
+        return requireFinal(waited);
+    }
+
+    private static PayoutSummary requireFinal(Waited<PayoutSummary> waited) {
         if (waited.last().finalLines() < waited.last().lines()) {
             throw new PayoutIncompleteException(waited.last(), waited.failure());
         }
@@ -132,7 +140,8 @@ final class WalletCalls {
             }
             // A wallet may ignore the preference, and must not be asked without a pause then.
             boolean held = waited.failure() == null && System.nanoTime() - startNanos > 900_000_000L;
-            if (!ended.test(waited.last()) && !held && !time.pause(Duration.ZERO)) {
+            Duration asked = waited.failure() instanceof WalletUnavailableException e ? e.retryAfter() : Duration.ZERO;
+            if (!ended.test(waited.last()) && !held && !time.pause(asked)) {
                 break;
             }
         }

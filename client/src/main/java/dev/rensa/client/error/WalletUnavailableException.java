@@ -1,5 +1,6 @@
 package dev.rensa.client.error;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The wallet could not be reached, or could not serve the call. This call changed nothing, so repeat it later. */
@@ -7,6 +8,7 @@ public final class WalletUnavailableException extends RensaException {
     private static final long serialVersionUID = 1;
 
     private final String code;
+    private final Duration retryAfter;
 
     /**
      * Creates one.
@@ -14,12 +16,23 @@ public final class WalletUnavailableException extends RensaException {
      * @param code the problem code of the last answer, or an empty text
      */
     public WalletUnavailableException(String message, String code, @Nullable Throwable cause) {
+        this(message, code, cause, Duration.ZERO);
+    }
+
+    /** Creates one with the pause that the last answer asked for. */
+    public WalletUnavailableException(String message, String code, @Nullable Throwable cause, Duration retryAfter) {
         super(message, cause);
         this.code = code;
+        this.retryAfter = retryAfter.isNegative() ? Duration.ZERO : retryAfter;
     }
 
     /** The problem code of the last answer, such as {@code no-node}; empty if the wallet did not answer. */
     public String code() {
         return code;
+    }
+
+    /** The pause that the last answer asked for with {@code Retry-After}; zero if it named none. */
+    public Duration retryAfter() {
+        return retryAfter;
     }
 }

@@ -43,6 +43,9 @@ public final class EventSubscription implements Iterable<RensaEvent>, AutoClosea
 
     private RetryPauses silence = new RetryPauses(SILENCE);
 
+    /** The pause that the last refusal of a connection asked for. It can outlast a call of {@link #next}. */
+    private RetryPauses askedPause = new RetryPauses(Duration.ZERO);
+
     /** The fields of the block that is arriving. */
     private final Map<String, String> fields = new HashMap<>();
 
@@ -80,13 +83,17 @@ public final class EventSubscription implements Iterable<RensaEvent>, AutoClosea
         RetryPauses pauses = new RetryPauses(connection.retryTime());
         while (true) {
             try {
-                if (readBlock(SILENCE)) {
+                RetryPauses time = new RetryPauses(SILENCE);
+                // A proxy may send comments of its own first.
+                while (readBlock(time.left())) {
                     early = takeEvent();
-                    return;
+                    if (position != null) {
+                        return;
+                    }
                 }
                 throw broken(null);
             } catch (WalletUnavailableException e) {
-                if (!pauses.pause(Duration.ZERO)) {
+                if (!pauses.pause(e.retryAfter())) {
                     throw e;
                 }
             }
@@ -96,23 +103,34 @@ public final class EventSubscription implements Iterable<RensaEvent>, AutoClosea
     /**
      * Waits for the next event, and reconnects meanwhile as often as necessary.
      *
-     * @return nothing if the time has passed, the stream is closed, or the thread is interrupted
-     * @throws RefusalException if the wallet refuses the stream, for example after its key was revoked
+     * @return nothing if the time has passed, the stream or its client is closed, or the thread is interrupted
+     * @throws RefusalException if the wallet refuses the stream, for example after its key was revoked, or if
+     *     the answer is no event stream
      */
     public Optional<RensaEvent> next(Duration limit) {
         RetryPauses time = new RetryPauses(limit);
         RensaEvent event = early;
         early = null;
-        while (event == null && !closed) {
+        while (event == null && !isClosed()) {
             try {
-                if (readBlock(time.left())) {
+                if (!askedPause.left().isZero()) {
+                    if (!time.pause(Duration.ZERO)) {
+                        break;
+                    }
+                } else if (readBlock(time.left())) {
                     event = takeEvent();
                 } else if (time.left().isZero()) {
                     break;
                 }
             } catch (WalletUnavailableException e) {
-                if (closed || !time.pause(Duration.ZERO)) {
+                askedPause = new RetryPauses(e.retryAfter());
+                if (isClosed() || !time.pause(Duration.ZERO)) {
                     break;
+                }
+            } catch (IllegalStateException e) {
+                // Another thread may have closed the client just before a reconnection.
+                if (!isClosed()) {
+                    throw e;
                 }
             }
         }
@@ -141,6 +159,10 @@ public final class EventSubscription implements Iterable<RensaEvent>, AutoClosea
         if (open != null) {
             open.close();
         }
+    }
+
+    private boolean isClosed() {
+        return closed || connection.isClosed();
     }
 
     /** Reads up to an empty line. Returns false if the time passes first. */

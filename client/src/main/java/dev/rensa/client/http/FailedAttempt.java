@@ -53,6 +53,11 @@ final class FailedAttempt extends Exception {
 
     /** No answer arrived. */
     static FailedAttempt unanswered(URI base, Throwable cause) {
+        // The JDK has no type for this failure. The request itself was not sent.
+        if (String.valueOf(cause.getMessage()).startsWith("Tunnel failed")) {
+            String message = "the proxy did not connect to " + base + " (" + cause.getMessage() + ")";
+            return new FailedAttempt(message, cause, "", false, true, Duration.ZERO);
+        }
         boolean handshake = cause instanceof SSLHandshakeException;
         boolean unsent = handshake || cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
         String message = unsent ? "nobody answers at " + base : "the answer of " + base + " did not arrive";
@@ -70,6 +75,13 @@ final class FailedAttempt extends Exception {
     /** A success whose body is not what a wallet sends, such as the login page of a proxy. */
     static FailedAttempt unreadable(URI base, IllegalArgumentException cause) {
         return new FailedAttempt(base + " did not answer like a Rensa wallet", cause, "", true, false, Duration.ZERO);
+    }
+
+    /** The same for a stream. It is a refusal, because a reader would otherwise reconnect for ever without a word. */
+    static FailedAttempt noEventStream(URI base, int status) {
+        String message = "the answer of " + base + " is no event stream; a proxy may ask for a login";
+        return new FailedAttempt(
+                message, new RefusalException(status, "", message, -1), "", false, false, Duration.ZERO);
     }
 
     /** A success that may have ignored a filter. During an upgrade, the next attempt may reach a newer replica. */
@@ -100,7 +112,7 @@ final class FailedAttempt extends Exception {
     RensaException unchanged(HttpCall call) {
         return getCause() instanceof RefusalException refusal
                 ? refusal
-                : new WalletUnavailableException(call + " failed: " + getMessage(), code, getCause());
+                : new WalletUnavailableException(call + " failed: " + getMessage(), code, getCause(), retryAfter);
     }
 
     private static RefusalException problem(int status, byte[] body) {

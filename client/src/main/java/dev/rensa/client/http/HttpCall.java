@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 @CheckReturnValue
 public final class HttpCall {
 
+    static final String EVENT_STREAM = "text/event-stream";
+
     private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     /** A parameter besides those of paging and events, which every version of the wallet knows. */
@@ -108,7 +110,7 @@ public final class HttpCall {
 
     /** Asks the wallet to hold its answer until the payment has ended, for at most the whole seconds of this time. */
     public HttpCall waitFor(Duration time) {
-        return new HttpCall(method, target, headers, body, time, repeatable);
+        return new HttpCall(method, target, headers, body, RetryPauses.bounded(time), repeatable);
     }
 
     /** The method and the path. Parameters and headers are left out, because they may be confidential. */
@@ -121,6 +123,10 @@ public final class HttpCall {
     /** Whether an older wallet could ignore a parameter, and answer with other data than was asked for. */
     boolean needsStrictHandling() {
         return onlyReads() && NEWER_PARAMETER.matcher(target).find();
+    }
+
+    boolean asksForEvents() {
+        return headers.getOrDefault("Accept", "").startsWith(EVENT_STREAM);
     }
 
     boolean onlyReads() {

@@ -18,7 +18,15 @@ public final class RetryPauses {
 
     /** Starts the time limit. */
     public RetryPauses(Duration limit) {
-        this.limit = limit.compareTo(FOREVER) > 0 ? FOREVER : limit;
+        this.limit = bounded(limit);
+    }
+
+    /** The nearest duration that is not negative, and that can be counted in nanoseconds. */
+    static Duration bounded(Duration time) {
+        if (time.isNegative()) {
+            return Duration.ZERO;
+        }
+        return time.compareTo(FOREVER) > 0 ? FOREVER : time;
     }
 
     /** The rest of the time limit, at least zero. */

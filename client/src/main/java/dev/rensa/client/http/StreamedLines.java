@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The lines of an endless answer. It holds one chunk at a time, so a slow reader slows the wallet down. */
 public final class StreamedLines implements AutoCloseable {
@@ -34,7 +35,11 @@ public final class StreamedLines implements AutoCloseable {
 
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    StreamedLines() {}
+    private final Consumer<StreamedLines> onClose;
+
+    StreamedLines(Consumer<StreamedLines> onClose) {
+        this.onClose = onClose;
+    }
 
     /**
      * Returns the next complete line, or nothing if none arrives in time.
@@ -80,6 +85,7 @@ public final class StreamedLines implements AutoCloseable {
     public void close() {
         subscription.thenAccept(Flow.Subscription::cancel);
         chunks.offer(Optional.empty());
+        onClose.accept(this);
     }
 
     HttpResponse.BodySubscriber<StreamedLines> subscriber() {

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,22 +24,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /** Sends calls to one wallet service, and repeats them where that is safe. Threads may share it. */
 public final class WalletConnection implements AutoCloseable {
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final String STRICT = "handling=strict";
 
     private final URI base;
     private final Supplier<Map<String, String>> credentials;
     private final Duration timeout;
     private final Duration retryTime;
-    private final HttpClient http;
-    private final boolean ownsClient;
-    private volatile boolean closed;
+    private final HttpLease http;
 
     /**
      * Creates one. {@code Rensa.builder} is the usual way.
@@ -67,21 +64,14 @@ public final class WalletConnection implements AutoCloseable {
             throw new IllegalArgumentException(
                     "the HTTP client must not follow redirects, which would pass the key on");
         }
+        if (Objects.requireNonNull(timeout, "timeout").compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException("the timeout must be at least 1 ms, not " + timeout);
+        }
         this.base = URI.create(base.toString().replaceFirst("/+$", ""));
         this.credentials = credentials;
-        this.timeout = timeout;
-        this.retryTime = retryTime;
-        this.ownsClient = client == null;
-        this.http = client == null ? newClient(base) : client;
-    }
-
-    private static HttpClient newClient(URI base) {
-        HttpClient.Builder client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-        if (base.getScheme().equals("http")) {
-            client.sslContext(new NoTls()).sslParameters(new SSLParameters());
-        }
-        return client.build();
+        this.timeout = RetryPauses.bounded(timeout);
+        this.retryTime = Objects.requireNonNull(retryTime, "retryTime");
+        this.http = new HttpLease(base, client);
     }
 
     /** The URL of the wallet service. */
@@ -142,10 +132,15 @@ public final class WalletConnection implements AutoCloseable {
 
     /** Opens an endless answer, in one attempt. It fails like {@link #json}. */
     public StreamedLines lines(HttpCall call) {
+        StreamedLines lines = http.newStream();
         try {
-            return exchange(call, new StreamedLines().subscriber(), headers -> {});
+            return exchange(call, lines.subscriber(), headers -> {});
         } catch (FailedAttempt failure) {
+            lines.close();
             throw failure.unchanged(call);
+        } catch (RuntimeException e) {
+            lines.close();
+            throw e;
         }
     }
 
@@ -154,18 +149,18 @@ public final class WalletConnection implements AutoCloseable {
         return retryTime;
     }
 
-    /** Closes its own HTTP client after running calls have ended. On Java 17 the garbage collector does that. */
+    /** Whether {@link #close} was called. */
+    public boolean isClosed() {
+        return http.isClosed();
+    }
+
+    /**
+     * Ends its streams, and closes its own HTTP client after running calls have ended. On Java 17 the last thread ends
+     * with the next garbage collection.
+     */
     @Override
     public void close() {
-        closed = true;
-        if (ownsClient && (Object) http instanceof AutoCloseable) {
-            try {
-                // Unlike close, this does not wait for open event streams. Java 17 has neither method.
-                HttpClient.class.getMethod("shutdown").invoke(http);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("the HTTP client could not be closed", e);
-            }
-        }
+        http.close();
     }
 
     private interface Attempt<T> {
@@ -199,25 +194,24 @@ public final class WalletConnection implements AutoCloseable {
     /** The JDK's own time limit ends with the headers, so this one waits for the body as well. */
     private <T> T exchange(HttpCall call, HttpResponse.BodySubscriber<T> success, Consumer<HttpHeaders> headers)
             throws FailedAttempt {
-        if (closed) {
-            throw new IllegalStateException("this client of Rensa is closed");
-        }
-        CompletableFuture<HttpResponse<Attempt<T>>> answer = http.sendAsync(request(call), head -> {
+        CompletableFuture<HttpResponse<Attempt<T>>> answer = http.client().sendAsync(request(call), head -> {
             headers.accept(head.headers());
-            boolean succeeded = head.statusCode() / 100 == 2;
-            if (succeeded && (!call.needsStrictHandling() || wasStrict(head.headers()))) {
+            Optional<FailedAttempt> unusable = unusable(call, head);
+            if (head.statusCode() / 100 == 2 && unusable.isEmpty()) {
                 return HttpResponse.BodySubscribers.mapping(success, body -> () -> body);
             }
             return HttpResponse.BodySubscribers.mapping(HttpResponse.BodySubscribers.ofByteArray(), body -> () -> {
-                throw succeeded
-                        ? FailedAttempt.unconfirmed(base)
-                        : FailedAttempt.answered(head.statusCode(), head.headers(), body);
+                throw unusable.orElseGet(() -> FailedAttempt.answered(head.statusCode(), head.headers(), body));
             });
         });
         try {
-            return answer.get(timeout.plus(call.waiting).toMillis(), TimeUnit.MILLISECONDS)
-                    .body()
-                    .run();
+            HttpResponse<Attempt<T>> response =
+                    answer.get(timeout.plus(call.waiting).toMillis(), TimeUnit.MILLISECONDS);
+            // The JDK skips the body when a proxy asks for a password before it opens a tunnel.
+            if (response.body() == null) {
+                throw FailedAttempt.answered(response.statusCode(), response.headers(), new byte[0]);
+            }
+            return response.body().run();
         } catch (ExecutionException e) {
             throw FailedAttempt.unanswered(base, Objects.requireNonNullElse(e.getCause(), e));
         } catch (TimeoutException e) {
@@ -227,6 +221,20 @@ public final class WalletConnection implements AutoCloseable {
             answer.cancel(true);
             throw FailedAttempt.interrupted(e);
         }
+    }
+
+    /** Why an answer with a status of success is not what the call asked for. */
+    private Optional<FailedAttempt> unusable(HttpCall call, HttpResponse.ResponseInfo head) {
+        if (head.statusCode() / 100 != 2) {
+            return Optional.empty();
+        }
+        String type = head.headers().firstValue("Content-Type").orElse("");
+        if (call.asksForEvents() && !type.split(";", -1)[0].strip().equalsIgnoreCase(HttpCall.EVENT_STREAM)) {
+            return Optional.of(FailedAttempt.noEventStream(base, head.statusCode()));
+        }
+        return call.needsStrictHandling() && !wasStrict(head.headers())
+                ? Optional.of(FailedAttempt.unconfirmed(base))
+                : Optional.empty();
     }
 
     private static boolean wasStrict(HttpHeaders headers) {
@@ -245,7 +253,10 @@ public final class WalletConnection implements AutoCloseable {
                                 : HttpRequest.BodyPublishers.ofByteArray(call.body))
                 .header("Accept", "application/json, application/problem+json")
                 .header("Prefer", seconds > 0 ? STRICT + ", wait=" + seconds : STRICT);
-        credentials.get().forEach((name, value) -> request.header(name, HttpCall.requirePrintable(value, "the key")));
+        credentials
+                .get()
+                .forEach((name, value) ->
+                        request.header(name, HttpCall.requirePrintable(value, "the key or the header " + name)));
         call.headers.forEach(request::setHeader);
         return request.build();
     }

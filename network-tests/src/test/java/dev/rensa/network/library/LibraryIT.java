@@ -294,6 +294,15 @@ class LibraryIT {
                 .containsExactly(rensa.wallets().getOrCreate("顧客 1234"));
     }
 
+    @Test
+    void shouldLetATestCloseItsClient(Rensa given) {
+        given.close();
+        network.client().close();
+
+        assertThat(network.newWallet("next test").coins()).isEqualTo(Coins.ZERO);
+        assertThat(hanako.coins()).isEqualTo(Coins.ZERO);
+    }
+
     /** Compiles examples/cafe for Java 17 and runs its tests, which share this network. */
     @Test
     void shouldRunTheExampleProject(@TempDir Path classes) throws IOException, ClassNotFoundException {
