@@ -1,7 +1,7 @@
 package dev.rensa.bench.load;
 
-import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.cli.rest.RefusedException;
+import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public final class Submitter implements Callable<Submitter> {
     /** Ten seconds: a node that refuses for longer is not going to take it. */
     private static final int MAX_TRIES = 200;
 
-    private final NodeClient node;
+    private final NodeProbe node;
     private final SignedLoad load;
     private final BooleanSupplier holdBack;
     private final long[] sentNanos;
@@ -37,7 +37,7 @@ public final class Submitter implements Callable<Submitter> {
      *
      * @param holdBack whether so much is under way that the next batch should wait
      */
-    public Submitter(NodeClient node, SignedLoad load, BooleanSupplier holdBack) {
+    public Submitter(NodeProbe node, SignedLoad load, BooleanSupplier holdBack) {
         this.node = node;
         this.load = load;
         this.holdBack = holdBack;

@@ -3,9 +3,9 @@ package dev.rensa.bench.submission;
 import dev.rensa.bench.load.SignedLoad;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
-import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ public final class SubmissionBench {
     private interface Sender {
 
         /** Returns what sends the batches of a load one by one and answers how many were accepted. */
-        ToIntFunction<Integer> prepare(NodeClient node, SignedLoad load, String prefix);
+        ToIntFunction<Integer> prepare(NodeProbe node, SignedLoad load, String prefix);
     }
 
     private SubmissionBench() {}
@@ -65,14 +65,14 @@ public final class SubmissionBench {
         Map<String, String> settings = Map.of("rensa.mining.max-hashes-per-second", Long.toString(HASHES_PER_SECOND));
         try (LocalNetwork network = new LocalNetwork(directory, 1, genesis, settings)) {
             network.start(1);
-            NodeClient node = network.nodes().getFirst().client();
+            NodeProbe node = network.nodes().getFirst().client();
             send(node, genesis, form, loads.subList(0, CONNECTIONS));
             return send(node, genesis, form, loads.subList(CONNECTIONS, loads.size()));
         }
     }
 
     /** Sends each load on a connection of its own, and returns the transfers per second. */
-    private static double send(NodeClient node, Genesis genesis, Sender form, List<SignedLoad> loads) {
+    private static double send(NodeProbe node, Genesis genesis, Sender form, List<SignedLoad> loads) {
         List<ToIntFunction<Integer>> senders = loads.stream()
                 .map(load -> form.prepare(node, load, genesis.addressPrefix()))
                 .toList();
@@ -100,12 +100,12 @@ public final class SubmissionBench {
         return accepted / seconds;
     }
 
-    private static ToIntFunction<Integer> packed(NodeClient node, SignedLoad load, String prefix) {
+    private static ToIntFunction<Integer> packed(NodeProbe node, SignedLoad load, String prefix) {
         return batch -> node.submitPacked(load.batch(batch)).accepted();
     }
 
     /** The text is made beforehand: what is measured is the node. */
-    private static ToIntFunction<Integer> lines(NodeClient node, SignedLoad load, String prefix) {
+    private static ToIntFunction<Integer> lines(NodeProbe node, SignedLoad load, String prefix) {
         List<String> texts = new ArrayList<>();
         for (int batch = 0; batch < load.batches(); batch++) {
             StringBuilder text = new StringBuilder();

@@ -4,7 +4,6 @@ import dev.rensa.bench.network.DefaultNetwork;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.report.Rounds;
-import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.client.PayoutOrder;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Quantity;
@@ -13,6 +12,7 @@ import dev.rensa.client.request.PayoutEntry;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -87,7 +87,7 @@ public final class PayoutBench {
         return nodes.stream().mapToLong(node -> node.cpuTime().toMillis()).sum();
     }
 
-    private static void requirePaidOnce(NodeClient node, List<PublicKey> recipients) {
+    private static void requirePaidOnce(NodeProbe node, List<PublicKey> recipients) {
         Map<PublicKey, Integer> paid = new HashMap<>();
         for (long height = node.status().height(); height > 0; height--) {
             node.rawBlock(Long.toString(height)).transactions().stream()

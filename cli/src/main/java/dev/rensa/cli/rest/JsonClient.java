@@ -78,7 +78,7 @@ public final class JsonClient {
     }
 
     /** PUT or DELETE without a body. */
-    <T> T call(String method, String path, Class<T> type) {
+    public <T> T call(String method, String path, Class<T> type) {
         return send(request(path).method(method, BodyPublishers.noBody()).build(), type);
     }
 

@@ -4,7 +4,6 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.BlockView;
 import dev.rensa.protocol.api.ClockRequest;
-import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.MineRequest;
 import dev.rensa.protocol.api.MinedView;
 import dev.rensa.protocol.api.MinedView.MinedBlockView;
@@ -16,20 +15,18 @@ import dev.rensa.protocol.api.TransactionRequest;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.route.NodeApi;
-import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One node, asked over HTTP. */
-public final class NodeClient {
+/** One node, asked over HTTP. It has the calls that commands need; tests add theirs in a subclass. */
+public class NodeClient {
     private static final int NOT_FOUND = 404;
 
     private final String name;
@@ -64,11 +61,6 @@ public final class NodeClient {
         return http.get("/peers", PeersView.class);
     }
 
-    /** Size of the mempool, and the transaction that pays best. */
-    public MempoolPage mempool() {
-        return http.get("/mempool?limit=1", MempoolPage.class);
-    }
-
     public AccountView account(String address) {
         return http.get("/accounts/" + address, AccountView.class);
     }
@@ -76,11 +68,6 @@ public final class NodeClient {
     /** The block of that hash, that canonical height, or {@code tip}. */
     public Optional<BlockView> block(String reference) {
         return found("/blocks/" + reference, BlockView.class);
-    }
-
-    /** Hash of the canonical block at a height, if the node has come that far. */
-    public Optional<String> hashAt(long height) {
-        return block(Long.toString(height)).map(BlockView::hash);
     }
 
     public Optional<TransactionView> transaction(String id) {
@@ -93,28 +80,12 @@ public final class NodeClient {
         for (Transaction transaction : transactions) {
             packed.writeBytes(transaction.toBytes());
         }
-        return submitPacked(packed.toByteArray());
-    }
-
-    /** Submits transactions that are packed already. */
-    public BatchView submitPacked(byte[] packed) {
-        return http.postBytes("/transactions/batch", packed, NodeApi.PACKED, BatchView.class);
-    }
-
-    /** Submits transactions as JSON, one a line. */
-    public BatchView submitLines(String lines) {
-        return http.postBytes(
-                "/transactions/batch", lines.getBytes(StandardCharsets.UTF_8), NodeApi.JSON_LINES, BatchView.class);
+        return http.postBytes("/transactions/batch", packed.toByteArray(), NodeApi.PACKED, BatchView.class);
     }
 
     /** Submits one transaction in its JSON form. */
     public SubmissionView submit(TransactionRequest transaction) {
         return http.post("/transactions", transaction, Map.of(), SubmissionView.class);
-    }
-
-    /** The canonical bytes of a block, decoded. */
-    public Block rawBlock(String reference) {
-        return Block.decode(http.getBytes("/blocks/" + reference + "/raw", NodeApi.PACKED));
     }
 
     /** Mines blocks for the node itself. */
@@ -134,17 +105,6 @@ public final class NodeClient {
 
     public ValidatorsView validators() {
         return http.get("/validators", ValidatorsView.class);
-    }
-
-    /** Lets this validator vote for a node to be one of the validators, or to be none, connected or not. */
-    public ValidatorsView voteFor(String nodeKey, boolean shouldBeValidator) {
-        return http.call(
-                shouldBeValidator ? "PUT" : "DELETE", "/validators/" + nodeKey + "?force=true", ValidatorsView.class);
-    }
-
-    /** Arms this validator for a version of the rules. */
-    public ValidatorsView arm(int rules, boolean force) {
-        return http.call("PUT", "/validators/rules/" + rules + "?force=" + force, ValidatorsView.class);
     }
 
     /** Moves the ledger's clock forward, on a validator with a lab. */

@@ -1,6 +1,5 @@
 package dev.rensa.network.cluster;
 
-import dev.rensa.cli.rest.NodeClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +20,7 @@ public final class LocalNode implements LocalService {
     private final int peerPort;
     private final Path log;
     private final Map<String, String> settings;
-    private final NodeClient client;
+    private final NodeProbe client;
     private volatile @Nullable ServiceProcess process;
 
     LocalNode(
@@ -31,7 +30,7 @@ public final class LocalNode implements LocalService {
         this.managementPort = managementPort;
         this.peerPort = peerPort;
         this.log = directory.resolve(name + ".log");
-        this.client = new NodeClient(name, url());
+        this.client = new NodeProbe(name, url());
         this.settings = new HashMap<>(settings);
         this.settings.put("rensa.name", name);
         this.settings.put("rensa.data-dir", directory.resolve(name).toString());
@@ -139,7 +138,7 @@ public final class LocalNode implements LocalService {
         return process != null;
     }
 
-    public NodeClient client() {
+    public NodeProbe client() {
         return client;
     }
 

@@ -1,6 +1,5 @@
 package dev.rensa.network.contract;
 
-import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Coins;
@@ -8,6 +7,7 @@ import dev.rensa.client.request.NewWallet;
 import dev.rensa.client.view.PaymentState;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.transaction.Transaction;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class KnownThings {
     /** Makes blocks and a payment; returns by the title of each document what its requests can name. */
     static Map<String, Map<String, List<?>>> make(
             LocalNetwork network, Rensa wallet, RensaWallet payer, String passphrase) {
-        NodeClient node = network.nodes().getFirst().client();
+        NodeProbe node = network.nodes().getFirst().client();
         RensaWallet shop = wallet.wallets().create(NewWallet.labelled("Shop"));
         node.mine(BLOCKS, payer.address());
         // The wallet may ask the other node for the payer's balance.
@@ -80,7 +80,7 @@ final class KnownThings {
                         .values);
     }
 
-    private static Transaction transaction(NodeClient node, TransactionView mined) {
+    private static Transaction transaction(NodeProbe node, TransactionView mined) {
         return node.rawBlock(String.valueOf(mined.block())).transactions().stream()
                 .filter(each -> each.id().toHex().equals(mined.id()))
                 .findFirst()

@@ -1,7 +1,7 @@
 package dev.rensa.network.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.network.cluster.NodeProbe;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,8 +107,8 @@ final class ComposedNetwork implements AutoCloseable {
                 .toArray(String[]::new));
     }
 
-    NodeClient node(String service) {
-        return new NodeClient(service, url(service, 8080));
+    NodeProbe node(String service) {
+        return new NodeProbe(service, url(service, 8080));
     }
 
     /** Where this machine reaches a port of a container; another one after each start. */

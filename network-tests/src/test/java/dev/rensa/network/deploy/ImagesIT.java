@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.cli.local.RensaScript;
-import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.protocol.api.StatusView;
 import java.io.IOException;
 import java.io.InputStream;
@@ -266,7 +266,7 @@ class ImagesIT {
     private static void leaveAndReturn(ComposedNetwork network, String leaving) {
         StatusView before = network.node(leaving).status();
         assertThat(network.stop(leaving)).isEqualTo(TERMINATED);
-        NodeClient other = network.node("node-1");
+        NodeProbe other = network.node("node-1");
         await(network, "the others mine on", () -> other.status().height() > before.height() + 1);
 
         network.startAgain(leaving);

@@ -1,6 +1,6 @@
 package dev.rensa.network.namespace;
 
-import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.network.cluster.ServiceProcess;
 import java.net.URI;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ final class Pod {
     private final Path directory;
     private final Path resolvConf;
     private final Map<String, String> settings;
-    private final NodeClient client;
+    private final NodeProbe client;
     private String address;
     private ServiceProcess process;
 
@@ -41,7 +41,7 @@ final class Pod {
         this.address = address;
         this.directory = directory;
         this.resolvConf = resolvConf;
-        this.client = new NodeClient(name, URI.create("http://" + machine.deskAddress() + ":8080"));
+        this.client = new NodeProbe(name, URI.create("http://" + machine.deskAddress() + ":8080"));
         this.settings = new TreeMap<>(shared);
         settings.put("rensa.name", name);
         settings.put("rensa.data-dir", directory.resolve(name).toString());
@@ -98,7 +98,7 @@ final class Pod {
         return address;
     }
 
-    NodeClient client() {
+    NodeProbe client() {
         return client;
     }
 

@@ -7,13 +7,13 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ReducedMotion;
-import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.client.request.NewWallet;
 import dev.rensa.fixture.InstalledChromium;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import java.net.URI;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class FirstVisitIT {
             explorer.awaitReady();
             wallet.awaitReady();
             wallet.client().wallets().create(NewWallet.labelled("Hanako"));
-            NodeClient node = network.nodes().getFirst().client();
+            NodeProbe node = network.nodes().getFirst().client();
             List<Visitor> visitors = arrive(browser, explorer);
 
             visitors.forEach(FirstVisitIT::getCoins);
@@ -187,7 +187,7 @@ class FirstVisitIT {
         assertThat(page.locator("dd.memo")).hasText("double spend");
     }
 
-    private static void generateTraffic(Visitor visitor, NodeClient node) {
+    private static void generateTraffic(Visitor visitor, NodeProbe node) {
         Page page = visitor.page();
         page.locator("a.brand").click();
         page.getByText("Generate traffic").click();
@@ -197,7 +197,7 @@ class FirstVisitIT {
         assertThat(page.locator("#latest .name").first()).containsText("Sample");
     }
 
-    private static void mine(NodeClient node, int payments) {
+    private static void mine(NodeProbe node, int payments) {
         Await.until(
                 payments + " payments wait",
                 BOUND,

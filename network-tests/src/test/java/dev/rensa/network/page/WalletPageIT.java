@@ -5,13 +5,13 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.request.NewWallet;
 import dev.rensa.fixture.InstalledChromium;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.network.cluster.NodeProbe;
 import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;
@@ -88,7 +88,7 @@ class WalletPageIT {
     }
 
     /** Blocks that pay the wallet appear on its page, and become final. */
-    private static void earn(Page page, NodeClient node, String address) {
+    private static void earn(Page page, NodeProbe node, String address) {
         page.locator(".crumbs a").last().click();
         node.mine(2, address);
         assertThat(page.locator(".sum.big")).hasText("2 RNS");
@@ -101,7 +101,7 @@ class WalletPageIT {
     }
 
     /** Sends from the page; a node that the wallet may not have asked mines it. */
-    private static void pay(Page page, RensaWallet guest, NodeClient node) {
+    private static void pay(Page page, RensaWallet guest, NodeProbe node) {
         page.getByText("Send", new Page.GetByTextOptions().setExact(true)).click();
         page.getByLabel("Recipient").fill("Guest");
         page.getByLabel("Amount").fill("1.5");
