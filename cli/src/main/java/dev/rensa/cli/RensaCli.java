@@ -1,11 +1,13 @@
 package dev.rensa.cli;
 
+import dev.rensa.cli.route.ServiceRoute;
 import dev.rensa.cli.session.Explainer;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import java.io.BufferedOutputStream;
 import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -29,6 +31,9 @@ public final class RensaCli {
     private static final Set<String> ADDRESSES = Set.of("--wallet-url", "--node-url");
     private static final Set<String> HELP = Set.of("-h", "--help");
 
+    /** What a pipe of Linux takes without a reader. */
+    private static final int BUFFER_BYTES = 65_536;
+
     private final Terminal terminal;
     private final WalletSession session;
 
@@ -39,13 +44,16 @@ public final class RensaCli {
 
     @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
     public static void main(String[] arguments) {
+        ServiceRoute.prepareJdk();
         Console console = System.console();
+        boolean watched = console != null && console.isTerminal();
         Terminal terminal = new Terminal(
                 System.in,
-                utf8(FileDescriptor.out),
-                utf8(FileDescriptor.err),
+                // One write at the end lets `| head` stop reading without a failure.
+                utf8(FileDescriptor.out, watched),
+                utf8(FileDescriptor.err, true),
                 System.getenv(),
-                console != null && console.isTerminal());
+                watched);
         // An orderly exit would wait a third of a second for the HTTP client's thread.
         Runtime.getRuntime().halt(new RensaCli(terminal).run(List.of(arguments)));
     }
@@ -54,6 +62,7 @@ public final class RensaCli {
     int run(List<String> arguments) {
         try {
             execute(commandFirst(arguments));
+            terminal.requireWritten();
             return ExitStatus.DONE.number();
         } catch (RuntimeException e) {
             if (arguments.contains("--json")) {
@@ -129,7 +138,8 @@ public final class RensaCli {
                 : thrown;
     }
 
-    private static PrintStream utf8(FileDescriptor stream) {
-        return new PrintStream(new FileOutputStream(stream), true, StandardCharsets.UTF_8);
+    private static PrintStream utf8(FileDescriptor stream, boolean atOnce) {
+        return new PrintStream(
+                new BufferedOutputStream(new FileOutputStream(stream), BUFFER_BYTES), atOnce, StandardCharsets.UTF_8);
     }
 }

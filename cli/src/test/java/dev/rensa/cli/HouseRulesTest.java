@@ -11,13 +11,23 @@ class HouseRulesTest extends PackageRules {
         super(
                 "dev.rensa.cli",
                 Map.of(
-                        "rest", Set.of(),
-                        "local", Set.of(),
-                        "terminal", Set.of(),
-                        "session", Set.of("terminal", "local"),
-                        "command", Set.of("terminal", "session", "local", "demo", "status"),
-                        "demo", Set.of("rest", "local"),
-                        "status", Set.of("rest", "local"),
-                        "training", Set.of("rest")));
+                        "rest",
+                        Set.of(),
+                        "local",
+                        Set.of(),
+                        "terminal",
+                        Set.of(),
+                        "route",
+                        Set.of("terminal"),
+                        "session",
+                        Set.of("terminal", "local", "route"),
+                        "command",
+                        Set.of("terminal", "session", "local", "demo", "status"),
+                        "demo",
+                        Set.of("rest", "local"),
+                        "status",
+                        Set.of("rest", "local"),
+                        "training",
+                        Set.of("rest")));
     }
 }

@@ -4,6 +4,8 @@ import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.AccessKeys;
 import dev.rensa.client.json.JsonObject;
@@ -59,7 +61,20 @@ public final class KeyCommands {
                                 + (wallets == null ? "all wallets" : String.join(", ", wallets))
                                 + "). Its secret is shown only now; use it as RENSA_API_KEY. Every call to this wallet needs a key.");
         session.terminal().result(key.json());
-        session.terminal().say(key.secret().orElseThrow());
+        session.terminal().saySecret(key.secret().orElseThrow());
+        if (session.terminal().hasLostOutput()) {
+            throw secretLost(key, session.terminal());
+        }
+    }
+
+    /** Errors often go to a log, so they show the secret only where its loss would lock everybody out. */
+    private static CommandFailure secretLost(AccessKey key, Terminal terminal) {
+        String what = "The key was created, but its secret could not be written. ";
+        String next = terminal.variable("RENSA_API_KEY").isPresent()
+                ? "Remove it with " + terminal.command("key revoke " + key.id()) + ", and create another one."
+                : "No other key opens this wallet, so save it from here: "
+                        + key.secret().orElseThrow();
+        return new CommandFailure(ExitStatus.PARTIAL, Terminal.OUTPUT_LOST, what + next);
     }
 
     @Command(name = "list", description = "List the keys, without their secrets.", footer = "key list")

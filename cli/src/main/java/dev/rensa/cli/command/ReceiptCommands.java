@@ -3,6 +3,7 @@ package dev.rensa.cli.command;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ExportKind;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
@@ -16,6 +17,7 @@ import dev.rensa.client.view.PaymentState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,8 +54,11 @@ public final class ReceiptCommands {
         if (id != null && memo != null) {
             throw CommandFailure.usage("Give either an id or --memo.");
         }
-        String receipt = session.rensa().payments().receipt(id == null ? withMemo(memo, session) : id);
         Terminal terminal = session.terminal();
+        if (file != null) {
+            UserFiles.requireWritable(file, ExportKind.RECEIPT, terminal);
+        }
+        String receipt = session.rensa().payments().receipt(id == null ? withMemo(memo, session) : id);
         if (file == null) {
             terminal.out().println(Display.harmless(JsonObject.parse(receipt).toJson()));
         } else {
@@ -110,9 +115,25 @@ public final class ReceiptCommands {
                             description = "the id of an epoch, or the hash of the block; it excludes former validators")
                     @Nullable
                     String anchor,
+            @Option(
+                            names = "--restored",
+                            paramLabel = "HEIGHT:HASH:SLOT",
+                            description =
+                                    "what a restore of the ledger has printed; it excludes the lost blocks. Repeat it for each restore")
+                    @Nullable
+                    List<String> restores,
             @Mixin Terminal terminal) {
         ReceiptVerifier verifier = ReceiptVerifier.of(text(genesis, terminal));
-        ProvenPayment proven = (anchor == null ? verifier : verifier.trusting(anchor)).verify(text(file, terminal));
+        for (String restore : Objects.requireNonNullElse(restores, List.<String>of())) {
+            verifier = verifier.restored(restore);
+        }
+        describe((anchor == null ? verifier : verifier.trusting(anchor)).verify(text(file, terminal)), terminal);
+        if (anchor == null) {
+            terminal.say("This relies on the keys of all validators, also former ones. To exclude those, use --trust.");
+        }
+    }
+
+    private static void describe(ProvenPayment proven, Terminal terminal) {
         TextTable table = new TextTable().row("from", proven.sender());
         proven.recipient()
                 .ifPresent(
@@ -127,15 +148,15 @@ public final class ReceiptCommands {
                     operation.memo());
         }
         terminal.result(proven.json());
-        terminal.say("The receipt is valid. This is final in block " + proven.height() + " of " + proven.time() + ":");
+        String verdict = proven.statements().isEmpty()
+                ? "The receipt is valid. This is"
+                : "The proof is valid. This statement is";
+        terminal.say(verdict + " final in block " + proven.height() + " of " + proven.time() + ":");
         terminal.say(table.row("transaction", proven.transactionId()));
         for (ProvenPayment.Period period : proven.statements()) {
             terminal.say(period.issued().asset() + " from " + period.first() + " to " + period.last());
             terminal.say(StatementCommand.figures(period.opening(), period.closing()));
             terminal.say("This proves the figures of the ledger. It does not prove that money backs them.");
-        }
-        if (anchor == null) {
-            terminal.say("This relies on the keys of all validators, also former ones. To exclude those, use --trust.");
         }
     }
 

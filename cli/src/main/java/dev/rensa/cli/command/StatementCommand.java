@@ -7,6 +7,7 @@ import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.ExportKind;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
@@ -20,9 +21,7 @@ import dev.rensa.client.view.WalletReport;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,7 +84,7 @@ public final class StatementCommand {
             @Mixin PeriodOptions period,
             @Mixin StatementCommand options,
             @Mixin Sending sending) {
-        Stream.of(options.csv, options.proof).filter(Objects::nonNull).forEach(UserFiles::requireWritable);
+        options.checkFiles(sending.session().terminal());
         if (options.walletName == null) {
             options.ofAsset(
                     symbol == null
@@ -95,6 +94,23 @@ public final class StatementCommand {
                     sending);
         } else {
             options.ofWallet(sending.session().names().wallet(options.walletName), symbol, period, sending.session());
+        }
+    }
+
+    private void checkFiles(Terminal terminal) {
+        if (csv != null
+                && proof != null
+                && csv.toAbsolutePath()
+                        .normalize()
+                        .equals(proof.toAbsolutePath().normalize())) {
+            throw CommandFailure.usage("--csv and --proof need different files.");
+        }
+        if (csv != null) {
+            UserFiles.requireWritable(
+                    csv, walletName == null ? ExportKind.ASSET_STATEMENT : ExportKind.WALLET_STATEMENT, terminal);
+        }
+        if (proof != null) {
+            UserFiles.requireWritable(proof, ExportKind.RECEIPT, terminal);
         }
     }
 

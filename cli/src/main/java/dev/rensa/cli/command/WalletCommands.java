@@ -116,12 +116,24 @@ public final class WalletCommands {
         try {
             RensaWallet wallet = session.rensa().wallets().createDistinct(request);
             words = wallet.mnemonic();
-            words.ifPresent(text -> UserFiles.write(wordsFile, (text + "\n").getBytes(StandardCharsets.UTF_8)));
+            words.ifPresent(text -> saveWords(text, wordsFile));
             return wallet;
         } finally {
             if (words.isEmpty()) {
                 UserFiles.delete(wordsFile);
             }
+        }
+    }
+
+    private static void saveWords(String words, Path file) {
+        try {
+            UserFiles.write(file, (words + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (CommandFailure e) {
+            throw new CommandFailure(
+                    ExitStatus.PARTIAL,
+                    Terminal.OUTPUT_LOST,
+                    "The wallet was created, but its words are lost. " + e.getMessage()
+                            + " Create another wallet if you need words.");
         }
     }
 

@@ -9,12 +9,14 @@ import dev.rensa.client.error.NotFinalException;
 import dev.rensa.client.error.PaymentFailedException;
 import dev.rensa.client.error.PayoutIncompleteException;
 import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.receipt.UnprovenReceiptException;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentApproval;
 import dev.rensa.client.view.PayoutSummary;
+import java.util.Optional;
 import java.util.Set;
 
 /** Turns whatever ends a command into sentences with a way out, and an exit status. */
@@ -31,8 +33,8 @@ public final class Explainer {
     public CommandFailure explain(Throwable thrown) {
         return switch (thrown) {
             case CommandFailure failure -> failure;
-            case RefusalException refusal -> refused(refusal);
-            case WalletUnavailableException unavailable -> unavailable(unavailable);
+            case RefusalException refusal -> onTheWay(refusal, refusal.code()).orElseGet(() -> refused(refusal));
+            case WalletUnavailableException lost -> onTheWay(lost, lost.code()).orElseGet(() -> unavailable(lost));
             case UnknownOutcomeException unknown -> unknown(unknown);
             case NotFinalException open -> notFinal(open.payment());
             case PaymentFailedException failed -> failed(failed.payment());
@@ -43,6 +45,15 @@ public final class Explainer {
                         ExitStatus.REFUSED, "invalid-receipt", Display.sentence(String.valueOf(unproven.getMessage())));
             default -> internal(thrown);
         };
+    }
+
+    /** A failure of a proxy or of TLS. An answer with a code comes from the wallet itself. */
+    private Optional<CommandFailure> onTheWay(RensaException failure, String code) {
+        return code.isEmpty()
+                ? session.route()
+                        .advice(failure)
+                        .map(text -> new CommandFailure(ExitStatus.UNAVAILABLE, "no-answer", text))
+                : Optional.empty();
     }
 
     private CommandFailure refused(RefusalException refusal) {

@@ -1,8 +1,10 @@
 package dev.rensa.cli.session;
 
+import dev.rensa.cli.route.ServiceRoute;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.Rensa;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RensaException;
 import dev.rensa.client.http.HttpCall;
@@ -12,7 +14,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -91,6 +92,7 @@ public final class NodeSession {
                         http, http.send(HttpCall.get("status"), json -> json.with("nodeKey", json.text("nodeKey")))));
             } catch (RensaException e) {
                 terminal.note("No node answers at " + url + ".");
+                new ServiceRoute(url, terminal).advice(e).ifPresent(terminal::note);
             }
         }
         if (nodes.isEmpty()) {
@@ -154,11 +156,13 @@ public final class NodeSession {
     }
 
     private WalletConnection connect(String url) {
-        Map<String, String> key = terminal.variable("RENSA_ADMIN_KEY")
-                .map(secret -> Map.of("X-Rensa-Admin-Key", secret.strip()))
-                .orElse(Map.of());
         try {
-            return new WalletConnection(URI.create(url), () -> key, ANSWER_TIME, Duration.ZERO, null);
+            Rensa.Builder node = new ServiceRoute(url, terminal)
+                    .client()
+                    .timeout(ANSWER_TIME)
+                    .retryTime(Duration.ZERO);
+            terminal.variable("RENSA_ADMIN_KEY").ifPresent(key -> node.header("X-Rensa-Admin-Key", key.strip()));
+            return node.build().connection();
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
                     "A node's URL must look like http://127.0.0.1:8081, without a password or parameters.");

@@ -1,5 +1,6 @@
 package dev.rensa.cli.session;
 
+import dev.rensa.cli.route.ServiceRoute;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
@@ -70,9 +71,9 @@ public final class WalletSession {
 
     public Rensa rensa() {
         if (rensa == null) {
-            Rensa.Builder builder = Rensa.builder(url()).retryTime(RETRY_TIME);
-            terminal.variable("RENSA_API_KEY").ifPresent(builder::apiKey);
             try {
+                Rensa.Builder builder = route().client().retryTime(RETRY_TIME);
+                terminal.variable("RENSA_API_KEY").ifPresent(builder::apiKey);
                 rensa = builder.build();
             } catch (IllegalArgumentException e) {
                 throw CommandFailure.usage(
@@ -85,6 +86,10 @@ public final class WalletSession {
     /** Whether it is the wallet of {@code ./rensa up}. */
     public boolean isLocal() {
         return url == null && terminal.variable("RENSA_WALLET_URL").isEmpty();
+    }
+
+    ServiceRoute route() {
+        return new ServiceRoute(url(), terminal);
     }
 
     String url() {

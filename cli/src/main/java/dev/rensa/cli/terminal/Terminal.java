@@ -8,6 +8,8 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -18,11 +20,18 @@ import picocli.CommandLine.Option;
 /** The streams and the environment of one run, and the options that every command has. */
 public final class Terminal {
 
+    /** The problem code for output that could not be written. */
+    public static final String OUTPUT_LOST = "output-lost";
+
+    /** Enough to tell what a command has done. */
+    private static final int KEPT_SENTENCES = 5;
+
     private final InputStream in;
     private final PrintStream out;
     private final PrintStream err;
     private final Map<String, String> environment;
     private final boolean watched;
+    private final Deque<String> lastSentences = new ArrayDeque<>();
 
     @Option(names = "--json", description = "write the result as one line of JSON")
     boolean json;
@@ -50,9 +59,9 @@ public final class Terminal {
         return in;
     }
 
-    /** Standard output, without any escaping. */
+    /** Standard output, without any escaping. Each line is passed on at once. */
     public PrintStream out() {
-        return out;
+        return new PrintStream(out, true, StandardCharsets.UTF_8);
     }
 
     /** An environment variable, unless it is empty. */
@@ -86,13 +95,26 @@ public final class Terminal {
 
     /** A line of the result for people. */
     public void say(String line) {
+        lastSentences.addLast(line);
+        if (lastSentences.size() > KEPT_SENTENCES) {
+            lastSentences.removeFirst();
+        }
+        print(line);
+    }
+
+    /** The same for a line that no message about lost output may repeat. */
+    public void saySecret(String line) {
+        print(line);
+    }
+
+    private void print(String line) {
         if (!json) {
             out.println(Display.harmless(line));
         }
     }
 
     public void say(TextTable table) {
-        table.lines().forEach(this::say);
+        table.lines().forEach(this::print);
     }
 
     /** The result for programs. */
@@ -104,6 +126,7 @@ public final class Terminal {
 
     /** A line that is no part of the result. */
     public void note(String line) {
+        out.flush();
         err.println(Display.harmless(line));
     }
 
@@ -111,6 +134,10 @@ public final class Terminal {
     public void confirm(String question) {
         if (yes) {
             return;
+        }
+        if (hasLostOutput()) {
+            throw new CommandFailure(
+                    ExitStatus.USAGE, OUTPUT_LOST, "Nothing was done, because standard output cannot be written.");
         }
         err.print(Display.harmless(question) + " [y/N] ");
         err.flush();
@@ -125,6 +152,7 @@ public final class Terminal {
 
     /** Shows what is going on until it is closed. */
     public ProgressLine progress(String text) {
+        out.flush();
         return new ProgressLine(watched ? err : null, text);
     }
 
@@ -132,6 +160,24 @@ public final class Terminal {
         note(String.valueOf(failure.getMessage()));
         failure.details().forEach(this::note);
         result(JsonObject.EMPTY.with("error", failure.json()));
+        out.flush();
+    }
+
+    /** Passes the output on, and tells whether a part of it could not be written. */
+    public boolean hasLostOutput() {
+        return out.checkError();
+    }
+
+    /** Ends a command that has done its work with a failure if its output was lost. The message says what was done. */
+    public void requireWritten() {
+        if (hasLostOutput()) {
+            throw new CommandFailure(
+                            ExitStatus.PARTIAL,
+                            OUTPUT_LOST,
+                            "The command was carried out, but its output could not be written. The disk may be full."
+                                    + " Repeat it only if it changes nothing.")
+                    .listing(lastSentences.stream().map(line -> "  " + line).toList());
+        }
     }
 
     /** Shows where a fault of this program happened, if RENSA_DEBUG is set. */

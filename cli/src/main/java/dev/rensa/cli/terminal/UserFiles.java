@@ -2,16 +2,22 @@ package dev.rensa.cli.terminal;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.UUID;
 
 /** Reads and writes the files that a command names, and explains failures. */
 public final class UserFiles {
+
+    /** Enough to tell the kind of a file. */
+    private static final int BEGINNING_BYTES = 256;
 
     private UserFiles() {}
 
@@ -29,8 +35,8 @@ public final class UserFiles {
         }
     }
 
-    /** Finds the usual mistakes before a command does something that cannot be undone. */
-    public static void requireWritable(Path file) {
+    /** Finds the usual mistakes before a command does something that cannot be undone, and asks before another kind of file is lost. */
+    public static void requireWritable(Path file, ExportKind kind, Terminal terminal) {
         Path folder = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)
                 || folder == null
@@ -38,13 +44,43 @@ public final class UserFiles {
                 || !Files.isWritable(Files.exists(file) ? file : folder)) {
             throw CommandFailure.usage(file + " cannot be written. Name a file in a folder that you may write to.");
         }
+        if (Files.isRegularFile(file) && !isEmptyOr(kind, file)) {
+            terminal.confirm(file + " exists, and is no " + kind.noun() + ". Replace it?");
+        }
     }
 
+    private static boolean isEmptyOr(ExportKind kind, Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            String beginning = new String(in.readNBytes(BEGINNING_BYTES), StandardCharsets.UTF_8);
+            return beginning.isEmpty() || kind.begins(beginning);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Writes a file. If that fails, as on a full disk, the file keeps its former content where its folder permits that. */
     public static void write(Path file, byte[] content) {
         try {
-            Files.write(file, content);
+            boolean hasContent = Files.isRegularFile(file) && Files.size(file) > 0;
+            if (hasContent && Files.isWritable(file.toRealPath().resolveSibling("."))) {
+                replace(file.toRealPath(), content);
+            } else {
+                Files.write(file, content);
+            }
         } catch (IOException e) {
             throw failure(file, "written", e);
+        }
+    }
+
+    private static void replace(Path file, byte[] content) throws IOException {
+        Path aside = file.resolveSibling(".rensa-" + UUID.randomUUID());
+        try {
+            // The copy has the permissions and the group of the file.
+            Files.copy(file, aside, StandardCopyOption.COPY_ATTRIBUTES);
+            Files.write(aside, content);
+            Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(aside);
         }
     }
 

@@ -110,6 +110,15 @@ final class MaintenanceCommands {
 
     /** Runs a command; returns the status that the process should end with. */
     int run(List<String> arguments) {
+        int status = carryOut(arguments);
+        if (status == DONE && out.checkError()) {
+            err.println("The command was carried out, but its output could not be written. The disk may be full.");
+            return FAILED;
+        }
+        return status;
+    }
+
+    private int carryOut(List<String> arguments) {
         if (SetupCommands.know(arguments)) {
             return SetupCommands.run(arguments, out, err);
         }

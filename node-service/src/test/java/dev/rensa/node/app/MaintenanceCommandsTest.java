@@ -34,6 +34,18 @@ class MaintenanceCommandsTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
     @Test
+    void shouldFailWhenItsOutputIsLost() {
+        PrintStream err = new PrintStream(said, true, StandardCharsets.UTF_8);
+        PrintStream closed = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
+        closed.close();
+
+        int status = new MaintenanceCommands(() -> null, closed, err, false).run(List.of("help"));
+
+        assertThat(status).isEqualTo(MaintenanceCommands.FAILED);
+        assertThat(text()).contains("its output could not be written");
+    }
+
+    @Test
     void shouldFindANodesStoreSound() throws IOException {
         live("node", 12);
 

@@ -1,0 +1,153 @@
+package dev.rensa.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No command loses its output or a user's file without a word. */
+class OutputTest {
+
+    private static final String VECTORS = "../protocol/src/test/resources/vectors/assets/";
+    private static final String RECEIPT = "{\"receipt\":2}";
+
+    private static final OutputStream FULL_DISK = new OutputStream() {
+        @Override
+        public void write(int next) throws IOException {
+            throw new IOException("No space left on device");
+        }
+    };
+
+    @TempDir
+    private Path folder;
+
+    private ScriptedWallet wallet;
+    private Map<String, String> environment;
+
+    @BeforeEach
+    void start() throws IOException {
+        wallet = new ScriptedWallet()
+                .on("GET /contacts", "{'contacts':[]}")
+                .on("GET /transfers/p1/receipt", RECEIPT)
+                .on("GET /keys", "{'keys':[{'id':'k1','name':'till','role':'spender'}]}")
+                .on("DELETE /keys/k1", "{}")
+                .on("POST /keys", "{'id':'k1','name':'owner','role':'admin','secret':'rensa_once'}");
+        environment = Map.of("RENSA_WALLET_URL", wallet.url());
+    }
+
+    @AfterEach
+    void stop() {
+        wallet.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"completion", "--help", "receipt p1", "contact list --json"})
+    void shouldFailWhenTheOutputIsLost(String line) {
+        CliRun run = CliRun.of(line, environment, "", FULL_DISK);
+
+        assertThat(run.err()).contains("its output could not be written");
+        assertThat(run.status()).isEqualTo(6);
+    }
+
+    @Test
+    void shouldSayWhatWasDone() {
+        assertThat(CliRun.of("key revoke till --json", environment, "", FULL_DISK)
+                        .err())
+                .contains("Revoked the key till.");
+    }
+
+    @Test
+    void shouldShowALostSecretOnlyIfNoOtherKeyOpensTheWallet() {
+        Map<String, String> withKey = Map.of("RENSA_WALLET_URL", wallet.url(), "RENSA_API_KEY", "admin");
+
+        CliRun first = CliRun.of("key create owner --role admin", environment, "", FULL_DISK);
+        CliRun further = CliRun.of("key create owner --role admin", withKey, "", FULL_DISK);
+
+        assertThat(first.err()).contains("rensa_once");
+        assertThat(further.err()).contains("key revoke k1").doesNotContain("rensa_once");
+        assertThat(first.status()).isEqualTo(6).isEqualTo(further.status());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "receipt p1 --output",
+                "statement POINT --proof",
+                "statement POINT --csv",
+                "statement --wallet cafe --csv"
+            })
+    void shouldAskBeforeItReplacesAFileOfAnotherKind(String line) throws IOException {
+        Path payroll = Files.writeString(folder.resolve("payroll.csv"), "recipient,amount\nhanako,5\n");
+
+        CliRun run = CliRun.of(line + " " + payroll, environment);
+
+        assertThat(run.err()).contains("Replace it?", "Nothing was done");
+        assertThat(payroll).content().startsWith("recipient");
+        assertThat(wallet.sent).isEmpty();
+    }
+
+    @Test
+    void shouldReplaceAnotherKindAfterAYesAndItsOwnWithoutAQuestion() throws IOException {
+        Path file = Files.writeString(folder.resolve("receipt.json"), "notes");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        Path link = Files.createSymbolicLink(folder.resolve("latest"), file);
+
+        assertThat(CliRun.of("receipt p1 --yes -o " + link, environment)).isEqualTo(new CliRun(0, ""));
+        assertThat(CliRun.of("receipt p1 -o " + link, environment)).isEqualTo(new CliRun(0, ""));
+
+        assertThat(file).hasContent(RECEIPT);
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("receipt.json", "latest");
+    }
+
+    @Test
+    void shouldTellTheStatementOfAnAssetFromThatOfAWallet() throws IOException {
+        Path ofAsset = Files.writeString(folder.resolve("a.csv"), "\uFEFFasset,from,to,period,item,shop,quantity\r\n");
+        Path ofWallet = Files.writeString(folder.resolve("w.csv"), "\uFEFFtime,kind,amount,balance,symbol\r\n");
+
+        assertThat(CliRun.of("statement POINT --csv " + ofAsset, environment).err())
+                .doesNotContain("Replace");
+        assertThat(CliRun.of("statement --wallet cafe --csv " + ofWallet, environment)
+                        .err())
+                .doesNotContain("Replace");
+        assertThat(CliRun.of("statement POINT --csv " + ofWallet, environment).err())
+                .contains("Replace");
+        assertThat(CliRun.of("statement POINT --csv " + ofAsset + " --proof " + ofAsset, environment)
+                        .err())
+                .contains("different files");
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(files = VECTORS + "restores.csv", numLinesToSkip = 1)
+    void shouldAgreeWithTheOtherVerifiersOnRestores(String name, String restores, boolean valid) {
+        CliRun run = CliRun.of(verify("payment") + (" " + restores).replace(" ", " --restored "), Map.of());
+
+        assertThat(run.status() == 0).as(name).isEqualTo(valid);
+    }
+
+    @Test
+    void shouldCallTheProofOfAStatementAProof() {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        assertThat(CliRun.of(verify("statement"), Map.of(), "", out).status()).isZero();
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("The proof is valid. This statement is final");
+    }
+
+    private static String verify(String sample) {
+        return "verify " + VECTORS + sample + ".json --genesis " + VECTORS + "genesis.json";
+    }
+}
