@@ -88,33 +88,6 @@ build_left_over() {
     done
 }
 
-# The benchmarks start nodes of their own, on free ports, beside a network that may run; noise is the reader's matter.
-build_bench() {
-    jdk_use
-    build_if_needed benchmarks
-    mkdir -p "$home/bench"
-    local node=$root/node-service/target/quarkus-app commit
-    local classes="$root/benchmarks/target/classes:$root/benchmarks/target/lib/*:$root/network-tests/target/classes"
-    classes=$classes:$root/cli/target/classes:$root/client/target/classes
-    commit=$(git -C "$root" rev-parse --short HEAD 2>/dev/null) || commit=unknown
-    set -- -Dbench.commit="$commit" -cp "$classes:$node/app/*:$node/lib/main/*:$node/lib/boot/*" "$@"
-    bench_java "$@"
-}
-
-# The first word after the class path chooses between the parts of the benchmark and JMH.
-bench_java() {
-    local settings=("$1" "$2" "$3")
-    shift 3
-    if [ "${1:-}" = jmh ]; then
-        shift
-        set -- org.openjdk.jmh.Main "$@"
-    else
-        set -- dev.rensa.bench.Bench "$home/bench" "$@"
-    fi
-    (cd "$root" && "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-        -Djava.util.logging.manager=org.jboss.logmanager.LogManager "${settings[@]}" "$@")
-}
-
 # The targets are test classes of the node; Maven fetches Jazzer the first time. What is found stays in fuzz/ of RENSA_HOME.
 build_fuzz() {
     jdk_use

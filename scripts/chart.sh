@@ -11,12 +11,20 @@ chart_command() {
 
 chart_make() {
     local helm=helm
+    chart_confirm_replacing "$1/helm/rensa/README.md" "$1/helm/rensa/README.md" '^<!-- values -->$'
+    chart_confirm_replacing "$1/k8s/base" "$1/k8s/base/kustomization.yaml" '^# Generated from helm/rensa'
     ! kubetools_find || helm=$kubetools/helm
     command -v "$helm" >/dev/null || fail "Helm is needed to generate these files."
     mkdir -p "$1/helm/rensa"
     chart_readme >"$1/helm/rensa/README.md.new"
     mv "$1/helm/rensa/README.md.new" "$1/helm/rensa/README.md"
     chart_base "$1/k8s/base"
+}
+
+# Takes what will be replaced, then a file and the line in it that show that this command has made it.
+chart_confirm_replacing() {
+    [ ! -e "$1" ] || grep -qs "$3" "$2" || confirm "$1 exists, and was not generated from the chart. Replace it?" \
+        || fail "Nothing was written. Choose another folder, or add --yes."
 }
 
 # The README with a new table between its two marks.

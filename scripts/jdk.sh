@@ -33,13 +33,18 @@ jdk_find_on_path() {
     jdk_accept "$("$java" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java\.home = //p')" "on the PATH"
 }
 
-jdk_find_in_places() {
+# The folders that contain JDKs, separated by colons.
+jdk_places() {
     local usual=/usr/lib/jvm:/opt/java:/opt:$HOME/.sdkman/candidates/java:$HOME/.jdks
     usual=$usual:/opt/homebrew/opt:/usr/local/opt:/home/linuxbrew/.linuxbrew/opt
     usual=$usual:$HOME/Library/Java/JavaVirtualMachines:/Library/Java/JavaVirtualMachines
+    printf '%s' "${RENSA_JDK_SEARCH:-$usual}"
+}
+
+jdk_find_in_places() {
     local found='' found_in='' place candidate
     local IFS=:
-    for place in ${RENSA_JDK_SEARCH:-$usual}; do
+    for place in $(jdk_places); do
         for candidate in "$place"/*; do
             jdk_accept "$candidate" "found in $place" || continue
             # The release that the project is tested with comes before a newer one.

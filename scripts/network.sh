@@ -26,6 +26,7 @@ network_up() {
 
     settings_save
     [ -n "$running" ] || { genesis_prepare && home_make_peer_group; }
+    settings_explain_followers
     began=$SECONDS
     for name in $(service_names); do
         process_id "$name" >/dev/null || process_start "$name"
@@ -75,7 +76,7 @@ network_check_ports() {
             say "Port $port, which $name needs, is taken by another program." >&2
         done
     done
-    [ "$taken" = no ] || fail "Stop that program, or choose other ports: ./rensa up --port-offset 100 changes all of them, and ./rensa help lists the options for single ones."
+    [ "$taken" = no ] || fail "Stop that program, or choose other ports: ./rensa up --port-offset 100 changes all of them, and ./rensa up --help lists the options for single ones."
 }
 
 network_show_urls() {

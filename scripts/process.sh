@@ -228,8 +228,19 @@ process_stop() {
 
 process_await_end() {
     local began=$SECONDS
-    while process_id "$1" >/dev/null; do
+    while process_id "$1" >/dev/null || process_is_ending "$1"; do
         [ $((SECONDS - began)) -lt "$STOP_SECONDS" ] || return 1
         sleep 0.1
     done
+}
+
+# Linux drops the command line of a process when its first thread ends. Ports and locks stay until the last one has ended.
+process_is_ending() {
+    local id='' status
+    [ -r "$home/run/$1.pid" ] && read -r id <"$home/run/$1.pid" && [ -n "$id" ] || return 1
+    status=$(cat "/proc/$id/status" 2>/dev/null) && [ -z "$(process_command "$id")" ] || return 1
+    case $status in
+        # It has ended, and only its parent has not noticed that.
+        *$'State:\tZ'*$'Threads:\t1\n'*) return 1 ;;
+    esac
 }

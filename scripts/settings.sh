@@ -86,7 +86,7 @@ settings_parse() {
                 continue
                 ;;
             --nodes | --quorum | --rules | --genesis | --node-port | --peer-port | --management-port | --wallet-port | --explorer-port | --port-offset) ;;
-            *) fail "up has no option '$1'. ./rensa help lists them." ;;
+            *) fail "up has no option '$1'. ./rensa up --help lists them." ;;
         esac
         if [ "$1" = --genesis ]; then
             [ -n "${2:-}" ] || fail "--genesis takes the path of a genesis document."
@@ -136,6 +136,12 @@ settings_check() {
             seen="$seen$port "
         done
     done
+}
+
+# --quorum counts the validators, and people take it for the number of nodes.
+settings_explain_followers() {
+    [ -n "$quorum" ] && [ "$nodes" -gt "$quorum" ] || return 0
+    say "The network has $nodes nodes: $quorum voting and $((nodes - quorum)) following. With --nodes $quorum it starts without followers."
 }
 
 settings_lab() {

@@ -20,6 +20,7 @@ test_command() {
     esac
     case $what in
         tools) clienttools_find && say "$clienttools" ;;
+        java) other_java_find "$@" ;;
         cluster | native) "${what}_test" "$@" ;;
         quick) test_prepare && test_run "$TEST_QUICK_PERCENT" -Dunchecked -Pquick verify "$@" ;;
         all) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks verify "$@" ;;

@@ -46,6 +46,9 @@ public final class Bench {
         BenchOptions options;
         try {
             options = BenchOptions.parse(List.of(arguments).subList(1, arguments.length));
+            if (!options.markdown().isEmpty()) {
+                Report.requireReplaceable(Path.of(options.markdown()));
+            }
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             System.exit(2);
@@ -66,6 +69,10 @@ public final class Bench {
         }
         if (!options.markdown().isEmpty()) {
             report.writeMarkdown(Path.of(options.markdown()));
+        }
+        if (System.out.checkError()) {
+            System.err.println("The figures could not be written to standard output.");
+            status = 1;
         }
         // Vert.x and the clients keep threads of their own.
         System.exit(status);

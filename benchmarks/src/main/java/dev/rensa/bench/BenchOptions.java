@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -63,13 +64,33 @@ record BenchOptions(
         Duration ceilingTime,
         String markdown) {
 
+    /** The soak takes two hours, so it runs only when it is named. */
     static final String ALL_PARTS = "abcdefghijklmnpq";
 
-    /** The soak takes two hours, so it runs only when it is named. */
-    private static final String SOAK = "o";
+    /** The name of each part, from a on. Each has a letter after q, so none can be taken for a row of letters. */
+    static final List<String> NAMES = List.of(
+            "throughput",
+            "catch-up",
+            "propagation",
+            "growth",
+            "start",
+            "submission",
+            "explorer",
+            "events",
+            "wallet",
+            "assets",
+            "books",
+            "till",
+            "operations",
+            "payout",
+            "soak",
+            "disk",
+            "finality");
+
+    private static final String SEE_HELP = " ./rensa bench --help lists parts and options.";
 
     /** Each option that takes a value, with its default. */
-    private static final Map<String, String> USUAL = Map.ofEntries(
+    static final Map<String, String> USUAL = Map.ofEntries(
             Map.entry("--networks", "3,1,4q"),
             Map.entry("--seconds", "60"),
             Map.entry("--transfers", "1000000"),
@@ -108,7 +129,7 @@ record BenchOptions(
         while (!rest.isEmpty()) {
             String argument = rest.removeFirst();
             if (!argument.startsWith("--")) {
-                parts = Optional.of(parts(argument));
+                parts = Optional.of(parts.orElse("") + parts(argument));
             } else if (argument.equals("--peers") && !startsWithNumber(rest)) {
                 otherPrograms = true;
             } else if (!argument.equals("--quick")) {
@@ -159,22 +180,29 @@ record BenchOptions(
 
     private static String takeValue(String option, Deque<String> rest) {
         if (!USUAL.containsKey(option)) {
-            throw new IllegalArgumentException("bench has no option '" + option + "'. ./rensa help lists its options.");
+            throw new IllegalArgumentException("bench has no option '" + option + "'." + SEE_HELP);
         }
         if (rest.isEmpty()) {
-            throw new IllegalArgumentException(option + " takes a value. ./rensa help lists the options of bench.");
+            throw new IllegalArgumentException(option + " takes a value." + SEE_HELP);
         }
         return rest.removeFirst();
     }
 
-    private static String parts(String letters) {
-        if (letters.equals("all")) {
+    private static String parts(String words) {
+        return Stream.of(words.split(",", -1)).map(BenchOptions::letters).collect(Collectors.joining());
+    }
+
+    private static String letters(String word) {
+        if (word.equals("all")) {
             return ALL_PARTS;
         }
-        if (letters.isEmpty() || !letters.chars().allMatch(letter -> (ALL_PARTS + SOAK).indexOf(letter) >= 0)) {
-            throw new IllegalArgumentException("bench has no part '" + letters + "'. ./rensa help lists the parts.");
+        if (NAMES.contains(word)) {
+            return Character.toString('a' + NAMES.indexOf(word));
         }
-        return letters;
+        if (!word.matches("[a-q]+")) {
+            throw new IllegalArgumentException("bench has no part '" + word + "'." + SEE_HELP);
+        }
+        return word;
     }
 
     private static List<MeasuredNetwork> networks(String option, String value) {

@@ -3,11 +3,17 @@ package dev.rensa.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.bench.report.Report;
 import dev.rensa.bench.soak.SoakBench;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BenchOptionsTest {
 
@@ -31,6 +37,43 @@ class BenchOptionsTest {
         assertThat(options.storeBlocks()).containsExactly(100, 200);
         assertThat(options.storeAccounts()).containsExactly(10_000);
         assertThat(options.markdown()).isEqualTo("table.md");
+    }
+
+    @Test
+    void shouldTakeNamesBesideLetters() {
+        assertThat(BenchOptions.parse(List.of("wallet,books", "--quick", "catch-up", "pq"))
+                        .parts())
+                .isEqualTo("ikbpq");
+    }
+
+    @Test
+    void shouldHaveThePartsAndOptionsThatTheScriptChecks() throws IOException {
+        String script = Files.readString(Path.of(System.getProperty("rensa.root"), "scripts/bench.sh"));
+
+        assertThat(Pattern.compile("(?m)^  ([a-z])  (\\S+)").matcher(script).results())
+                .hasSameSizeAs(BenchOptions.NAMES)
+                .allSatisfy(part -> assertThat(
+                                BenchOptions.parse(List.of(part.group(2))).parts())
+                        .isEqualTo(part.group(1)));
+        assertThat(Pattern.compile("(?m)^  (--\\S+) [NF]")
+                        .matcher(script)
+                        .results()
+                        .map(option -> option.group(1)))
+                .containsExactlyInAnyOrderElementsOf(BenchOptions.USUAL.keySet());
+    }
+
+    @Test
+    void shouldReplaceOnlyItsOwnTable(@TempDir Path folder) throws IOException {
+        Path table = folder.resolve("table.md");
+        Report.requireReplaceable(table);
+        new Report(Duration.ofMillis(1)).writeMarkdown(table);
+        Report.requireReplaceable(table);
+
+        Files.writeString(table, "# Benchmarks\n\n" + Files.readString(table));
+
+        assertThatThrownBy(() -> Report.requireReplaceable(table)).hasMessageContaining("no table of bench");
+        assertThatThrownBy(() -> Report.requireReplaceable(folder.resolve("missing/table.md")))
+                .hasMessageContaining("cannot be written");
     }
 
     @Test

@@ -2,15 +2,20 @@ package dev.rensa.bench.report;
 
 import com.google.errorprone.annotations.FormatMethod;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** What a run measured: each figure is printed at once, all of them are written as a Markdown table at the end. */
 public final class Report {
+
+    /** Begins the third line of a table. */
+    private static final String CEILING = "Signature checks a second on all cores when the run began: ";
 
     private final List<Figure> figures = new ArrayList<>();
     private final Duration ceilingTime;
@@ -61,12 +66,26 @@ public final class Report {
         say("   … %s", text);
     }
 
+    /** Throws {@link IllegalArgumentException} if the table would be lost after the run, or would replace another file. */
+    public static void requireReplaceable(Path file) throws IOException {
+        if (Files.isDirectory(file) || !Files.isDirectory(file.toAbsolutePath().resolveSibling("."))) {
+            throw new IllegalArgumentException(file + " cannot be written. Name a file in a folder that exists.");
+        }
+        if (Files.isRegularFile(file) && Files.size(file) > 0) {
+            try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+                if (lines.skip(2).limit(1).noneMatch(line -> line.startsWith(CEILING))) {
+                    throw new IllegalArgumentException(
+                            file + " exists, and is no table of bench. Choose another name, or delete it.");
+                }
+            }
+        }
+    }
+
     /** Writes all figures, with machine, JDK and commit. */
     public void writeMarkdown(Path file) throws IOException {
         StringBuilder text = new StringBuilder(1_024);
         text.append(Machine.describe()).append("\n\n");
-        text.append(String.format(
-                Locale.ROOT, "Signature checks a second on all cores when the run began: %,.0f.%n%n", firstCeiling));
+        text.append(CEILING).append(String.format(Locale.ROOT, "%,.0f.%n%n", firstCeiling));
         text.append("| | what | measured | ceiling | ratio | |\n|---|---|---:|---:|---:|---|\n");
         for (Figure figure : figures) {
             text.append("| ")

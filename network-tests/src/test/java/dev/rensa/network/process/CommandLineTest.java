@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.cli.local.RensaScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,11 +33,67 @@ class CommandLineTest {
 
         assertThat(outcome.exitCode()).isZero();
         assertThat(outcome.output()).contains("up [options]", "demo", "status", "logs", "down", "reset", "test");
+        assertThat(outcome.output().lines()).hasSizeLessThanOrEqualTo(60);
+    }
+
+    @Test
+    void shouldExplainEachCommandWithoutCarryingItOut() throws Exception {
+        String lines = "for name in $CLI_OTHER_COMMANDS; do say $name; done";
+        List<String> names = ScriptParts.run(home, "console cli", lines)
+                .output()
+                .lines()
+                // These have the help of their Java programs, and help has the overview.
+                .filter(name ->
+                        !Set.of("genesis", "validator-key", "verify", "help").contains(name))
+                .toList();
+
+        assertThat(names)
+                .contains("reset", "bench")
+                .allSatisfy(name ->
+                        assertThat(rensa.run(name, "x", "--help").output()).startsWith("Usage: ./rensa " + name));
+        assertThat(rensa.run("help", "up").output()).contains("--port-offset");
+        assertThat(rensa.run("help", "environment").output()).contains("RENSA_HOME");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        wallet,bokx --quick                     | bench has no part 'bokx'
+        --peers ik --colour red                 | bench has no option '--colour'
+        --peers 2 --seconds                     | --seconds takes a value
+        catch-up --networks 3,4q --nodes 3,0    | --nodes takes numbers above 0, not '3,0'
+        all --markdown t.md --peers             | it builds
+        """)
+    void shouldCheckTheArgumentsOfBenchBeforeItBuilds(String arguments, String sentence) throws Exception {
+        String lines = "jdk_use() { fail it builds; }; bench_command " + arguments;
+
+        assertThat(ScriptParts.run(home, "console bench", lines).output()).startsWith(sentence);
+    }
+
+    @Test
+    void shouldAskBeforeTheChartReplacesOtherManifests() throws Exception {
+        Path own = Files.writeString(
+                Files.createDirectories(home.resolve("k8s/base")).resolve("shop.yaml"), "kind: Pod");
+
+        assertThat(rensa.run("chart", "--to", home.toString()).output()).contains("Replace it?", "Nothing was written");
+        assertThat(own).exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--quorum 1, true", "--quorum 1 --nodes 1, false", "--quorum 4, false", "--nodes 2, false"})
+    void shouldSayThatAQuorumHasFurtherNodes(String options, boolean said) throws Exception {
+        String lines = "settings_load; settings_parse %s; settings_explain_followers".formatted(options);
+
+        assertThat(ScriptParts.run(home, "console settings genesis", lines).output())
+                .isEqualTo(
+                        said
+                                ? "The network has 3 nodes: 1 voting and 2 following. With --nodes 1 it starts without followers.\n"
+                                : "");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         fly                         | There is no command 'fly'
+        help fly                    | There is no command 'fly'
         up --nodes 0                | --nodes takes 1 to 9, not 0
         up --nodes 10               | --nodes takes 1 to 9, not 10
         up --nodes three            | --nodes takes a number, not 'three'
@@ -81,7 +139,7 @@ class CommandLineTest {
 
         var outcome = RensaScript.at(link).run("up", "--help");
 
-        assertThat(outcome.output()).startsWith("Rensa, a private blockchain on this machine.");
+        assertThat(outcome.output()).startsWith("Usage: ./rensa up [options]");
         assertThat(outcome.exitCode()).isZero();
     }
 

@@ -101,6 +101,23 @@ class ServiceStartTest {
         assertThat(outcome.output()).endsWith("the library is gone\n");
     }
 
+    /** The stand-in has lost its command line, like a killed JVM that still holds its ports. It ends once it is waited for. */
+    @Test
+    void shouldWaitUntilAProcessHasEndedCompletely() throws IOException {
+        var outcome = run("""
+                mkdir -p "$home/run"
+                sleep 60 >/dev/null 2>&1 &
+                echo $! >"$home/run/wallet.pid"
+                process_command() { :; }
+                sleep() { kill $! && wait $! 2>/dev/null || true; }
+                process_await_end wallet
+                [ ! -d /proc/$! ] || { sleep && say "it still ran"; }
+                """);
+
+        assertThat(outcome.output()).doesNotContain("it still ran");
+        assertThat(outcome.exitCode()).isZero();
+    }
+
     @Test
     void shouldLetPeersWithoutAGroupDialANode() throws IOException {
         startNode("process_kill node-1");

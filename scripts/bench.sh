@@ -1,0 +1,108 @@
+# ./rensa bench: checks its arguments, builds, and runs the benchmarks.
+
+# bench_check reads the parts and the options from this text. BenchOptionsTest compares it with the program.
+bench_help() {
+    cat <<'TEXT'
+Usage: ./rensa bench [PART…] [options]
+       ./rensa bench jmh [options of JMH]      single steps, such as decoding a block
+
+Measures the named parts, by default all but soak. docs/benchmarks.md has the figures.
+"bench wallet books", "bench wallet,books" and "bench ik" are the same.
+
+  a  throughput    transfers that a network confirms per second
+  b  catch-up      a new node that downloads the chain
+  c  propagation   a block on its way through many nodes
+  d  growth        the store with long chains and many accounts
+  e  start         the start of a node
+  f  submission    single requests and batches to one node
+  g  explorer      the explorer's index and queries
+  h  events        the explorer's live events
+  i  wallet        payments of one wallet
+  j  assets        a ledger with many holders
+  k  books         the wallet's lists and statements
+  l  till          a payment at a till
+  m  operations    operations on assets
+  n  payout        a payout with many lines
+  o  soak          steady traffic for two hours
+  p  disk          disk space per payment
+  q  finality      rate and time to finality of four validators
+
+Options, with the parts that they apply to:
+  --quick               small sizes, some minutes for everything
+  --networks N,N        a: numbers of nodes; 4q is a quorum network of 4 validators (default 3,1,4q)
+  --seconds N           a, d, g, h, l: duration of the measurement, after a warm-up (default 60); o: 7200
+  --transfers N         b, g: transfers of the chain (default 1000000)
+  --accounts N          b, g: accounts of the chain (default 100000)
+  --peers N             b: catch up from 1 to N peers (default 3)
+  --peers               f, q: also measure anvil, bitcoind and cometbft, if on the PATH; without parts, f and q run
+  --nodes N,N           c: numbers of nodes (default 3,10,50)
+  --store-blocks N,N    d: lengths of chains (default 10000,100000,1000000)
+  --store-accounts N,N  d: numbers of accounts (default 10000,100000,1000000)
+  --holders N           j: accounts with three lots each (default 1000000)
+  --wallets N           k: wallets, each with one payment (default 1000000)
+  --round N             m, q: coin transfers of a round at full load (default 20000); p: N/4 payments per step
+  --spacing N           o, q: least ms between blocks (default as in genesis)
+  --rate N              o: steady transfers per second (default 50)
+  --markdown FILE       also write the figures as a table; it replaces only such a table
+TEXT
+}
+
+# Finds mistyped parts, options and numbers before a build that may take minutes. The program checks the rest.
+bench_check() {
+    local text part
+    text=$(bench_help)
+    while [ $# -gt 0 ]; do
+        case $1:${2:-} in
+            --quick:* | --peers: | --peers:[!0-9]*) ;;
+            --*)
+                case $text in
+                    *$'\n'"  $1 "[NF]*) ;;
+                    *) bench_refuse "bench has no option '$1'." ;;
+                esac
+                [ $# -gt 1 ] || bench_refuse "$1 takes a value."
+                [[ $1 = --markdown || $2, =~ ^(0*[1-9][0-9]*q?,)+$ ]] || bench_refuse "$1 takes numbers above 0, not '$2'."
+                shift
+                ;;
+            *)
+                for part in ${1//,/ }; do
+                    [[ $part =~ ^[a-q]+$ || $text =~ $'\n'\ \ [a-q]\ \ "$part"\  ]] || bench_refuse "bench has no part '$part'."
+                done
+                ;;
+        esac
+        shift
+    done
+}
+
+# The program ends with the same status for a wrong argument.
+bench_refuse() {
+    say "$1 ./rensa bench --help lists parts and options." >&2
+    exit 2
+}
+
+# The benchmarks start nodes of their own, on free ports, beside a network that may run; noise is the reader's matter.
+bench_command() {
+    [ "${1:-}" = jmh ] || bench_check "$@"
+    jdk_use
+    build_if_needed benchmarks
+    mkdir -p "$home/bench"
+    local node=$root/node-service/target/quarkus-app commit
+    local classes="$root/benchmarks/target/classes:$root/benchmarks/target/lib/*:$root/network-tests/target/classes"
+    classes=$classes:$root/cli/target/classes:$root/client/target/classes
+    commit=$(git -C "$root" rev-parse --short HEAD 2>/dev/null) || commit=unknown
+    set -- -Dbench.commit="$commit" -cp "$classes:$node/app/*:$node/lib/main/*:$node/lib/boot/*" "$@"
+    bench_java "$@"
+}
+
+# The first word after the class path chooses between the parts of the benchmark and JMH.
+bench_java() {
+    local settings=("$1" "$2" "$3")
+    shift 3
+    if [ "${1:-}" = jmh ]; then
+        shift
+        set -- org.openjdk.jmh.Main "$@"
+    else
+        set -- dev.rensa.bench.Bench "$home/bench" "$@"
+    fi
+    (cd "$root" && "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+        -Djava.util.logging.manager=org.jboss.logmanager.LogManager "${settings[@]}" "$@")
+}

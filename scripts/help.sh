@@ -1,0 +1,124 @@
+# The answers to ./rensa COMMAND --help, for the commands that the scripts carry out.
+
+help_command() {
+    case $1 in
+        up | test | node | images | environment) "help_$1" ;;
+        bench) bench_help ;;
+        help | -h | --help) usage ;;
+        demo) help_short demo "Plays a payment, a crash, a recovery and, with validators, a café on the running network. It checks each step." ;;
+        status) help_short status "Shows all processes, their addresses, and whether the nodes agree." ;;
+        logs) help_short 'logs [NAME…] [-f]' "Shows the last lines of all logs, or of some (node-1, wallet, explorer). -f follows them." ;;
+        kill) help_short 'kill NAME' "Kills a process, such as node-1 or wallet, without warning (SIGKILL). ./rensa start NAME starts it again." ;;
+        start) help_short 'start NAME' "Starts a process that is down, such as node-1 or wallet, and waits until it is healthy." ;;
+        down) help_short down "Stops everything and keeps the data. ./rensa up continues with it." ;;
+        reset) help_short 'reset [--yes]' "Stops everything, and deletes the chain, the wallets and the logs. It asks first." ;;
+        backup) help_short 'backup FOLDER [--from URL]' "Adds the new final blocks of a running node (default node-1) to a backup." \
+            "./rensa verify FOLDER [--genesis FILE] checks a backup completely, without a node. See docs/backup.md." ;;
+        restore) help_short 'restore FOLDER' "Restores the ledger from a backup, after all nodes have lost their chains. See docs/backup.md." ;;
+        install) help_short install "Installs the Java library and its JUnit extension for your own Maven projects. See docs/client.md." ;;
+        native) help_short 'native [node] [wallet] [explorer]' "Builds native programs, with GRAALVM_HOME or in a container." ;;
+        kind) help_short kind "Creates a cluster with kind, installs the chart and makes a test payment." ;;
+        publish) help_short "publish REGISTRY $PUBLISH_OPTIONS" "Pushes the images, and the chart with their digests." \
+            "--plain-http is for a registry without TLS. ./rensa images --help explains the other options." ;;
+        release) help_short "release VERSION REGISTRY $PUBLISH_OPTIONS" \
+            "Sets the version, commits, publishes and tags it, and starts the next one. It asks first, and takes the options of publish." ;;
+        fuzz) help_short 'fuzz [TARGET] [--minutes N]' "Tests the decoders with random input (Jazzer), by default for 10 minutes each." ;;
+        chart) help_short 'chart [--to FOLDER]' "Generates the chart's README and k8s/base from helm/rensa, in the checkout or below FOLDER." ;;
+        jdk) help_short jdk "Shows which JDK is used, and where it was found." ;;
+        *) fail "There is no command '$1'. ./rensa help lists them." ;;
+    esac
+}
+
+# Takes the form of the command, then lines.
+help_short() {
+    printf 'Usage: ./rensa %s\n\n' "$1"
+    shift
+    printf '%s\n' "$@"
+}
+
+help_up() {
+    cat <<'TEXT'
+Usage: ./rensa up [options]
+
+Starts nodes, a wallet and an explorer. It builds first if the sources have changed. The options are remembered until reset.
+
+  --quorum N                  a network in which N validators (1 to 9) make blocks final by votes, instead of mining.
+                              Further nodes only follow them. The smallest network is --quorum 1 --nodes 1
+  --nodes N                   number of nodes, 1 to 9 (default 3); you can add nodes to a running network
+  --rules N                   with --quorum: 2 has assets (default); 1 lets nodes of older releases join
+  --genesis FILE              a network of your own, created with ./rensa genesis
+  --node-port PORT            HTTP port of node-1; the next nodes use the following ports (default 8081)
+  --peer-port PORT            peer port of node-1 (default 7401)
+  --management-port PORT      port for health and metrics of node-1 (default 9001)
+  --wallet-port PORT          HTTP port of the wallet (default 8090)
+  --explorer-port PORT        HTTP port of the explorer (default 8070)
+  --port-offset N             adds N to every default port
+  --lab, --no-lab             whether connections between nodes can be disturbed on purpose
+                              (default yes; with --genesis no)
+  --no-build                  start the existing build, even if the sources are newer
+TEXT
+}
+
+help_test() {
+    cat <<'TEXT'
+Usage: ./rensa test [WHAT] [options]
+
+  (nothing)                   the tests that need only a JDK, in less than ten minutes
+  all                         also the static checks, PostgreSQL, the browser, other releases of Java, more processes and seeds
+  rest                        only these additions
+  checks                      only the static checks
+  CLASS[#METHOD]              one class or one test
+  cluster                     the chart, on the cluster that KUBECONFIG names; see CONTRIBUTING.md
+  native                      build the native programs, and play the demo and other stories on them
+
+Options; all others go to Maven:
+  --seed N                    the seed of all random tests (default a new one)
+  --strict                    a skipped test fails the run
+  --yes                       install missing programs without asking
+TEXT
+}
+
+help_node() {
+    cat <<'TEXT'
+Usage: ./rensa node COMMAND NAME …
+
+Works on the data of a stopped node, such as node-1.
+
+  verify NAME [--signatures]  check its whole store; --signatures also checks every signature
+  export NAME FILE            write its chain to a new file
+  import NAME FILE            add the blocks of such a file
+  backup NAME FOLDER          add its final blocks to a backup
+TEXT
+}
+
+help_images() {
+    cat <<'TEXT'
+Usage: ./rensa images [options] [node] [wallet] [explorer]
+
+Builds container images with docker or podman.
+
+  --own-base                  use this machine's JDK and libraries as their base, which needs no registry
+  --aot                       add a cache that halves the start time
+  --native                    build images of native programs
+  -DSETTING=VALUE             goes to Maven
+TEXT
+}
+
+help_environment() {
+    cat <<'TEXT'
+Environment variables of ./rensa:
+
+  RENSA_HOME                  folder for data, logs and a downloaded JDK (default .rensa). Networks of different folders never
+                              connect; give each its own ports
+  RENSA_WALLET_URL            another wallet service than that of ./rensa up; RENSA_API_KEY holds its key
+  RENSA_NODE_URL              another node for validators and clock; RENSA_ADMIN_KEY holds its admin key
+  https_proxy, http_proxy     a proxy for these two, except for the hosts of no_proxy
+  SSL_CERT_FILE               a PEM file with a private certificate authority for these two
+  RENSA_JDK_SEARCH            folders that contain JDKs, separated by colons, instead of the usual ones
+  RENSA_JDK_URL               address of a JDK archive (.tar.gz) instead of Temurin's; its SHA-256 must be at the same address
+                              with .sha256.txt appended
+  RENSA_PACKAGING             native runs the programs of ./rensa native in up, start and bench
+  RENSA_TAG                   tag of the images, instead of the chart's version
+  RENSA_CHROMIUM              browser for the tests of the pages, instead of the usual places
+TEXT
+}
