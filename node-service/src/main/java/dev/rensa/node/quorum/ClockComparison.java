@@ -34,10 +34,12 @@ record ClockComparison(OptionalLong aheadMillis) {
         return aheadMillis.isPresent() && !isWrong();
     }
 
-    /** What a wrong clock means for a validator, as readable text. Rules 1 tolerate far more. */
+    /** What a wrong clock means for a validator, as readable text. Rules 1 refuse only blocks far ahead. */
     Optional<String> problem(BlockHeader head) {
         long ahead = aheadMillis.orElse(0);
-        return isWrong() && head.version() >= RulesVersion.ASSETS
+        boolean isRefusing =
+                head.version() >= RulesVersion.ASSETS ? isWrong() : ahead > ProposalRules.MAX_FUTURE_MILLIS;
+        return isRefusing
                 ? Optional.of("This validator's clock is " + Math.abs(ahead / 1_000) + " s "
                         + (ahead < 0 ? "ahead of" : "behind")
                         + " those of most connected validators, so it votes for no new block of theirs. Check all"

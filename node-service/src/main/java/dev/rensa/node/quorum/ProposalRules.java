@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 final class ProposalRules {
 
     /** Under rules 1, how far a block may be ahead of a validator's clock: clocks of a cluster may differ by minutes. */
-    private static final long MAX_FUTURE_MILLIS = 600_000;
+    static final long MAX_FUTURE_MILLIS = 600_000;
 
     private static final long ROOT_POLL_MILLIS = 5;
 

@@ -184,10 +184,10 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 validator.slots().current(),
                 RulesStatus.outdated(chain)
                         .or(restores::problem)
-                        .or(() -> stall)
                         .or(() -> validator.isActive()
                                 ? clocks.problem(chain.head().header())
-                                : Optional.empty()));
+                                : Optional.empty())
+                        .or(() -> stall));
     }
 
     private void step() {
