@@ -99,7 +99,7 @@ public class HoldingResource {
 
     private AssetViews.HoldingList holdings(Account account, @Nullable AssetId only) {
         LotsView all = assets.lots(account.key(), only);
-        HeldAssets held = HeldAssets.of(
+        AssetHoldings held = AssetHoldings.of(
                 all,
                 () -> only == null ? preferred(account) : List.of(only),
                 asset -> assets.lots(account.key(), asset));
@@ -115,7 +115,7 @@ public class HoldingResource {
     /** The assets that the wallet has chosen itself. */
     private List<AssetId> preferred(Account account) {
         return Stream.concat(
-                        used.of(nodes.requireNetwork().hash(), account.wallet(), HeldAssets.MAX_ASSETS).stream(),
+                        used.of(nodes.requireNetwork().hash(), account.wallet(), AssetHoldings.MAX_ASSETS).stream(),
                         rules.policy(account.wallet().value()).stream()
                                 .flatMap(policy -> policy.assets().keySet().stream()))
                 .toList();

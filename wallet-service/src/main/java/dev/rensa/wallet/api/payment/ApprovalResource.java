@@ -40,7 +40,7 @@ public class ApprovalResource {
     private final WalletLookup lookup;
     private final CoinReader coinReader;
     private final AssetLookup assets;
-    private final AssetReader assetReader;
+    private final AssetRequestReader assetReader;
     private final ApprovalPresenter presenter;
     private final ApprovalBodies bodies;
     private final Caller caller;
@@ -50,7 +50,7 @@ public class ApprovalResource {
             WalletLookup lookup,
             CoinReader coinReader,
             AssetLookup assets,
-            AssetReader assetReader,
+            AssetRequestReader assetReader,
             ApprovalPresenter presenter,
             ApprovalBodies bodies,
             Caller caller) {

@@ -36,7 +36,7 @@ public class OperationResource {
 
     private final TransferSubmitter transfers;
     private final WalletLookup lookup;
-    private final AssetReader reader;
+    private final AssetRequestReader reader;
     private final ApprovalBodies approvalBodies;
     private final PaymentResponses responses;
     private final Caller caller;
@@ -44,7 +44,7 @@ public class OperationResource {
     OperationResource(
             TransferSubmitter transfers,
             WalletLookup lookup,
-            AssetReader reader,
+            AssetRequestReader reader,
             ApprovalBodies approvalBodies,
             PaymentResponses responses,
             Caller caller) {

@@ -64,7 +64,7 @@ public class PayoutResource {
     private final PayoutSubmitter payouts;
     private final WalletLookup lookup;
     private final CoinReader reader;
-    private final AssetReader assets;
+    private final AssetRequestReader assets;
     private final AssetLookup assetLookup;
     private final Nodes nodes;
     private final PayoutStore store;
@@ -75,7 +75,7 @@ public class PayoutResource {
             PayoutSubmitter payouts,
             WalletLookup lookup,
             CoinReader reader,
-            AssetReader assets,
+            AssetRequestReader assets,
             AssetLookup assetLookup,
             Nodes nodes,
             PayoutStore store,
@@ -154,7 +154,7 @@ public class PayoutResource {
             @NotNull byte[] body) {
         Wallet wallet = lookup.wallet(id);
         String charset = headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER);
-        Optional<AssetReader.PayoutTerms> terms = assets.terms(asset, kind, lastDay);
+        Optional<AssetRequestReader.PayoutTerms> terms = assets.terms(asset, kind, lastDay);
         return accept(
                 wallet,
                 key,
@@ -246,7 +246,7 @@ public class PayoutResource {
             Wallet wallet,
             String key,
             int account,
-            Optional<AssetReader.PayoutTerms> terms,
+            Optional<AssetRequestReader.PayoutTerms> terms,
             List<PayoutReader.Line> lines) {
         Payouts.Accepted accepted =
                 payouts.submit(terms.map(it -> assets.payout(wallet, account, it, lines, key, caller.actor()))

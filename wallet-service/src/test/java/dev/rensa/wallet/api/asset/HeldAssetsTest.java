@@ -19,7 +19,7 @@ class HeldAssetsTest {
     void shouldShowAPreferredAssetBehindMoreJunkThanOneAnswerHolds() {
         LotsView all = view(null, IntStream.range(0, 1_000).toArray());
 
-        HeldAssets held = HeldAssets.of(all, () -> List.of(id(5_000), POINT), _ -> all);
+        AssetHoldings held = AssetHoldings.of(all, () -> List.of(id(5_000), POINT), _ -> all);
 
         assertThat(held.views()).hasSize(100).containsKey(POINT).doesNotContainKey(id(5_000));
         assertThat(held.complete()).isFalse();
@@ -29,7 +29,7 @@ class HeldAssetsTest {
     void shouldReadEachAssetOfACutOffListAndShowNoneThatIsStillCutOff() {
         Map<AssetId, LotsView> each = Map.of(id(1), view("more", 1), id(2), view(null, 2, 2), POINT, view(null, 999));
 
-        HeldAssets held = HeldAssets.of(
+        AssetHoldings held = AssetHoldings.of(
                 view("more", 1, 2), () -> List.of(POINT), asset -> Objects.requireNonNull(each.get(asset)));
 
         assertThat(held.views()).isEqualTo(Map.of(id(2), view(null, 2, 2), POINT, view(null, 999)));

@@ -172,7 +172,7 @@ class ReleasedFormsTest {
     }
 
     private PayoutSubmitter.PreparedPayout payout(String key, String kind) {
-        AssetReader requests = requests();
+        AssetRequestReader requests = requests();
         List<PayoutReader.Line> lines = lines("'amount':3,'memo':'a'", "'quantity':'2'");
         return requests.payout(wallet, 0, requests.terms("POINT", kind, null).orElseThrow(), lines, key, ACTOR);
     }
@@ -224,13 +224,13 @@ class ReleasedFormsTest {
                 nodes, new CoinPreparer(nodes, new AccountViews(nodes, clock), new Fees(nodes, clock), deadlines()));
     }
 
-    private AssetReader requests() {
+    private AssetRequestReader requests() {
         Nodes nodes = bench.nodes();
         Assets assets = new Assets(nodes);
         ValidityStore validities = new JdbcValidityStore(bench.database());
         AssetPreparer preparer = new AssetPreparer(
                 nodes, new AccountViews(nodes, clock), assets, validities, new Fees(nodes, clock), deadlines());
-        return new AssetReader(nodes, new AssetLookup(assets), preparer);
+        return new AssetRequestReader(nodes, new AssetLookup(assets), preparer);
     }
 
     private Deadlines deadlines() {

@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads requests and payouts of assets, and passes their drafts to {@link AssetPreparer}. Thread-safe. */
 @Singleton
-final class AssetReader {
+final class AssetRequestReader {
 
     private final Nodes nodes;
     private final AssetLookup lookup;
     private final AssetPreparer preparer;
 
-    AssetReader(Nodes nodes, AssetLookup lookup, AssetPreparer preparer) {
+    AssetRequestReader(Nodes nodes, AssetLookup lookup, AssetPreparer preparer) {
         this.nodes = nodes;
         this.lookup = lookup;
         this.preparer = preparer;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param views for each asset, a view that has all its lots and its standing
  * @param complete whether the account has no other assets
  */
-record HeldAssets(Map<AssetId, LotsView> views, boolean complete) {
+record AssetHoldings(Map<AssetId, LotsView> views, boolean complete) {
 
     /** Strangers can issue any number of assets to an account, and each needs its definition. */
     static final int MAX_ASSETS = 100;
@@ -31,7 +31,7 @@ record HeldAssets(Map<AssetId, LotsView> views, boolean complete) {
      * @param preferred the assets that come first if not all can be shown
      * @param read reads the entries of one asset
      */
-    static HeldAssets of(LotsView all, Supplier<List<AssetId>> preferred, Function<AssetId, LotsView> read) {
+    static AssetHoldings of(LotsView all, Supplier<List<AssetId>> preferred, Function<AssetId, LotsView> read) {
         Set<AssetId> seen = assetsIn(all);
         boolean isWhole = all.next() == null;
         boolean complete = isWhole && seen.size() <= MAX_ASSETS;
@@ -47,7 +47,7 @@ record HeldAssets(Map<AssetId, LotsView> views, boolean complete) {
                 break;
             }
         }
-        return new HeldAssets(views, complete);
+        return new AssetHoldings(views, complete);
     }
 
     private static Set<AssetId> assetsIn(LotsView view) {
