@@ -59,7 +59,7 @@ class OutputTest {
         CliRun run = CliRun.of(line, environment, "", FULL_DISK);
 
         assertThat(run.err()).contains("its output could not be written");
-        assertThat(run.status()).isEqualTo(6);
+        assertThat(run.status()).isEqualTo(7);
     }
 
     @Test
@@ -78,7 +78,7 @@ class OutputTest {
 
         assertThat(first.err()).contains("rensa_once");
         assertThat(further.err()).contains("key revoke k1").doesNotContain("rensa_once");
-        assertThat(first.status()).isEqualTo(6).isEqualTo(further.status());
+        assertThat(first.status()).isEqualTo(7).isEqualTo(further.status());
     }
 
     @ParameterizedTest

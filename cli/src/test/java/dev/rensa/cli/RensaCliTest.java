@@ -205,6 +205,11 @@ class RensaCliTest {
         wallet.on("GET /transfers?asset=all&from=2027-01-01&zone=UTC&time=block", "{'transfers':[" + sent + "]}");
 
         assertThat(run("history --from 2027-01-01 --zone UTC").out()).contains("2027-01-15 12:00");
+
+        // A wallet of 0.3.
+        wallet.on("GET /transfers?asset=all&from=2027-01-02&zone=UTC&time=block", 400, "{'code':'malformed-request'}")
+                .on("GET /transfers?asset=all&from=2027-01-02&zone=UTC", "{'transfers':[" + sent + "]}");
+        assertThat(run("history --from 2027-01-02 --zone UTC").out()).contains("2027-01-15 12:00");
     }
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 public final class ContactBook {
 
     /** Proxies decode paths, and characters such as {@code /} and {@code ;} then lead to another name. */
-    private static final Pattern SAFE_IN_PATH = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} _-]*");
+    private static final Pattern UNSAFE_IN_PATH = Pattern.compile("[/;\\\\%?#]|^\\.*$");
 
     private final WalletCalls calls;
 
@@ -56,8 +56,8 @@ public final class ContactBook {
 
     /** Wallets before release 0.4 know only the path. */
     private static HttpCall call(String method, String name) {
-        return SAFE_IN_PATH.matcher(name).matches()
-                ? HttpCall.of(method, "contacts", name)
-                : HttpCall.of(method, "contacts").query("name", name);
+        return UNSAFE_IN_PATH.matcher(name).find()
+                ? HttpCall.of(method, "contacts").query("name", name)
+                : HttpCall.of(method, "contacts", name);
     }
 }

@@ -78,12 +78,12 @@ class SendingTest {
 
         rensa.contacts().saveDistinct("Mori;Osaka", "a", "");
         rensa.contacts().delete("A/B");
-        rensa.contacts().save("Mori 2", "a", "");
+        rensa.contacts().save("Mori Inc.", "a", "");
 
         assertThat(wallet.requests)
                 .extracting(ScriptedWallet.Request::line)
                 .containsExactly(
-                        "PUT /contacts?name=Mori%3BOsaka", "DELETE /contacts?name=A%2FB", "PUT /contacts/Mori%202");
+                        "PUT /contacts?name=Mori%3BOsaka", "DELETE /contacts?name=A%2FB", "PUT /contacts/Mori%20Inc.");
         assertThat(wallet.header("Prefer")).startsWith("handling=strict, names=distinct", "handling=strict");
     }
 

@@ -4,6 +4,7 @@ import dev.rensa.cli.session.PeriodOptions;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
@@ -11,6 +12,7 @@ import dev.rensa.client.view.Received;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,10 +50,11 @@ public final class HistoryCommand {
         ZoneId zone = chosenZone == null ? ZoneId.systemDefault() : chosenZone;
         RensaWallet wallet = name == null ? null : session.names().wallet(name);
         Where where = period.limit(filters.where(session), session.today(zone), zone);
-        Where ofSent = period.isGiven() ? where.with("time", "block") : where;
+        Function<Where, List<Payment>> read = what ->
+                listing.take((wallet == null ? session.rensa().payments().sent(what) : wallet.sent(what)).all());
         List<Payment> sent = filters.state == PaymentState.ORPHANED
                 ? List.of()
-                : listing.take((wallet == null ? session.rensa().payments().sent(ofSent) : wallet.sent(ofSent)).all());
+                : period.isGiven() ? byBlockTime(where, read) : read.apply(where);
         List<Received> received = wallet != null && filters.permitReceived()
                 ? listing.take(wallet.received(where).all())
                 : List.of();
@@ -62,6 +65,15 @@ public final class HistoryCommand {
             lines.forEach(line -> line.addTo(table, zone, withIds, session));
         }
         listing.show("payments", lines.stream().map(HistoryLine::json).toList(), table, session.terminal());
+    }
+
+    /** Wallets before release 0.4 refuse the parameter, and select by the time of the request. */
+    private static List<Payment> byBlockTime(Where where, Function<Where, List<Payment>> read) {
+        try {
+            return read.apply(where.with("time", "block"));
+        } catch (RefusalException e) {
+            return read.apply(where);
+        }
     }
 
     /** All conditions must hold. */

@@ -74,7 +74,7 @@ public final class KeyCommands {
                 ? "Remove it with " + terminal.command("key revoke " + key.id()) + ", and create another one."
                 : "No other key opens this wallet, so save it from here: "
                         + key.secret().orElseThrow();
-        return new CommandFailure(ExitStatus.PARTIAL, Terminal.OUTPUT_LOST, what + next);
+        return new CommandFailure(ExitStatus.OUTPUT_LOST, Terminal.OUTPUT_LOST, what + next);
     }
 
     @Command(name = "list", description = "List the keys, without their secrets.", footer = "key list")

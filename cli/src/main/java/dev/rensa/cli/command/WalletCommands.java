@@ -130,7 +130,7 @@ public final class WalletCommands {
             UserFiles.write(file, (words + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (CommandFailure e) {
             throw new CommandFailure(
-                    ExitStatus.PARTIAL,
+                    ExitStatus.OUTPUT_LOST,
                     Terminal.OUTPUT_LOST,
                     "The wallet was created, but its words are lost. " + e.getMessage()
                             + " Create another wallet if you need words.");

@@ -75,6 +75,10 @@ final class TlsTrust {
                 return named;
             }
         }
+        if (System.getProperty("javax.net.ssl.trustStore") != null) {
+            // The user has chosen the authorities.
+            return List.of();
+        }
         return SYSTEM_BUNDLES.stream()
                 .map(Path::of)
                 .filter(Files::isReadable)

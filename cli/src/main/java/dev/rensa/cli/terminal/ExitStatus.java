@@ -9,6 +9,7 @@ public enum ExitStatus {
     OPEN(4, "it may still be carried out; repeat it with the same --idempotency-key"),
     APPROVAL(5, "it waits for a second person"),
     PARTIAL(6, "only a part was carried out"),
+    OUTPUT_LOST(7, "done, but the output could not be written"),
     /** Like EX_SOFTWARE of sysexits.h. */
     INTERNAL(70, "a fault of this program");
 

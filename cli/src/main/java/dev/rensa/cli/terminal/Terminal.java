@@ -172,7 +172,7 @@ public final class Terminal {
     public void requireWritten() {
         if (hasLostOutput()) {
             throw new CommandFailure(
-                            ExitStatus.PARTIAL,
+                            ExitStatus.OUTPUT_LOST,
                             OUTPUT_LOST,
                             "The command was carried out, but its output could not be written. The disk may be full."
                                     + " Repeat it only if it changes nothing.")
