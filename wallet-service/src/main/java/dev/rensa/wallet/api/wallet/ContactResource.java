@@ -27,6 +27,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.lang.annotation.Retention;
@@ -93,7 +94,7 @@ public class ContactResource {
     public WalletViews.ContactView putContact(
             @PathParam("name") @DisplayName @ContactName String name,
             @NotNull @Valid WalletBodies.NewContact body,
-            HttpServerRequest request) {
+            @Context HttpServerRequest request) {
         requireWholeName(request);
         return putNamedContact(name, body, request);
     }
@@ -107,7 +108,7 @@ public class ContactResource {
     public WalletViews.ContactView putNamedContact(
             @QueryParam("name") @NotNull @DisplayName @ContactName String name,
             @NotNull @Valid WalletBodies.NewContact body,
-            HttpServerRequest request) {
+            @Context HttpServerRequest request) {
         String label = name.strip();
         PublicKey key = RequestReader.address(body.address(), "address", presenter.prefix());
         String note = Objects.requireNonNullElse(body.note(), "");
@@ -139,7 +140,7 @@ public class ContactResource {
     @Operation(summary = "Removes an entry of the address book")
     @APIResponse(responseCode = "204", description = "The contact was removed")
     @APIResponse(responseCode = "404", description = "unknown-contact")
-    public Response deleteContact(@PathParam("name") @ContactName String name, HttpServerRequest request) {
+    public Response deleteContact(@PathParam("name") @ContactName String name, @Context HttpServerRequest request) {
         requireWholeName(request);
         return deleteNamedContact(name);
     }
