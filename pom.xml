@@ -36,8 +36,12 @@
         <!-- The date that files in archives bear, so that the same sources give the same archives and images. -->
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-        <!-- The newest platform of which every extension that we use resolves; see docs/architecture.md. -->
-        <quarkus.version>3.31.1</quarkus.version>
+        <!-- The line with long-term support. -->
+        <quarkus.version>3.33.2</quarkus.version>
+        <!-- Security patches of the versions that Quarkus names. Remove each one when Quarkus has caught up. -->
+        <jackson.version>2.21.9</jackson.version>
+        <netty.version>4.1.141.Final</netty.version>
+        <pgjdbc.version>42.7.15</pgjdbc.version>
         <quarkus-jdbc-sqlite.version>3.0.11</quarkus-jdbc-sqlite.version>
 
         <archunit.version>1.5.0</archunit.version>
@@ -291,9 +295,29 @@
                 <artifactId>jazzer</artifactId>
                 <version>${jazzer.version}</version>
             </dependency>
-            <!-- Quarkus, Jackson, JUnit, REST Assured, JSpecify and the Jakarta APIs. -->
             <dependency>
-                <groupId>io.quarkus.platform</groupId>
+                <groupId>org.postgresql</groupId>
+                <artifactId>postgresql</artifactId>
+                <version>${pgjdbc.version}</version>
+            </dependency>
+            <!-- The first import that names a library decides its version, so these two stand before Quarkus. -->
+            <dependency>
+                <groupId>io.netty</groupId>
+                <artifactId>netty-bom</artifactId>
+                <version>${netty.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>com.fasterxml.jackson</groupId>
+                <artifactId>jackson-bom</artifactId>
+                <version>${jackson.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <!-- Quarkus, JUnit, REST Assured, JSpecify and the Jakarta APIs. -->
+            <dependency>
+                <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-bom</artifactId>
                 <version>${quarkus.version}</version>
                 <type>pom</type>
@@ -375,7 +399,7 @@
                     </executions>
                 </plugin>
                 <plugin>
-                    <groupId>io.quarkus.platform</groupId>
+                    <groupId>io.quarkus</groupId>
                     <artifactId>quarkus-maven-plugin</artifactId>
                     <version>${quarkus.version}</version>
                     <extensions>true</extensions>
@@ -441,7 +465,7 @@
                 <pluginManagement>
                     <plugins>
                         <plugin>
-                            <groupId>io.quarkus.platform</groupId>
+                            <groupId>io.quarkus</groupId>
                             <artifactId>quarkus-maven-plugin</artifactId>
                             <executions>
                                 <!-- Resolves the application's dependencies once, instead of at each start in a test. -->
@@ -589,7 +613,7 @@
                 <pluginManagement>
                     <plugins>
                         <plugin>
-                            <groupId>io.quarkus.platform</groupId>
+                            <groupId>io.quarkus</groupId>
                             <artifactId>quarkus-maven-plugin</artifactId>
                             <executions>
                                 <execution>

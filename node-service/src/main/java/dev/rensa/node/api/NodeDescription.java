@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.jspecify.annotations.Nullable;
 
 /** Adds to {@code /q/openapi} what holds throughout the node's API, and the rules that annotations cannot express. */
-@OpenApiFilter(OpenApiFilter.RunStage.BUILD)
+@OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public final class NodeDescription implements OASFilter {
     private static final Map<Integer, String> ERRORS = Map.of(
             400, "The request is invalid, for example `malformed-request` or `invalid-address`",

@@ -9,7 +9,7 @@ import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 import org.jboss.jandex.IndexView;
 
 /** Lets one annotation say what the scanner would need nested annotations for. */
-@OpenApiFilter(value = OpenApiFilter.RunStage.BUILD, priority = AnnotationFilter.BEFORE_OTHERS)
+@OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD, priority = AnnotationFilter.BEFORE_OTHERS)
 public final class AnnotationFilter implements OASFilter {
     static final int BEFORE_OTHERS = 100;
 

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * which of them may be null, the form of an event, and the problem document as the schema of every error. Records
  * declare this with {@link Nullable} and {@link JsonInclude}.
  */
-@OpenApiFilter(value = OpenApiFilter.RunStage.BUILD, priority = ContractFilter.AFTER_OTHERS)
+@OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD, priority = ContractFilter.AFTER_OTHERS)
 public final class ContractFilter implements OASFilter {
 
     /** Below the default of 1: the filters that describe parameters, fields and statuses come first. */

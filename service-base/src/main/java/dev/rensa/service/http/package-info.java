@@ -7,7 +7,7 @@
 /// **The resource methods are the only list of routes.** [Routes] reads their annotations, so a new path or query
 /// parameter needs no entry anywhere else.
 ///
-/// **The APIs speak only HTTP/1.1.** Their limits measure and close connections, which HTTP/2 would share between
+/// **The services speak only HTTP/1.1.** Their limits measure and close connections, which HTTP/2 would share between
 /// unrelated requests. A client that prefers HTTP/2 falls back by itself.
 @NullMarked
 package dev.rensa.service.http;

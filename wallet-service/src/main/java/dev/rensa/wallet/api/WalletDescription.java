@@ -26,7 +26,7 @@ import org.eclipse.microprofile.openapi.models.security.SecurityRequirement;
 import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
 
 /** Adds to {@code /q/openapi} what holds throughout the wallet's API, and the rules that annotations cannot express. */
-@OpenApiFilter(OpenApiFilter.RunStage.BUILD)
+@OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public final class WalletDescription implements OASFilter {
     /** No text has the character U+0000. */
     private static final String PLAIN = "^[^\\x00]*$";
