@@ -7,6 +7,7 @@ import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -56,7 +57,8 @@ final class AdmissionPlanner {
                         ? Optional.empty()
                         : AdmissionRules.checkReplacement(transaction, replaced.transaction()))
                 .or(() -> AdmissionRules.checkFunds(
-                        transaction, queue.account(), queue.reservedExcept(transaction.nonce())));
+                        transaction, queue.account(), queue.reservedExcept(transaction.nonce())))
+                .or(() -> AdmissionRules.checkQueuedFees(transaction, queue));
         return refusal.<AdmissionPlan>map(AdmissionPlan.Refuse::new)
                 .orElseGet(() -> planOperations(transaction, queue, replaced));
     }
@@ -92,13 +94,17 @@ final class AdmissionPlanner {
                 : planRoom(transaction, queue, replaced, outcome);
     }
 
-    /** The minimum fee for a transaction of this size while the mempool is full. */
-    long feeToEnter(int size) {
-        return index.size() == 0
-                ? rules.minimumFee().mon()
-                : Math.max(
-                        rules.minimumFee().mon(),
-                        FeeRate.feeAbove(index.lowest().feeRate(), size));
+    /** What the smallest pending transaction of a new sender must pay to be accepted. */
+    Amount entryFee() {
+        long pendingBytes = index.bytes() - index.queued().totalBytes();
+        boolean feesDecide = pendingBytes + CoinTransaction.MIN_BYTES > limits.maxBytes()
+                && index.large().totalBytes() == 0;
+        return feesDecide ? Amount.ofMon(feeToEnter(CoinTransaction.MIN_BYTES)) : rules.minimumFee();
+    }
+
+    /** The fee with which a transaction of this size outbids the cheapest pending one. */
+    private long feeToEnter(int size) {
+        return Math.max(rules.minimumFee().mon(), FeeRate.feeAbove(index.lowestPendingRate(), size));
     }
 
     Amount minimumFee() {
@@ -116,15 +122,12 @@ final class AdmissionPlanner {
                         : rejection);
     }
 
-    /**
-     * Plans evictions of cheaper transactions for the sender and size limits. A sender's highest nonce always goes
-     * first.
-     */
+    /** Plans the evictions that the limits and shares require. */
     private AdmissionPlan planRoom(
             Transaction transaction, SenderQueue queue, @Nullable PooledTransaction replaced, Outcome outcome) {
-        long freed = replaced == null ? 0 : replaced.transaction().size();
-        EvictionPlan eviction =
-                new EvictionPlan(transaction, replaced, index.bytes() - freed + transaction.size() - limits.maxBytes());
+        EvictionPlan eviction = new EvictionPlan(index, limits, transaction, queue);
+        boolean isPending = transaction.nonce() <= queue.pendingEnd();
+
         boolean senderFull = replaced == null && queue.size() >= limits.maxPerSender();
         PooledTransaction tooFar = senderFull ? queue.last() : null;
         if (tooFar != null) {
@@ -133,19 +136,28 @@ final class AdmissionPlanner {
             }
             eviction.add(tooFar);
         }
+        if (!isPending && !eviction.fitsQueueOfSender()) {
+            return new AdmissionPlan.Refuse(rules.queueOfSenderFull(queue.pendingEnd()));
+        }
         if (index.freeShare().isFree(transaction)) {
-            boolean isPending = transaction.nonce() <= queue.pendingEnd();
             Optional<List<PooledTransaction>> others = index.freeShare().makeRoom(transaction, isPending, replaced);
             if (others.isEmpty()) {
                 return new AdmissionPlan.Refuse(rules.freeShareFull());
             }
-            others.get().stream().filter(victim -> victim != tooFar).forEach(eviction::add);
+            others.get().forEach(eviction::add);
         }
-        Optional<List<PooledTransaction>> victims =
-                eviction.complete(index.byFee().descendingMap().values());
-        return victims.isEmpty()
-                ? new AdmissionPlan.Refuse(rules.full(feeToEnter(transaction.size())))
-                : new AdmissionPlan.Take(queue, replaced, victims.get(), tooFar, outcome);
+        if (!isPending && !eviction.fitsQueue()) {
+            return new AdmissionPlan.Refuse(rules.queueFull(queue.pendingEnd()));
+        }
+        if (isPending && !eviction.fitsWithoutFee()) {
+            if (eviction.exceedsFairShare()) {
+                return new AdmissionPlan.Refuse(rules.fairShareUsed());
+            }
+            if (!eviction.fitsByFee()) {
+                return new AdmissionPlan.Refuse(rules.full(feeToEnter(transaction.size())));
+            }
+        }
+        return new AdmissionPlan.Take(queue, replaced, eviction.victims(), tooFar, outcome);
     }
 
     private static Rejection alreadyKnown(Transaction transaction) {

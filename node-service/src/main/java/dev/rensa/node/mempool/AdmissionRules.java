@@ -128,6 +128,22 @@ final class AdmissionRules {
                         + reserved.debits().mon() + " that pending transactions spend");
     }
 
+    /**
+     * The coins that the pending transactions leave cover the fees of all queued ones. An offer that would be pending is
+     * exempt, so that a sender can always fill its gap.
+     */
+    static Optional<Rejection> checkQueuedFees(Transaction transaction, SenderQueue queue) {
+        long others = queue.queuedFeesExcept(transaction.nonce());
+        Amount available = queue.view().pendingBalance();
+        if (transaction.nonce() <= queue.pendingEnd() || transaction.fee().mon() <= available.mon() - others) {
+            return Optional.empty();
+        }
+        return reject(
+                RejectionReason.INSUFFICIENT_FUNDS,
+                "the fee is " + transaction.fee() + ", and the sender's other queued transactions offer " + others
+                        + " mon, but only " + available + " are available");
+    }
+
     /** A replacement must pay 10% more, and at least 1 mon more, so that replacing is not free. */
     static Optional<Rejection> checkReplacement(Transaction offered, Transaction present) {
         long fee = present.fee().mon();
@@ -155,6 +171,28 @@ final class AdmissionRules {
                 "the mempool is full: rensa.mempool.max-bytes is " + limits.maxBytes()
                         + ". A transaction of this size needs a fee of at least " + neededFee
                         + " mon; GET /fees shows current fees");
+    }
+
+    Rejection queueOfSenderFull(long missingNonce) {
+        return new Rejection(
+                RejectionReason.SENDER_LIMIT,
+                "the queued transactions of one sender may have " + limits.maxQueuedBytesPerSender()
+                        + " bytes, a sixteenth of rensa.mempool.max-bytes. Send it again once nonce " + missingNonce
+                        + " is pending");
+    }
+
+    Rejection queueFull(long missingNonce) {
+        return new Rejection(
+                RejectionReason.MEMPOOL_FULL,
+                "the mempool has no room for more queued transactions: rensa.mempool.max-bytes is " + limits.maxBytes()
+                        + ", and they get at most an eighth. Send it again once nonce " + missingNonce + " is pending");
+    }
+
+    Rejection fairShareUsed() {
+        return new Rejection(
+                RejectionReason.MEMPOOL_FULL,
+                "the mempool is full, and this sender has its share of it: rensa.mempool.max-bytes is "
+                        + limits.maxBytes() + ". Send it again once some of this sender's transactions are mined");
     }
 
     Rejection freeShareFull() {

@@ -1,7 +1,6 @@
 package dev.rensa.node.mempool;
 
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
@@ -73,11 +72,18 @@ final class Departures {
                         + limits.maxPerSender() + ". Send it again once some of this sender's transactions are mined");
     }
 
+    Rejection beyondQueuedShare() {
+        return new Rejection(
+                RejectionReason.MEMPOOL_FULL,
+                "it could no longer be mined, and queued transactions get only a small share of rensa.mempool.max-bytes. "
+                        + "Send it again once the sender's earlier nonces are pending");
+    }
+
     /** The reason of a transaction that made room for another one. */
     Rejection displaced(Transaction victim, Transaction by) {
         return new Rejection(
                 RejectionReason.MEMPOOL_FULL,
-                (FeeRate.of(victim) >= FeeRate.of(by) && by instanceof AssetTransaction
+                (FeeRate.of(victim) >= FeeRate.of(by)
                                 ? "it was evicted to make room for others"
                                 : "it was evicted for transactions with higher fees")
                         + ": rensa.mempool.max-bytes is " + limits.maxBytes()

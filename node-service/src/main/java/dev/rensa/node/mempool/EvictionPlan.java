@@ -1,74 +1,164 @@
 package dev.rensa.node.mempool;
 
+import dev.rensa.node.mempool.PoolIndex.Ranking.Rank;
 import dev.rensa.protocol.transaction.Transaction;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Set;
 
 /**
- * The transactions that an offer would evict. The plan is computed first, so a rejected offer changes nothing. The
- * sender of the cheapest transaction loses its highest nonces first, regardless of their fees, because they cannot be
- * mined before the cheap one. The largest transaction evicts about 300 of the smallest.
+ * The transactions that an offer would evict. The plan is computed first, so a rejected offer changes nothing. A sender
+ * loses its highest nonces first, regardless of their fees, because they cannot be mined before the lower ones. The
+ * largest transaction evicts about 300 of the smallest.
  */
 final class EvictionPlan {
 
+    private final PoolIndex index;
+    private final MempoolLimits limits;
     private final Transaction offered;
-    private final @Nullable PooledTransaction replaced;
-    private final List<PooledTransaction> victims = new ArrayList<>();
-    private long excessBytes;
+    private final SenderQueue own;
 
-    /**
-     * Starts a plan.
-     *
-     * @param replaced leaves anyway, being replaced by the offer
-     * @param excessBytes what the mempool would hold beyond its limit with the offer and without the replaced one
-     */
-    EvictionPlan(Transaction offered, @Nullable PooledTransaction replaced, long excessBytes) {
+    private final Set<PooledTransaction> victims = new LinkedHashSet<>();
+
+    /** By how much the plan changes the bytes of each sender, and of all. */
+    private final Map<SenderQueue, Long> growthBySender = new HashMap<>();
+
+    private long growth;
+
+    /** Starts a plan for an offer, whose sender has the queue {@code own}. */
+    EvictionPlan(PoolIndex index, MempoolLimits limits, Transaction offered, SenderQueue own) {
+        this.index = index;
+        this.limits = limits;
         this.offered = offered;
-        this.replaced = replaced;
-        this.excessBytes = excessBytes;
+        this.own = own;
+        PooledTransaction replaced = own.get(offered.nonce());
+        grow(
+                own,
+                offered.size() - (replaced == null ? 0 : replaced.transaction().size()));
     }
 
-    /** Counts a transaction that is evicted for another reason. */
+    List<PooledTransaction> victims() {
+        return List.copyOf(victims);
+    }
+
     void add(PooledTransaction victim) {
-        victims.add(victim);
-        excessBytes -= victim.transaction().size();
+        if (victims.add(victim)) {
+            grow(victim.queue(), -victim.transaction().size());
+        }
     }
 
-    /**
-     * Finds enough transactions to evict.
-     *
-     * @param lowestFeeFirst all that wait
-     * @return empty if the offer pays too little, or depends on a transaction that would be evicted
-     */
-    Optional<List<PooledTransaction>> complete(Iterable<PooledTransaction> lowestFeeFirst) {
-        for (PooledTransaction lowest : lowestFeeFirst) {
-            if (excessBytes <= 0) {
+    /** Keeps a queued offer within the share of its sender, at the cost of its later nonces. False if it cannot. */
+    boolean fitsQueueOfSender() {
+        takeLaterNonces(queuedBytes(own) - limits.maxQueuedBytesPerSender());
+        return queuedBytes(own) <= limits.maxQueuedBytesPerSender();
+    }
+
+    /** Makes room for a queued offer, at the cost of senders with more queued bytes. False if it cannot. */
+    boolean fitsQueue() {
+        for (Rank other : index.queued().largestFirst()) {
+            if (queuedExcess() <= 0 || other.bytes() <= queuedBytes(own)) {
                 break;
             }
-            if (!victims.contains(lowest) && (FeeRate.of(offered) <= lowest.feeRate() || !addFromTheEnd(lowest))) {
-                return Optional.empty();
-            }
+            takeQueued(other.queue(), Math.min(queuedExcess(), queuedBytes(other.queue()) - queuedBytes(own)));
         }
-        return excessBytes > 0 ? Optional.empty() : Optional.of(victims);
+        takeLaterNonces(queuedExcess());
+        return queuedExcess() <= 0;
     }
 
-    /** Takes from the sender's highest nonce down to {@code lowest}, until there is room. */
-    private boolean addFromTheEnd(PooledTransaction lowest) {
-        SenderQueue queue = lowest.queue();
-        PooledTransaction victim = queue.last();
-        while (victim != null && victim.nonce() >= lowest.nonce() && excessBytes > 0) {
-            boolean dependsOnIt =
-                    victim.transaction().sender().equals(offered.sender()) && victim.nonce() < offered.nonce();
-            if (dependsOnIt || victim == replaced) {
-                return false;
+    /**
+     * Makes room for a pending offer, whatever it pays: first at the cost of queued transactions, then of senders that
+     * have more than a fair share and more than its own sender. False if that is not enough.
+     */
+    boolean fitsWithoutFee() {
+        for (Rank any : index.queued().largestFirst()) {
+            if (excess() <= 0) {
+                break;
             }
-            if (!victims.contains(victim)) {
-                add(victim);
+            takeQueued(any.queue(), excess());
+        }
+        long kept = Math.max(bytes(own), MempoolLimits.FAIR_BYTES);
+        for (Rank other : index.large().largestFirst()) {
+            if (excess() <= 0 || other.bytes() <= kept) {
+                break;
             }
+            take(other.queue(), 0, Math.min(excess(), bytes(other.queue()) - kept));
+        }
+        if (exceedsFairShare()) {
+            takeLaterNonces(excess());
+        }
+        return excess() <= 0;
+    }
+
+    /** Whether the sender would have so much that its fee displaces nothing. */
+    boolean exceedsFairShare() {
+        return bytes(own) > MempoolLimits.FAIR_BYTES;
+    }
+
+    /**
+     * Makes the remaining room at the cost of the lowest fees.
+     *
+     * @return false if the offer pays too little, or depends on a transaction that would be evicted
+     */
+    boolean fitsByFee() {
+        for (PooledTransaction lowest : index.byFee().descendingMap().values()) {
+            if (excess() <= 0) {
+                break;
+            }
+            if (!victims.contains(lowest)) {
+                if (FeeRate.of(offered) <= lowest.feeRate()) {
+                    return false;
+                }
+                take(lowest.queue(), lowest.nonce(), excess());
+                if (!victims.contains(lowest)) {
+                    break;
+                }
+            }
+        }
+        return excess() <= 0;
+    }
+
+    private void takeLaterNonces(long wantedBytes) {
+        take(own, 0, wantedBytes);
+    }
+
+    private void takeQueued(SenderQueue queue, long wantedBytes) {
+        take(queue, queue.pendingEnd(), wantedBytes);
+    }
+
+    /** Takes from a sender's highest nonce down to the given one. What the offer depends on stays. */
+    private void take(SenderQueue queue, long lowestNonce, long wantedBytes) {
+        long goal = growth - wantedBytes;
+        PooledTransaction victim = wantedBytes <= 0 || queue.isEmpty() ? null : queue.last();
+        while (victim != null
+                && growth > goal
+                && victim.nonce() >= lowestNonce
+                && (queue != own || victim.nonce() > offered.nonce())) {
+            add(victim);
             victim = queue.before(victim.nonce());
         }
-        return true;
+    }
+
+    private void grow(SenderQueue queue, long bytes) {
+        growthBySender.merge(queue, bytes, Long::sum);
+        growth += bytes;
+    }
+
+    private long excess() {
+        return index.bytes() + growth - limits.maxBytes();
+    }
+
+    private long bytes(SenderQueue queue) {
+        return queue.bytes() + growthBySender.getOrDefault(queue, 0L);
+    }
+
+    /** The plan for a queued offer touches only queued transactions, so all its growth counts here. */
+    private long queuedExcess() {
+        return Math.max(excess(), index.queued().totalBytes() + growth - limits.maxQueuedBytes());
+    }
+
+    private long queuedBytes(SenderQueue queue) {
+        return queue.queuedBytes() + growthBySender.getOrDefault(queue, 0L);
     }
 }

@@ -7,8 +7,6 @@ import dev.rensa.node.chain.block.HeaderTemplate;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.execution.BlockContext;
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
@@ -88,7 +86,7 @@ public final class Mempool {
         if (index.find(transaction.id()) != null) {
             return new Admission.Known();
         }
-        beginStep(now);
+        nowMillis = now;
         AdmissionPlan plan = planner.plan(transaction, queueOf(transaction.sender()));
         Admission admission = switch (plan) {
             case AdmissionPlan.Refuse(Rejection rejection) -> new Admission.Refused(rejection);
@@ -131,7 +129,7 @@ public final class Mempool {
      * the mempool.
      */
     public void chainChanged(ChainChange change, long now) {
-        beginStep(now);
+        nowMillis = now;
         recentBlocks.follow(change);
         // A node that catches up has an empty mempool, so skip the lookup of each mined transaction.
         FollowedChange followed =
@@ -151,7 +149,7 @@ public final class Mempool {
 
     /** Checks every sender again after a snapshot has replaced all accounts. */
     public void baseInstalled(long now) {
-        beginStep(now);
+        nowMillis = now;
         follow(List.copyOf(senders.values()), FollowedChange.NONE);
         dropOutdated();
         finishStep();
@@ -160,7 +158,7 @@ public final class Mempool {
     /** Drops transactions that time has made invalid, and continues the checks of the last block. Call it regularly. */
     public void tick(long now) {
         if (!chain.isImporting()) {
-            beginStep(now);
+            nowMillis = now;
             dropOutdated();
             finishStep();
         }
@@ -176,7 +174,7 @@ public final class Mempool {
 
     /** Drops transactions that have waited longer than the limit. */
     public void expire(long now) {
-        beginStep(now);
+        nowMillis = now;
         for (PooledTransaction old : index.olderThan(now - limits.expiryMillis())) {
             evict(old, departures.waitedTooLong());
         }
@@ -194,18 +192,14 @@ public final class Mempool {
     }
 
     /**
-     * A valid sequence on top of the head: at each step the one with the highest fee per byte among those that are next
-     * for their senders. A transaction that cannot be applied is left out, with the later ones of its sender. It leaves
-     * the mempool if it also fails without the other senders' transactions.
+     * A valid sequence on top of the head, in the order of {@link Selection}. A transaction that cannot be applied is
+     * left out, with the later ones of its sender. It leaves the mempool if it also fails without the other senders'.
      *
      * @param maxBytes maximum number of bytes of all together
      */
     List<Transaction> select(int maxBytes, BlockContext block) {
         Selection selection = new Selection(chain.stateForWriter(), block, maxBytes);
-        // Taking turns costs more, so coin payments alone keep the order of rules 1.
-        List<Transaction> chosen = block.hasAssets() && projections.hasAssets()
-                ? selection.inTurns(senders.values())
-                : selection.byAge(index.byFee().values());
+        List<Transaction> chosen = selection.select(index.byFee().values(), senders.values(), projections.hasAssets());
         selection.failed().forEach(entry -> projections.confirm(entry, block).ifPresent(this::drop));
         finishStep();
         return chosen;
@@ -376,25 +370,23 @@ public final class Mempool {
         queue.settle(promoted::add);
         pendingCount += queue.view().pendingCount();
         projections.watch(queue);
-        index.freeShare().settled(queue);
+        index.settled(queue);
         if (queue.isEmpty()) {
             senders.remove(queue.sender());
         }
     }
 
-    private void beginStep(long now) {
-        nowMillis = now;
-    }
-
     private void finishStep() {
+        for (var last = index.queuedBeyond(limits); last != null; last = index.queuedBeyond(limits)) {
+            evict(last, departures.beyondQueuedShare());
+        }
         promoted.forEach(entry -> listener.promoted(entry.transaction()));
         promoted.clear();
         view = makeView();
     }
 
     private MempoolView makeView() {
-        boolean full = index.bytes() + CoinTransaction.MIN_BYTES > limits.maxBytes();
-        Amount minimum = full ? Amount.ofMon(planner.feeToEnter(CoinTransaction.MIN_BYTES)) : planner.minimumFee();
-        return new MempoolView(pendingCount, index.size() - pendingCount, index.bytes(), limits.maxBytes(), minimum);
+        int queued = index.size() - pendingCount;
+        return new MempoolView(pendingCount, queued, index.bytes(), limits.maxBytes(), planner.entryFee());
     }
 }

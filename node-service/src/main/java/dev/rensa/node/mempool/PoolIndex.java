@@ -5,11 +5,16 @@ import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -22,6 +27,41 @@ import org.jspecify.annotations.Nullable;
  */
 final class PoolIndex {
 
+    /** Senders in the order of a number of bytes. A sender with 0 bytes is not listed. */
+    static final class Ranking {
+
+        /** The sequence orders senders with equal bytes. */
+        record Rank(SenderQueue queue, long bytes, long sequence) {}
+
+        private final Map<SenderQueue, Rank> bySender = new HashMap<>();
+        private final NavigableSet<Rank> ranks =
+                new TreeSet<>(Comparator.comparingLong(Rank::bytes).reversed().thenComparingLong(Rank::sequence));
+        private long totalBytes;
+        private long nextSequence;
+
+        void set(SenderQueue queue, long bytes) {
+            Rank former = bySender.remove(queue);
+            if (former != null) {
+                ranks.remove(former);
+                totalBytes -= former.bytes();
+            }
+            if (bytes > 0) {
+                Rank rank = new Rank(queue, bytes, nextSequence++);
+                bySender.put(queue, rank);
+                ranks.add(rank);
+                totalBytes += bytes;
+            }
+        }
+
+        NavigableSet<Rank> largestFirst() {
+            return ranks;
+        }
+
+        long totalBytes() {
+            return totalBytes;
+        }
+    }
+
     private final ConcurrentMap<TransactionId, PooledTransaction> byId = new ConcurrentHashMap<>();
     private final ConcurrentSkipListMap<FeePosition, PooledTransaction> byFee = new ConcurrentSkipListMap<>();
     private final ConcurrentSkipListMap<Long, PooledTransaction> byAge = new ConcurrentSkipListMap<>();
@@ -32,6 +72,8 @@ final class PoolIndex {
     /** Only transactions with a time as their deadline. */
     private final SortedMap<Long, Set<PooledTransaction>> byLastMillis = new TreeMap<>();
 
+    private final Ranking queued = new Ranking();
+    private final Ranking large = new Ranking();
     private final FreeShare freeShare;
 
     private long bytes;
@@ -43,6 +85,35 @@ final class PoolIndex {
 
     FreeShare freeShare() {
         return freeShare;
+    }
+
+    /** The senders by their queued bytes. */
+    Ranking queued() {
+        return queued;
+    }
+
+    /** The senders that have more than a fair share, by all their bytes. */
+    Ranking large() {
+        return large;
+    }
+
+    /** Call it when a sender's transactions have changed, or which of them are pending. */
+    void settled(SenderQueue queue) {
+        queued.set(queue, queue.queuedBytes());
+        large.set(queue, queue.bytes() > MempoolLimits.FAIR_BYTES ? queue.bytes() : 0);
+        freeShare.settled(queue);
+    }
+
+    /** The next transaction to evict, if pending ones have become queued and exceed a share. */
+    @Nullable
+    PooledTransaction queuedBeyond(MempoolLimits limits) {
+        if (queued.totalBytes() <= limits.maxQueuedBytesPerSender()) {
+            return null;
+        }
+        SenderQueue largest = queued.largestFirst().first().queue();
+        return queued.totalBytes() > limits.maxQueuedBytes() || largest.queuedBytes() > limits.maxQueuedBytesPerSender()
+                ? largest.last()
+                : null;
     }
 
     @Nullable
@@ -73,9 +144,14 @@ final class PoolIndex {
         return changes;
     }
 
-    /** The one with the lowest fee; there must be one. */
-    PooledTransaction lowest() {
-        return byFee.lastEntry().getValue();
+    /** The lowest fee rate of a pending transaction; 0 if there is none. */
+    long lowestPendingRate() {
+        for (PooledTransaction entry : byFee.descendingMap().values()) {
+            if (entry.isPending()) {
+                return entry.feeRate();
+            }
+        }
+        return 0;
     }
 
     void add(PooledTransaction entry) {

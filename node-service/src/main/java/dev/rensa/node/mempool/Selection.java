@@ -9,15 +9,22 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the transactions of a block. Each step takes the highest-paying transaction that is next for its sender. It
  * applies that transaction to an overlay of the state, so the block is valid whatever the mempool assumed.
+ *
+ * <p>Fees decide only three quarters of a block. The rest goes to the senders with the fewest bytes in it. Otherwise a
+ * sender with a few coins could keep out all those who have none.
  */
 final class Selection {
 
@@ -69,11 +76,17 @@ final class Selection {
         }
     }
 
+    /** The order in the last quarter. It counts the offered bytes too, so that small payments go first. */
+    private static final Comparator<Turn> FEWEST_BYTES = Comparator.<Turn>comparingInt(
+                    turn -> turn.bytesTaken + turn.entry.transaction().size())
+            .thenComparing(Comparator.naturalOrder());
+
     private final StateOverlay state;
     private final BlockContext context;
-    private final List<Transaction> chosen = new ArrayList<>();
+    private final List<PooledTransaction> chosen = new ArrayList<>();
     private final List<PooledTransaction> failed = new ArrayList<>();
     private final CalendarLoad calendarLoad = new CalendarLoad();
+    private final int sharedBytes;
     private int roomBytes;
     private int roomWork = Workload.OF_A_BLOCK;
     private int failedWork;
@@ -83,6 +96,21 @@ final class Selection {
         this.state = new StateOverlay(head);
         this.context = context;
         this.roomBytes = maxBytes;
+        this.sharedBytes = maxBytes / 4;
+    }
+
+    /**
+     * Selects once.
+     *
+     * @param hasAssets whether any transaction of version 2 waits
+     */
+    List<Transaction> select(Iterable<PooledTransaction> byFee, Collection<SenderQueue> senders, boolean hasAssets) {
+        // Taking turns costs more, so coin payments alone keep the order of rules 1.
+        boolean isComplete = hasAssets && context.hasAssets() ? inTurns(senders) : byAge(byFee);
+        if (!isComplete) {
+            shareTheRest(senders);
+        }
+        return chosen.stream().map(PooledTransaction::transaction).toList();
     }
 
     /**
@@ -91,8 +119,10 @@ final class Selection {
      * <p>It walks the mempool in fee order and skips a transaction whose predecessor is not selected yet. Once the
      * predecessor is selected, the skipped transaction pays more than all remaining ones, so it goes to a heap that is
      * checked first. The cost depends on the selected and skipped transactions, not on the size of the mempool.
+     *
+     * @return false if it stopped at the last quarter
      */
-    List<Transaction> byAge(Iterable<PooledTransaction> byFee) {
+    private boolean byAge(Iterable<PooledTransaction> byFee) {
         Iterator<PooledTransaction> walk = byFee.iterator();
         PriorityQueue<PooledTransaction> unblocked = new PriorityQueue<>();
         PooledTransaction walkedTo = null;
@@ -105,33 +135,70 @@ final class Selection {
                     continue;
                 }
             }
+            if (reachesLastQuarter(entry)) {
+                return false;
+            }
             PooledTransaction successor = take(entry);
             if (successor != null && walkedTo != null && successor.compareTo(walkedTo) < 0) {
                 unblocked.add(successor);
             }
         }
-        return chosen;
+        return true;
     }
 
-    /** The order while version 2 waits: senders with equal fees take turns. The cost grows with the senders and the block. */
-    List<Transaction> inTurns(Collection<SenderQueue> senders) {
-        List<Turn> firsts = new ArrayList<>(senders.size());
-        for (SenderQueue queue : senders) {
-            PooledTransaction first = queue.pending(queue.account().nextNonce());
-            if (first != null) {
-                firsts.add(new Turn(first));
-            }
-        }
-        PriorityQueue<Turn> turns = new PriorityQueue<>(firsts);
+    /** The same while version 2 waits: senders with equal fees take turns. The cost grows with the senders. */
+    private boolean inTurns(Collection<SenderQueue> senders) {
+        PriorityQueue<Turn> turns = new PriorityQueue<>(nextTurns(senders));
         while (hasRoom() && !turns.isEmpty()) {
-            Turn turn = turns.remove();
-            PooledTransaction successor = take(turn.entry);
-            if (successor != null) {
-                turn.passTo(successor);
+            if (reachesLastQuarter(turns.element().entry)) {
+                return false;
+            }
+            takeTurn(turns);
+        }
+        return true;
+    }
+
+    private void shareTheRest(Collection<SenderQueue> senders) {
+        PriorityQueue<Turn> turns = new PriorityQueue<>(FEWEST_BYTES);
+        turns.addAll(nextTurns(senders));
+        while (hasRoom() && !turns.isEmpty()) {
+            takeTurn(turns);
+        }
+    }
+
+    /** The next pending transaction of each sender, unless one of that sender has failed. */
+    private List<Turn> nextTurns(Collection<SenderQueue> senders) {
+        Map<SenderQueue, List<PooledTransaction>> taken =
+                chosen.stream().collect(Collectors.groupingBy(PooledTransaction::queue));
+        Set<SenderQueue> stopped = failed.stream().map(PooledTransaction::queue).collect(Collectors.toSet());
+        List<Turn> turns = new ArrayList<>(senders.size());
+        for (SenderQueue queue : senders) {
+            List<PooledTransaction> earlier = taken.getOrDefault(queue, List.of());
+            PooledTransaction next = queue.pending(queue.account().nextNonce() + earlier.size());
+            if (next != null && !stopped.contains(queue)) {
+                Turn turn = new Turn(next);
+                earlier.forEach(entry -> turn.bytesTaken += entry.transaction().size());
                 turns.add(turn);
             }
         }
-        return chosen;
+        return turns;
+    }
+
+    private void takeTurn(PriorityQueue<Turn> turns) {
+        Turn turn = turns.remove();
+        PooledTransaction successor = take(turn.entry);
+        if (successor != null) {
+            turn.passTo(successor);
+            turns.add(turn);
+        }
+    }
+
+    /** The first transaction may be of any size, or one of more than three quarters of a block would always be last. */
+    private boolean reachesLastQuarter(PooledTransaction entry) {
+        Transaction transaction = entry.transaction();
+        return !chosen.isEmpty()
+                && (roomBytes - transaction.size() < sharedBytes
+                        || roomWork - Workload.of(transaction) < Workload.OF_A_BLOCK / 4);
     }
 
     /** The transactions of version 2 that were left out because they failed, at most one of each sender. */
@@ -166,7 +233,7 @@ final class Selection {
             return null;
         }
         tooLarge = 0;
-        chosen.add(transaction);
+        chosen.add(entry);
         roomBytes -= transaction.size();
         return entry.queue().pending(entry.nonce() + 1);
     }

@@ -29,6 +29,9 @@ final class SenderQueue {
     /** How many of the transactions have version 2. */
     private int assetCount;
 
+    private long bytes;
+    private long queuedBytes;
+    private long queuedFees;
     private long revision;
     private long servedAt;
     private volatile SenderView view;
@@ -57,6 +60,20 @@ final class SenderQueue {
 
     int size() {
         return entries.size();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    long queuedBytes() {
+        return queuedBytes;
+    }
+
+    /** The fees in mon that the queued transactions offer, except the one with this nonce. */
+    long queuedFeesExcept(long nonce) {
+        PooledTransaction present = nonce < pendingEnd ? null : entries.get(nonce);
+        return queuedFees - (present == null ? 0 : present.transaction().fee().mon());
     }
 
     boolean isEmpty() {
@@ -130,7 +147,7 @@ final class SenderQueue {
     @Nullable
     PooledTransaction put(PooledTransaction entry) {
         PooledTransaction replaced = entries.put(entry);
-        assetCount += entry.transaction() instanceof AssetTransaction ? 1 : 0;
+        count(entry, 1);
         if (replaced != null) {
             countDeparture(replaced);
             if (entry.nonce() < pendingEnd) {
@@ -158,8 +175,10 @@ final class SenderQueue {
     List<PooledTransaction> advance(AccountState newAccount) {
         if (newAccount.nextNonce() < account.nextNonce()) {
             // A reorganisation undid transactions that the pending ones depend on. Recount from the new nonce.
+            while (pendingEnd > account.nextNonce()) {
+                demoteLast();
+            }
             pendingEnd = newAccount.nextNonce();
-            reserved = Reservation.NONE;
         }
         List<PooledTransaction> obsolete = entries.removeBelow(newAccount.nextNonce());
         for (PooledTransaction entry : obsolete) {
@@ -186,6 +205,7 @@ final class SenderQueue {
                 next != null && reserved.hasRoomFor(next.transaction(), account);
                 next = entries.get(pendingEnd)) {
             reserved = reserved.with(next.transaction());
+            countQueued(next, -1);
             pendingEnd++;
             if (!wasPending(next.nonce())) {
                 promoted.accept(next);
@@ -195,8 +215,22 @@ final class SenderQueue {
     }
 
     private void countDeparture(PooledTransaction entry) {
-        assetCount -= entry.transaction() instanceof AssetTransaction ? 1 : 0;
+        count(entry, -1);
         revision++;
+    }
+
+    /** Adds a transaction to the sums, or with the sign -1 subtracts it. */
+    private void count(PooledTransaction entry, int sign) {
+        assetCount += entry.transaction() instanceof AssetTransaction ? sign : 0;
+        bytes += (long) sign * entry.transaction().size();
+        if (entry.nonce() >= pendingEnd) {
+            countQueued(entry, sign);
+        }
+    }
+
+    private void countQueued(PooledTransaction entry, int sign) {
+        queuedBytes += (long) sign * entry.transaction().size();
+        queuedFees += sign * entry.transaction().fee().mon();
     }
 
     private boolean wasPending(long nonce) {
@@ -210,6 +244,7 @@ final class SenderQueue {
             throw new IllegalStateException("pending nonces of " + sender() + " are not contiguous at " + pendingEnd);
         }
         reserved = reserved.without(last.transaction());
+        countQueued(last, 1);
     }
 
     private SenderView makeView() {

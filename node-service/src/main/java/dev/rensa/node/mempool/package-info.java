@@ -7,6 +7,13 @@
 /// **Every offer is planned before anything changes.** The plan contains what the offer would replace and
 /// evict. A rejected offer changes nothing, and a dry run executes the same code without the last step.
 ///
+/// **Only a transaction that can be mined pays its fee.** The fee of a queued one therefore counts for nothing.
+/// Queued ones have a small share, and make room for every pending one.
+///
+/// **A fee buys only a part of mempool and block.** Customers may have no coins, so they cannot outbid anybody.
+/// In a full mempool fees decide among senders with up to 64 KiB, and larger senders share the rest by bytes. An
+/// idle mempool has no such limit, so a large payout is not slowed down. `Selection` shares a block likewise.
+///
 /// **Version 2 is applied after its sender's own pending transactions.** A `Projection` holds that state until
 /// the next block, so a chain of dependent transactions costs linear work. Other senders do not count, as with
 /// coins. A coin payment depends only on nonce and balance, so it needs no projection.

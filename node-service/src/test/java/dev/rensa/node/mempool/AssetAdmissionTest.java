@@ -151,12 +151,10 @@ class AssetAdmissionTest {
     void shouldShareHalfOfTheMempoolBetweenFreeSenders() {
         int size = pool.free(TARO, 0).size();
         pool = new PointsPool(new MempoolLimits(20L * size, 100, 100, 1_000), 4 << 20);
-        for (int nonce = 1; nonce <= 10; nonce++) {
-            assertThat(pool.admit(pool.free(TARO, nonce))).isEqualTo(new Admission.Queued(0));
+        for (int nonce = 0; nonce < 10; nonce++) {
+            pool.pending(pool.free(TARO, nonce));
         }
-        assertThat(refusal(pool.free(TARO, 11)).reason()).isEqualTo(RejectionReason.MEMPOOL_FULL);
-
-        pool.pending(pool.free(TARO, 0));
+        assertThat(refusal(pool.free(TARO, 10)).reason()).isEqualTo(RejectionReason.MEMPOOL_FULL);
         pool.pending(signed(pool.body(CAFE, 1).withFee(Amount.ofMon(1))));
         for (int nonce = 0; nonce < 5; nonce++) {
             pool.pending(pool.free(HANAKO, nonce));
@@ -165,7 +163,7 @@ class AssetAdmissionTest {
         assertThat(refusal(pool.free(HANAKO, 5)).reason()).isEqualTo(RejectionReason.MEMPOOL_FULL);
         assertThat(pool.listener.evicted)
                 .extracting(it -> it.transaction().nonce())
-                .containsExactly(10L, 9L, 8L, 7L, 6L, 5L);
+                .containsExactly(9L, 8L, 7L, 6L, 5L);
     }
 
     @Test

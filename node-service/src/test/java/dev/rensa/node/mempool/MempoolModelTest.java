@@ -73,8 +73,11 @@ class MempoolModelTest {
 
         private void offer() {
             PublicKey sender = SENDERS.get(random.nextInt(SENDERS.size()));
+            long next = mempool.sender(sender)
+                    .map(SenderView::pendingNextNonce)
+                    .orElse(chain.account(sender).nextNonce());
             Transaction transaction = Offers.from(chain, sender)
-                    .nonce(Math.max(0, chain.account(sender).nextNonce() + random.nextInt(12) - 1))
+                    .nonce(random.nextBoolean() ? next : Math.max(0, next + random.nextInt(9) - 4))
                     .amount(1 + random.nextInt(300))
                     .fee(random.nextInt(40))
                     .validUntil(random.nextInt(5) == 0 ? height + random.nextInt(4) : 0)
@@ -137,9 +140,25 @@ class MempoolModelTest {
             assertThat(mempool.view().pending()).isEqualTo(pendingCount);
             assertThat(mempool.view().queued()).isEqualTo(all.size() - pendingCount);
             assertThat(mempool.view().bytes()).isEqualTo(bytes).isLessThanOrEqualTo(LIMITS.maxBytes());
+            compareQueuedBytes(all);
             List<Transaction> selection = naiveSelection(all);
             assertThat(mempool.select(Integer.MAX_VALUE)).isEqualTo(selection);
             compareQueue(all, selection);
+        }
+
+        private static void compareQueuedBytes(List<PooledTransaction> all) {
+            long total = 0;
+            for (PublicKey sender : SENDERS) {
+                List<PooledTransaction> own = ofSender(all, sender);
+                long queued = own.stream()
+                        .filter(entry -> !entry.isPending())
+                        .mapToLong(entry -> entry.transaction().size())
+                        .sum();
+                own.forEach(entry -> assertThat(entry.queue().queuedBytes()).isEqualTo(queued));
+                assertThat(queued).isLessThanOrEqualTo(LIMITS.maxBytes() / 16);
+                total += queued;
+            }
+            assertThat(total).isLessThanOrEqualTo(LIMITS.maxBytes() / 8);
         }
 
         private void comparePages(List<PooledTransaction> all) {
