@@ -37,6 +37,13 @@ class SourceTreeTest {
         assertThat(sources()).noneMatch(file -> contains(file, "System.getLogger("));
     }
 
+    /** Qute ignores the first operand of such a condition. */
+    @Test
+    void shouldNotBeginACompoundElseIfWithANegation() throws IOException {
+        assertThat(files("src/main/resources/templates"))
+                .allSatisfy(page -> assertThat(page).content().doesNotContainPattern("\\{#else if ![^}]*[|&]"));
+    }
+
     private static boolean contains(Path file, String text) {
         try {
             return Files.readString(file).contains(text);
@@ -46,9 +53,13 @@ class SourceTreeTest {
     }
 
     private static List<Path> sources() throws IOException {
+        return files("src/main/java");
+    }
+
+    private static List<Path> files(String folderInModule) throws IOException {
         List<Path> sources = new ArrayList<>();
         try (Stream<Path> modules = Files.list(ROOT)) {
-            for (Path folder : modules.map(module -> module.resolve("src/main/java"))
+            for (Path folder : modules.map(module -> module.resolve(folderInModule))
                     .filter(Files::isDirectory)
                     .toList()) {
                 try (Stream<Path> files = Files.walk(folder)) {
