@@ -74,6 +74,9 @@ node:
     existingSecret: ""
     # -- Whether connecting nodes must present a certificate
     mutual: true
+  apiTls:
+    # -- Secret with `tls.crt`, `tls.key` and `ca.crt` for `*.rensa-peers.NAMESPACE.svc` and `rensa-node.NAMESPACE.svc`. The nodes' API then also has TLS on port 8443, which wallet, explorer, backup and Ingress use
+    existingSecret: ""
   validators:
     # -- Secret with the keys of a quorum network's validators (`node-0.key`, `node-1.key` and so on), which `./rensa genesis` creates. A container sees only the key with its pod's number. Pods without a key are followers
     existingSecret: ""

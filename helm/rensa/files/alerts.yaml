@@ -111,6 +111,18 @@ groups:
           summary: "{{ $labels.pod }} does not answer"
           description: Its metrics could not be read for five minutes.
           runbook: docs/operations.md, RensaPodDown
+      - alert: RensaNetworkGone
+        # Deleted pods have no metrics, so every other alert is silent then.
+        expr: >-
+          max by (namespace, rensa) (max_over_time(rensa_chain_height[1d]))
+          unless max by (namespace, rensa) (rensa_chain_height)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: No node of {{ $labels.namespace }} answers
+          description: Prometheus has read nodes of this network within the last day, and now reads none.
+          runbook: docs/operations.md, RensaNetworkGone
       - alert: RensaWriterStuck
         expr: max by (namespace, rensa, pod) (rensa_writer_busy_seconds) > 5
         for: 1m

@@ -204,27 +204,6 @@ livenessProbe:
 {{- end }}
 {{- end }}
 
-{{/* The Secret with the certificate of a wallet or an explorer. Takes its values. */}}
-{{- define "rensa.tlsSecret" -}}
-{{- with .tls }}{{ .existingSecret }}{{ end }}
-{{- end }}
-
-{{- define "rensa.scheme" -}}
-{{- empty (include "rensa.tlsSecret" .) | ternary "http" "https" }}
-{{- end }}
-
-{{/* TLS takes over the usual port, so Services and NetworkPolicies stay the same. Takes (dict "set" … "values" .Values.wallet). */}}
-{{- define "rensa.tlsSettings" -}}
-{{- if include "rensa.tlsSecret" .values }}
-{{- $_ := set .set "quarkus.http.ssl-port" (get .set "quarkus.http.port") }}
-{{- $_ := set .set "quarkus.http.insecure-requests" "disabled" }}
-{{- $_ := set .set "quarkus.http.tls-configuration-name" "server" }}
-{{- $_ := set .set "quarkus.tls.server.key-store.pem.0.cert" "/etc/rensa/tls/tls.crt" }}
-{{- $_ := set .set "quarkus.tls.server.key-store.pem.0.key" "/etc/rensa/tls/tls.key" }}
-{{- $_ := set .set "quarkus.tls.server.reload-period" "1h" }}
-{{- end }}
-{{- end }}
-
 {{/* A rolling replacement where several may use the database at once; else the next one starts when the former has ended. */}}
 {{- define "rensa.strategy" -}}
 {{- if .postgresql.enabled -}}

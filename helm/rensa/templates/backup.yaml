@@ -2,6 +2,7 @@
 {{- define "rensa.backupJob" -}}
 {{- $v := .root.Values }}
 {{- $writes := eq (first .args) "backup" }}
+{{- $tls := and $writes (include "rensa.nodeApiSecret" .root) }}
 {{- $genesis := and (not $writes) (include "rensa.genesisConfigMap" .root) -}}
 backoffLimit: {{ ternary 2 0 $writes }}
 template:
@@ -34,6 +35,10 @@ template:
           - name: RENSA_TRUSTED_BLOCK
             value: {{ . | trim | quote }}
           {{- end }}
+          {{- if $tls }}
+          - name: SSL_CERT_FILE
+            value: /etc/rensa/nodes/ca.crt
+          {{- end }}
           - name: JAVA_TOOL_OPTIONS
             value: {{ $v.node.jvmOptions | quote }}
         resources:
@@ -49,6 +54,9 @@ template:
             mountPath: /etc/rensa/genesis
             readOnly: true
           {{- end }}
+          {{- if $tls }}
+          {{- include "rensa.nodeAuthorityMount" .root | nindent 10 }}
+          {{- end }}
           - name: tmp
             mountPath: /tmp
     volumes:
@@ -59,6 +67,9 @@ template:
         {{- toYaml .data | nindent 8 }}
       {{- if $genesis }}
       {{- include "rensa.genesisVolume" .root | nindent 6 }}
+      {{- end }}
+      {{- if $tls }}
+      {{- include "rensa.nodeAuthorityVolume" .root | nindent 6 }}
       {{- end }}
       - name: tmp
         emptyDir:
@@ -82,7 +93,9 @@ spec:
     spec:
       # A run that cannot start or end would block all later ones.
       activeDeadlineSeconds: 21600
-      {{- $args := list "backup" "/backup/chain" "--from" (printf "http://%s-node:8080" $name) }}
+      {{- $from := printf "http://%s-node:8080" $name }}
+      {{- if include "rensa.nodeApiSecret" . }}{{ $from = printf "https://%s-node.%s.svc:8443" $name .Release.Namespace }}{{ end }}
+      {{- $args := list "backup" "/backup/chain" "--from" $from }}
       {{- include "rensa.backupJob" (dict "root" $ "args" $args "data" $scratch) | nindent 6 }}
 ---
 # Manifests for kubectl create; see docs/kubernetes.md. No value starts a restore, because a value stays set.

@@ -3,7 +3,7 @@
 {{- /* ingress-nginx has one protocol for all services of an Ingress, so those with TLS get their own. */}}
 {{- $hostsByScheme := dict "http" dict "https" dict }}
 {{- range $component, $host := .Values.ingress.hosts }}
-{{- $scheme := eq $component "node" | ternary "http" (include "rensa.scheme" (index $.Values $component)) }}
+{{- $scheme := include "rensa.apiScheme" (dict "root" $ "component" $component) }}
 {{- if $host }}{{ $_ := set (get $hostsByScheme $scheme) $component $host }}{{ end }}
 {{- end }}
 {{- range $scheme, $hosts := $hostsByScheme }}
@@ -44,7 +44,7 @@ spec:
               service:
                 name: {{ include "rensa.fullname" $ }}-{{ $component }}
                 port:
-                  name: http
+                  name: {{ eq $component "node" | ternary $scheme "http" }}
     {{- end }}
 {{- end }}
 {{- end }}

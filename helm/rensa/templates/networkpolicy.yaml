@@ -34,6 +34,10 @@
   ports:
     - port: 8080
       protocol: TCP
+    {{- if include "rensa.nodeApiSecret" . }}
+    - port: 8443
+      protocol: TCP
+    {{- end }}
 {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1
@@ -72,6 +76,10 @@ spec:
       ports:
         - port: http
           protocol: TCP
+        {{- if include "rensa.nodeApiSecret" . }}
+        - port: https
+          protocol: TCP
+        {{- end }}
     {{- include "rensa.monitoringIngress" . | nindent 4 }}
   egress:
     - to:

@@ -5,8 +5,8 @@
   "quarkus.management.host" "0.0.0.0"
   "quarkus.management.port" 9000
   "rensa.explorer.data-dir" "/var/lib/rensa/data"
-  "rensa.explorer.nodes" ""
-  "rensa.explorer.dns-names" (printf "%s:8080" (include "rensa.peersName" .)) }}
+  "rensa.explorer.nodes" "" }}
+{{- include "rensa.nodeSources" (dict "root" . "set" $set "component" "explorer") }}
 {{- with include "rensa.publicUrl" (dict "root" . "component" "wallet") }}{{ $_ := set $set "rensa.explorer.wallet-url" . }}{{ end }}
 {{- include "rensa.tlsSettings" (dict "set" $set "values" .Values.explorer) }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "explorer" "values" .Values.explorer) }}

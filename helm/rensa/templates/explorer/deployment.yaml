@@ -83,6 +83,9 @@ spec:
               mountPath: /etc/rensa/tls
               readOnly: true
             {{- end }}
+            {{- if include "rensa.nodeApiSecret" . }}
+            {{- include "rensa.nodeAuthorityMount" . | nindent 12 }}
+            {{- end }}
             - name: tmp
               mountPath: /tmp
             {{- with .Values.explorer.extraVolumeMounts }}
@@ -108,6 +111,9 @@ spec:
           secret:
             secretName: {{ . }}
             defaultMode: 0440
+        {{- end }}
+        {{- if include "rensa.nodeApiSecret" . }}
+        {{- include "rensa.nodeAuthorityVolume" . | nindent 8 }}
         {{- end }}
         - name: tmp
           emptyDir:

@@ -27,6 +27,10 @@
 {{- $_ := set $set "rensa.peer.tls.trust" "/etc/rensa/tls/ca.crt" }}
 {{- $_ := set $set "rensa.peer.tls.mutual" .Values.node.tls.mutual }}
 {{- end }}
+{{- if include "rensa.nodeApiSecret" . }}
+{{- $_ := set $set "quarkus.http.ssl-port" 8443 }}
+{{- include "rensa.serverCertificate" (dict "set" $set "folder" "/etc/rensa/api-tls") }}
+{{- end }}
 {{- include "rensa.properties" (dict "set" $set "more" .Values.node.config "where" "node.config") }}
 {{- end }}
 apiVersion: v1

@@ -67,3 +67,9 @@ spec:
       port: 8080
       targetPort: http
       appProtocol: http
+    {{- if include "rensa.nodeApiSecret" . }}
+    - name: https
+      port: 8443
+      targetPort: https
+      appProtocol: https
+    {{- end }}

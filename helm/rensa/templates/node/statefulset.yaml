@@ -53,6 +53,10 @@ spec:
           ports:
             - name: http
               containerPort: 8080
+            {{- if include "rensa.nodeApiSecret" . }}
+            - name: https
+              containerPort: 8443
+            {{- end }}
             - name: peer
               containerPort: 7400
             - name: management
@@ -110,6 +114,11 @@ spec:
               mountPath: /etc/rensa/tls
               readOnly: true
             {{- end }}
+            {{- if include "rensa.nodeApiSecret" . }}
+            - name: api-tls
+              mountPath: /etc/rensa/api-tls
+              readOnly: true
+            {{- end }}
             {{- if $validators }}
             # The container gets only the folder of its own pod. The kubelet creates an empty one for a follower.
             - name: validators
@@ -131,6 +140,12 @@ spec:
         {{- end }}
         {{- with .Values.node.tls.existingSecret }}
         - name: tls
+          secret:
+            secretName: {{ . }}
+            defaultMode: 0440
+        {{- end }}
+        {{- with include "rensa.nodeApiSecret" . }}
+        - name: api-tls
           secret:
             secretName: {{ . }}
             defaultMode: 0440

@@ -5,8 +5,8 @@
   "quarkus.management.host" "0.0.0.0"
   "quarkus.management.port" 9000
   "rensa.production" .Values.production
-  "rensa.wallet.data-dir" "/var/lib/rensa/data"
-  "rensa.wallet.dns-names" (printf "%s:8080" (include "rensa.peersName" .)) }}
+  "rensa.wallet.data-dir" "/var/lib/rensa/data" }}
+{{- include "rensa.nodeSources" (dict "root" . "set" $set "component" "wallet") }}
 {{- if .Values.wallet.masterSecret.existingSecret }}
 {{- $_ := set $set "rensa.wallet.master-secret-file" "/etc/rensa/secret/master-secret" }}
 {{- end }}

@@ -81,6 +81,9 @@ spec:
               mountPath: /etc/rensa/tls
               readOnly: true
             {{- end }}
+            {{- if include "rensa.nodeApiSecret" . }}
+            {{- include "rensa.nodeAuthorityMount" . | nindent 12 }}
+            {{- end }}
             - name: tmp
               mountPath: /tmp
             {{- with .Values.wallet.extraVolumeMounts }}
@@ -112,6 +115,9 @@ spec:
           secret:
             secretName: {{ . }}
             defaultMode: 0440
+        {{- end }}
+        {{- if include "rensa.nodeApiSecret" . }}
+        {{- include "rensa.nodeAuthorityVolume" . | nindent 8 }}
         {{- end }}
         - name: tmp
           emptyDir:

@@ -40,6 +40,7 @@ import dev.rensa.service.database.PatientMigration;
 import dev.rensa.service.database.PoolerCheck;
 import dev.rensa.service.node.HttpEventStream;
 import dev.rensa.service.node.NodeSources;
+import dev.rensa.service.node.NodeTls;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.flyway.FlywayDataSource;
@@ -241,10 +242,7 @@ class ExplorerWiring {
     @Produces
     @Singleton
     HttpClient http(ExplorerConfig config) {
-        return HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(config.connectTimeout())
-                .build();
+        return NodeTls.streamClient(config.connectTimeout());
     }
 
     @Produces

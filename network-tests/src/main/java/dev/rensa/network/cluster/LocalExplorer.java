@@ -41,7 +41,7 @@ public final class LocalExplorer implements LocalService, AutoCloseable {
         this.url = URI.create("http://127.0.0.1:" + ports.getFirst());
         this.client = new ExplorerClient(url);
         this.settings = new HashMap<>(settings);
-        this.settings.put(
+        this.settings.putIfAbsent(
                 "rensa.explorer.nodes", nodes.stream().map(URI::toString).collect(Collectors.joining(",")));
         this.settings.put("rensa.explorer.data-dir", directory.resolve(name).toString());
         this.settings.put("quarkus.http.port", ports.getFirst().toString());

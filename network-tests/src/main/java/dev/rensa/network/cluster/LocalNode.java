@@ -59,8 +59,14 @@ public final class LocalNode implements LocalService {
 
     /** Runs a command of the node's program with this node's settings. Its output is added to a file. */
     public ServiceProcess command(Path output, String... arguments) {
-        List<String> command = new ArrayList<>(
-                Packaging.selected().command("node-service", List.of("-XX:TieredStopAtLevel=1"), settings));
+        return command(output, Map.of(), arguments);
+    }
+
+    /** The same with further variables of the environment. */
+    public ServiceProcess command(Path output, Map<String, String> variables, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("env"));
+        variables.forEach((variable, value) -> command.add(variable + "=" + value));
+        command.addAll(Packaging.selected().command("node-service", List.of("-XX:TieredStopAtLevel=1"), settings));
         command.addAll(List.of(arguments));
         return ServiceProcess.start(name + " " + arguments[0], output, command);
     }

@@ -43,7 +43,7 @@ public final class LocalWallet implements LocalService, AutoCloseable {
                 Rensa.builder(url.toString()).retryTime(Duration.ZERO).timeout(READY_BOUND);
         this.client = (key == null ? builder : builder.apiKey(key)).build();
         this.settings = new HashMap<>(settings);
-        this.settings.put(
+        this.settings.putIfAbsent(
                 "rensa.wallet.nodes",
                 network.nodes().stream().map(node -> node.url().toString()).collect(Collectors.joining(",")));
         this.settings.put(

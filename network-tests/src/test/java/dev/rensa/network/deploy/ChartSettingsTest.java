@@ -129,6 +129,32 @@ class ChartSettingsTest {
                 .containsExactly("https", "http");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"wallet", "explorer"})
+    void shouldReachEachNodeByTheNameInItsCertificate(String service) {
+        var objects = Scenario.DEFAULT.render(
+                "--namespace", "shop", "--set", "node.apiTls.existingSecret=certificate,node.replicas=2");
+
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-" + service).settings())
+                .containsEntry(
+                        "rensa." + service + ".nodes",
+                        "https://rensa-node-0.rensa-peers.shop.svc:8443,https://rensa-node-1.rensa-peers.shop.svc:8443")
+                .containsEntry("quarkus.tls.nodes.trust-store.pem.certs", "/etc/rensa/nodes/ca.crt")
+                .doesNotContainKey("rensa." + service + ".dns-names");
+        assertThat(Scenario.find(objects, "Deployment", "rensa-" + service)
+                        .pod()
+                        .findValues("secret"))
+                .filteredOn(secret -> secret.path("secretName").asText().equals("certificate"))
+                .singleElement()
+                .satisfies(secret -> assertThat(secret.findValuesAsText("key")).containsExactly("ca.crt"));
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-node").settings())
+                .containsEntry("quarkus.http.ssl-port", "8443");
+        assertThat(List.of("rensa-node", "rensa-" + service))
+                .map(policy ->
+                        Scenario.find(objects, "NetworkPolicy", policy).tree().findValuesAsText("port"))
+                .allSatisfy(ports -> assertThat(ports).containsAnyOf("https", "8443"));
+    }
+
     @Test
     void shouldPassFurtherVariablesOn() {
         var objects =

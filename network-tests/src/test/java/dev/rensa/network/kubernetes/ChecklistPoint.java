@@ -16,6 +16,11 @@ enum ChecklistPoint {
     CLOCKS("clocks are synchronised", "all machines of this cluster share one clock"),
     ALL_BLOCKS("has all blocks", "the audit reads every block from a validator", "audit"),
     PEERS("list of permitted keys", "a fifth node with the certificate is refused for its key", "peers"),
+    NODE_API(
+            "verify the nodes' API",
+            "wallet and explorer use every node over TLS, and so does the backup",
+            "node-tls",
+            "backups"),
     POLICIES("enforces NetworkPolicies", "another pod reaches no port, and the proxy only its two", "policies"),
     ACCESS(
             "admin key and TLS",

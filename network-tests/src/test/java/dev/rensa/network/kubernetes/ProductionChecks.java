@@ -21,6 +21,8 @@ import dev.rensa.client.view.Asset;
 import java.io.IOException;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
@@ -37,6 +39,7 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
         report.check("genesis", this::genesis);
         report.check("production", this::production);
         report.check("peers", this::peers);
+        report.check("node-tls", this::nodeTls);
         report.check("policies", this::policies);
         report.check("wallet-tls", this::walletTls);
         report.check("keys", this::keys);
@@ -105,6 +108,17 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
         }
     }
 
+    private void nodeTls() {
+        Map<String, Supplier<JsonNode>> lists = Map.of(
+                "wallet", () -> proxy.get("/wallet/status", release.adminKey()),
+                "explorer", () -> proxy.get("/explorer/api/nodes"));
+        lists.forEach((service, list) -> assertThat(list.get().findValuesAsText("url"))
+                .as("the nodes of the " + service)
+                .hasSize(VALIDATORS)
+                .allMatch(url -> url.startsWith("https://")));
+        assertThat(NAMESPACE.field("cronjob/rensa-backup", "..args")).contains("https://");
+    }
+
     private void policies() {
         assertThat(reachedBy("proxy")).containsExactlyInAnyOrder(WALLET, EXPLORER);
         assertThat(reachedBy("identity")).isEmpty();
@@ -117,6 +131,7 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
                         WALLET,
                         EXPLORER,
                         node + 8080,
+                        node + 8443,
                         node + 7400,
                         node + 9000,
                         "rensa-wallet.rensa:9000",

@@ -67,6 +67,7 @@ final class ProductionRelease {
             authority.issue(service + "-tls", "DNS:rensa-%s.rensa.svc.cluster.local".formatted(service));
         }
         authority.issue("peers-tls", "DNS:rensa-peers");
+        authority.issue("node-tls", "DNS:*.rensa-peers.rensa.svc,DNS:rensa-node.rensa.svc");
         folder.write("operator/password", folder.password());
         folder.write("operator/admin-key", adminKey());
         folder.write("operator/ca.crt", folder.read("peers-tls/ca.crt"));
@@ -85,7 +86,8 @@ final class ProductionRelease {
     }
 
     void upgrade(String... more) {
-        String tls = "--set=wallet.tls.existingSecret=wallet-tls,explorer.tls.existingSecret=explorer-tls";
+        String tls = "--set=wallet.tls.existingSecret=wallet-tls,explorer.tls.existingSecret=explorer-tls"
+                + ",node.apiTls.existingSecret=node-tls";
         install("next", NEXT_TAG, Stream.concat(Stream.of(tls), Stream.of(more)).toArray(String[]::new));
     }
 
@@ -174,7 +176,7 @@ final class ProductionRelease {
     /** What the operator keeps outside the cluster. */
     private void applyOwnObjects() {
         files.applySecrets(NAMESPACE);
-        List.of("peers-tls", "wallet-tls", "explorer-tls", "operator")
+        List.of("peers-tls", "node-tls", "wallet-tls", "explorer-tls", "operator")
                 .forEach(name -> authority.createSecret(NAMESPACE, name));
         for (String component : List.of("wallet", "explorer")) {
             NAMESPACE.apply(RehearsalFolder.template("pods-service.yaml", Map.of("component", component)));

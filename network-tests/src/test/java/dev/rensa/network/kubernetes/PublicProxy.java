@@ -54,6 +54,10 @@ final class PublicProxy {
         return json(request(path));
     }
 
+    JsonNode get(String path, String key) {
+        return json(request(path).header("X-Rensa-Api-Key", key));
+    }
+
     /** The version on which client and proxy agree. */
     HttpClient.Version version() throws IOException, InterruptedException {
         return http.send(request("/").build(), HttpResponse.BodyHandlers.discarding())

@@ -26,6 +26,7 @@ public final class Rehearsal {
     private static final String FAILING_MACHINE = "machine-4";
 
     private static final String POD_DOWN = "RensaPodDown";
+    private static final String GONE = "RensaNetworkGone";
     private static final String DIVERGED = "RensaWalletDiverged";
 
     /** The steps keep some validator away for about its ten minutes, so this alert may fire or not. */
@@ -85,7 +86,7 @@ public final class Rehearsal {
                 new Step("failover", Kind.SELLING, () -> database.failOver(business::awaitSales)),
                 new Step("power-back", Kind.SELLING, this::restorePower, Set.of(POD_DOWN)),
                 new Step("audit", Kind.AUDIT, () -> audit("audit", true)),
-                new Step("restore", Kind.SELLING, this::loseEverythingAndRestore, Set.of(DIVERGED)),
+                new Step("restore", Kind.SELLING, this::loseEverythingAndRestore, Set.of(GONE, DIVERGED)),
                 // The shops' server has booked sales that the restore lost, and books their repetitions too.
                 new Step("final-audit", Kind.AUDIT, () -> audit("final-audit", false), Set.of(DIVERGED)));
     }
@@ -219,6 +220,7 @@ public final class Rehearsal {
                 .sum();
         report.note("After the restore the tills repeated %d sales with their old keys.".formatted(repeated));
         database.start();
+        alerts.awaitFiring(GONE);
         String trustedBlock = release.restoreChain();
         release.restoreWallet();
         long height = NETWORK.askNode(0, "/status").required("height").asLong();

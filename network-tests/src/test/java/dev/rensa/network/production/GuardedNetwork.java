@@ -44,6 +44,7 @@ final class GuardedNetwork implements AutoCloseable {
     private final Genesis genesis =
             TestGenesis.ofValidators("production", 1, 100, Block.MAX_TRANSACTION_BYTES / 8, List.of(owner));
     private final List<Integer> tlsPorts = LocalPorts.free(SERVICES.size());
+    private final TestCertificate tls;
     private final HttpClient http;
     private final PostgresServer postgres;
     private final LocalNetwork nodes;
@@ -51,7 +52,7 @@ final class GuardedNetwork implements AutoCloseable {
     private final LocalExplorer explorer;
 
     GuardedNetwork(Path directory) throws IOException, GeneralSecurityException, InterruptedException {
-        TestCertificate tls = TestCertificate.make(directory, "localhost");
+        tls = TestCertificate.make(directory, "localhost");
         http = HttpClient.newBuilder().sslContext(tls.trusted()).build();
         nodes = LocalNetwork.ofValidators(
                 directory,
@@ -69,13 +70,32 @@ final class GuardedNetwork implements AutoCloseable {
 
         Map<String, String> ofExplorer = new HashMap<>(tls.serving(tlsPort("explorer")));
         ofExplorer.put("quarkus.http.access-log.enabled", "ture");
+        ofExplorer.putAll(toNode("explorer"));
         explorer = new LocalExplorer(nodes, "explorer", ofExplorer);
 
         postgres = PostgresServer.durable();
         Map<String, String> ofWallet = new HashMap<>(tls.serving(tlsPort("wallet")));
         ofWallet.putAll(postgres.settings("wallet"));
         ofWallet.put(LocalWallet.ADMIN_KEY_SETTING, ADMIN_KEY);
+        ofWallet.putAll(toNode("wallet"));
         wallet = new LocalWallet(nodes, "wallet", ofWallet);
+    }
+
+    /** The settings with which a service reaches only the follower, over TLS. */
+    private Map<String, String> toNode(String service) {
+        return Map.of(
+                "rensa." + service + ".nodes",
+                nodeWithTls(),
+                "quarkus.tls.nodes.trust-store.pem.certs",
+                tls.certificate().toString());
+    }
+
+    String nodeWithTls() {
+        return "https://localhost:" + tlsPort("node");
+    }
+
+    Path authority() {
+        return tls.certificate();
     }
 
     void start() {

@@ -137,12 +137,16 @@ class ProductionIT {
     }
 
     @Test
-    void shouldBackUpTheLedger() throws IOException {
+    void shouldBackUpTheLedgerFromANodeThatItCanVerify() throws IOException {
         LocalNode node = network.follower();
         String folder = directory.resolve("backup").toString();
         Path output = directory.resolve("backup.log");
+        String[] backup = {"backup", folder, "--from", network.nodeWithTls()};
 
-        node.command(output, "backup", folder, "--from", node.url().toString()).awaitEnd(BOUND);
+        node.command(output, backup).awaitEnd(BOUND);
+        assertThat(output).content().contains("does not answer", "SSLHandshakeException");
+        node.command(output, Map.of("SSL_CERT_FILE", network.authority().toString()), backup)
+                .awaitEnd(BOUND);
         node.command(output, "verify", folder).awaitEnd(BOUND);
 
         assertThat(Files.readString(output)).contains("The backup is valid").doesNotContain("Added 0 ");

@@ -10,6 +10,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
 import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.service.node.CommandHttp;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -41,15 +42,13 @@ public final class HttpBackupSource implements BackupSource, AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final int MAX_QUOTED_BYTES = 400;
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(10))
-            .build();
+    private final HttpClient http;
     private final String node;
 
     /** Takes the URL of a node's API. */
     public HttpBackupSource(String node) {
         this.node = node.replaceAll("/+$", "");
+        this.http = CommandHttp.to(node, Duration.ofSeconds(10), MaintenanceException::new);
     }
 
     @Override

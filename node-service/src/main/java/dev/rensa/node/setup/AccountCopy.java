@@ -21,6 +21,7 @@ import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
+import dev.rensa.service.node.CommandHttp;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -52,7 +53,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
      * @param height of the last block that counts; the newest without it
      */
     static AccountCopy read(URI node, Optional<Long> height) {
-        try (HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
+        try (HttpClient http = CommandHttp.to(node.toString(), TIMEOUT, SetupException::new)) {
             Reader reader = new Reader(http, node);
             Genesis genesis = GenesisDocument.parse(reader.text("/genesis"));
             long newest =

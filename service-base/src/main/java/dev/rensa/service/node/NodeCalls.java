@@ -58,8 +58,9 @@ public final class NodeCalls {
 
     /** A builder of REST clients for the node; nothing is sent yet. */
     public QuarkusRestClientBuilder client(Duration connectTimeout) {
-        return QuarkusRestClientBuilder.newBuilder()
-                .baseUri(url)
+        QuarkusRestClientBuilder builder = QuarkusRestClientBuilder.newBuilder();
+        NodeTls.configuration().ifPresent(builder::tlsConfiguration);
+        return builder.baseUri(url)
                 .connectTimeout(connectTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .readTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .register(new LenientJson())

@@ -7,6 +7,7 @@ import dev.rensa.service.database.PoolerCheck;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
+import dev.rensa.service.node.NodeTls;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.Vault;
@@ -172,10 +173,7 @@ class WalletWiring {
     @Produces
     @Singleton
     BlockListener blockListener(Nodes nodes, Tracker tracker) {
-        HttpClient http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(config.connectTimeout())
-                .build();
+        HttpClient http = NodeTls.streamClient(config.connectTimeout());
         return new BlockListener(
                 nodes, tracker, url -> new NodeCalls(url, config.requestTimeout()).events(http, "block"), clock);
     }
