@@ -45,4 +45,19 @@ public interface Consensus {
 
     /** The headers of the last {@link #admit} were stored. */
     void admitted();
+
+    /** Where {@link #admit} stands after the newest stored header. */
+    default Position position() {
+        return _ -> new Step(position(), Optional.empty());
+    }
+
+    /** The end of a branch that need not be stored. Immutable. */
+    interface Position {
+
+        /** Validates the headers that follow as {@link #admit} would, and stores nothing. */
+        Step follow(List<BlockHeader> headers);
+    }
+
+    /** The result of following headers. The position has not moved if there is a rejection. */
+    record Step(Position position, Optional<Rejection> rejection) {}
 }

@@ -12,22 +12,25 @@ import java.util.List;
  * headers, which is a few kilobytes for a branch of any length. Immutable.
  */
 public final class HeaderBranch {
-    /** Ten million headers in full messages: more than a century of blocks, and 160 kB. */
+    /** Ten million headers in full messages, and 160 kB. The way to a trusted block may be longer. */
     static final int MAX_MILESTONES = 5_000;
 
     private final HeaderRecord fork;
     private final List<HeaderRecord> recent;
     private final List<BlockHash> milestones;
+    private final Consensus.Position position;
 
-    private HeaderBranch(HeaderRecord fork, List<HeaderRecord> recent, List<BlockHash> milestones) {
+    private HeaderBranch(
+            HeaderRecord fork, List<HeaderRecord> recent, List<BlockHash> milestones, Consensus.Position position) {
+        this.position = position;
         this.fork = fork;
         this.recent = recent;
         this.milestones = milestones;
     }
 
     /** A branch that forks from the header tree after a block. */
-    static HeaderBranch at(HeaderRecord fork) {
-        return new HeaderBranch(fork, List.of(), List.of());
+    static HeaderBranch at(HeaderRecord fork, Consensus.Position position) {
+        return new HeaderBranch(fork, List.of(), List.of(), position);
     }
 
     /** Whether headers continue where it ends, as far as the first one says. */
@@ -36,13 +39,18 @@ public final class HeaderBranch {
     }
 
     /** A copy of this branch, extended by a list of consecutive headers. */
-    HeaderBranch extendedBy(List<HeaderRecord> added) {
+    HeaderBranch extendedBy(List<HeaderRecord> added, Consensus.Position reached) {
         List<HeaderRecord> all = new ArrayList<>(recent);
         all.addAll(added);
         List<BlockHash> marks = new ArrayList<>(milestones);
         marks.add(added.getLast().hash());
         int kept = Math.min(all.size(), HeaderRules.MEDIAN_BLOCKS);
-        return new HeaderBranch(fork, List.copyOf(all.subList(all.size() - kept, all.size())), List.copyOf(marks));
+        return new HeaderBranch(
+                fork, List.copyOf(all.subList(all.size() - kept, all.size())), List.copyOf(marks), reached);
+    }
+
+    Consensus.Position position() {
+        return position;
     }
 
     HeaderRecord forkRecord() {
@@ -65,6 +73,10 @@ public final class HeaderBranch {
 
     public BlockHash tip() {
         return top().hash();
+    }
+
+    public long height() {
+        return top().height();
     }
 
     /** Cumulative work of its tip. */

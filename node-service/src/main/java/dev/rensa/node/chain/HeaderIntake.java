@@ -44,16 +44,14 @@ final class HeaderIntake {
             return refused.orElseGet(() -> new HeaderOutcome.Accepted(0, last.entry()));
         }
         HeaderRecord fork = update.require(added.getFirst().parent());
-        if (!proven) {
-            Optional<HeaderOutcome> unworthy = checkWork(HeaderBranch.at(fork), offered);
-            if (unworthy.isPresent()) {
-                return refused.or(() -> unworthy).get();
-            }
+        if (!proven && !mayBeStored(fork)) {
+            return refused.orElseGet(() -> judgeUnstored(HeaderBranch.at(fork, consensus.position()), offered));
         }
+
         Optional<Rejection> unadmitted =
                 consensus.admit(added.stream().map(HeaderRecord::header).toList(), update.batch());
         if (unadmitted.isPresent()) {
-            return rejected(offered, unadmitted.get());
+            return refused.orElseGet(() -> rejected(offered, unadmitted.get()));
         }
         headers.commit(update);
         consensus.admitted();
@@ -77,22 +75,30 @@ final class HeaderIntake {
         if (refused.isPresent() || added.isEmpty() || added.size() < offered.size()) {
             return refused.orElseGet(() -> new HeaderOutcome.Accepted(0, last.entry()));
         }
-        return checkWork(branch, offered).orElseGet(() -> new HeaderOutcome.Proven(branch.extendedBy(added)));
+        return judgeUnstored(branch, offered);
     }
 
-    /** Checks whether the work of the headers permits storing them. */
-    private Optional<HeaderOutcome> checkWork(HeaderBranch below, List<BlockHeader> offered) {
+    /** Whether the work of the headers permits storing them. */
+    private boolean mayBeStored(HeaderRecord fork) {
         HeaderRecord tip = added.getLast();
-        if (forkChoice.isTooDeep(below.forkRecord())) {
-            // The branch is refused before it is stored. That raises an alert only if it has more work.
-            return Optional.of(
-                    forkChoice.isBetterThanHead(tip)
-                            ? rejected(offered, forkChoice.refuse(tip))
-                            : new HeaderOutcome.Unproven(below.extendedBy(added)));
+        return !forkChoice.isTooDeep(fork)
+                && forkChoice.isWorthStoring(tip)
+                && tip.height() >= consensus.trustedHeight();
+    }
+
+    /** Certificates come first. Where validators vote, headers cost nothing, so their work alone means nothing. */
+    private HeaderOutcome judgeUnstored(HeaderBranch below, List<BlockHeader> offered) {
+        Consensus.Step step =
+                below.position().follow(added.stream().map(HeaderRecord::header).toList());
+        if (step.rejection().isPresent()) {
+            return rejected(offered, step.rejection().get());
         }
-        return forkChoice.isWorthStoring(tip) && tip.height() >= consensus.trustedHeight()
-                ? Optional.empty()
-                : Optional.of(new HeaderOutcome.Unproven(below.extendedBy(added)));
+        // The branch is refused before it is stored. That raises an alert only if it has more work.
+        if (forkChoice.isTooDeep(below.forkRecord()) && forkChoice.isBetterThanHead(added.getLast())) {
+            return rejected(offered, forkChoice.refuse(added.getLast()));
+        }
+        HeaderBranch branch = below.extendedBy(added, step.position());
+        return mayBeStored(below.forkRecord()) ? new HeaderOutcome.Proven(branch) : new HeaderOutcome.Unproven(branch);
     }
 
     /** Rejects the last added header. */

@@ -99,13 +99,9 @@ final class Ledger {
         return head;
     }
 
-    /**
-     * Height of the lowest block at which a branch may fork. A branch of a quorum network is never followed and needs no
-     * undo records. It must still reach the {@link Consensus}, which reports contradicting final blocks.
-     */
+    /** Height of the lowest block at which a branch may fork. */
     long lowestReachable() {
-        long lowest = genesis.quorum().isPresent() ? baseHeight : undoFrom - 1;
-        return Math.max(lowest, head.height() - maxReorganisationDepth);
+        return Math.max(undoFrom - 1, head.height() - maxReorganisationDepth);
     }
 
     boolean isCanonical(HeaderRecord record) {

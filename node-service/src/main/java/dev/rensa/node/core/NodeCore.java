@@ -344,11 +344,6 @@ public final class NodeCore implements PeerEvents {
             }
 
             @Override
-            public boolean haveHadTimeToRespond(long byMillis) {
-                return synchroniser.haveHadTimeToRespond(byMillis);
-            }
-
-            @Override
             public Optional<BlockHash> proven(NodeKey peer) {
                 return synchroniser.provenTip(peer);
             }

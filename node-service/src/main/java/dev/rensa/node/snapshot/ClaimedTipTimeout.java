@@ -5,27 +5,25 @@ import java.time.InstantSource;
 
 /**
  * Limits how long a joining node waits for headers that peers only claim to have. Claims are free, and a distrusted
- * peer can return with a new key, so claims must not block the join for ever. False claims must not hide an honest peer
- * either: if a peer connected in time, its claim counts until it has been asked. Writer thread only.
+ * peer can return with a new key, so claims must not block the join for ever. They cannot hide an honest peer, because
+ * all peers are asked at once. Writer thread only.
  */
 final class ClaimedTipTimeout {
 
-    /** How long unproven claims are waited for. Peers that connect later are not waited for. */
+    /** How long unproven claims are waited for. */
     static final long TIMEOUT_MILLIS = 60_000;
 
-    /**
-     * The number of new headers on the best branch that restarts the timeout. Far fewer are mined during one timeout.
-     */
-    static final long PROGRESS_HEADERS = 500;
+    /** The timeout restarts when the best header's time has advanced by this much. Only a download is that fast. */
+    static final long PROGRESS_MILLIS = 10 * TIMEOUT_MILLIS;
 
     private final Chain chain;
     private final PeerTips tips;
     private final InstantSource clock;
 
-    /** When the timeout started, and the height of the best header at that time. */
+    /** When the timeout started, and the time of the best header then. */
     private long sinceMillis = Long.MAX_VALUE;
 
-    private long sinceHeight;
+    private long headerMillis;
 
     ClaimedTipTimeout(Chain chain, PeerTips tips, InstantSource clock) {
         this.chain = chain;
@@ -35,17 +33,20 @@ final class ClaimedTipTimeout {
 
     /** Whether the best header is stored, as far as peers have shown. To be called every few seconds. */
     boolean isBestHeaderHere() {
+        // The search for a trusted block stores no headers, however well it goes.
+        if (chain.bestHeader().height() < chain.trustedHeight()) {
+            return false;
+        }
         if (tips.areKnown()) {
             sinceMillis = Long.MAX_VALUE;
             return true;
         }
         long now = clock.millis();
-        long height = chain.bestHeader().height();
-        if (sinceMillis == Long.MAX_VALUE || height - sinceHeight >= PROGRESS_HEADERS) {
+        long reached = chain.bestHeader().header().timestampMillis();
+        if (sinceMillis == Long.MAX_VALUE || reached - headerMillis >= PROGRESS_MILLIS) {
             sinceMillis = now;
-            sinceHeight = height;
+            headerMillis = reached;
         }
-        long lastMillis = sinceMillis + TIMEOUT_MILLIS;
-        return now > lastMillis && tips.haveHadTimeToRespond(lastMillis);
+        return now - sinceMillis > TIMEOUT_MILLIS;
     }
 }

@@ -2,6 +2,7 @@ package dev.rensa.node.snapshot;
 
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.link.PendingRequest;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,8 +21,25 @@ final class JoinPeer {
     private BlockHash lacking = BlockHash.ZERO;
     private long lackingUntilMillis;
 
-    JoinPeer(PeerLink link) {
+    /** When it connected, plus the time that all its answers took. So neither delays nor a new key bring it forward. */
+    private long turnMillis;
+
+    JoinPeer(PeerLink link, long connectedMillis) {
         this.link = link;
+        this.turnMillis = connectedMillis;
+    }
+
+    /** The peer with the lowest value is asked first. */
+    long turnMillis() {
+        return turnMillis;
+    }
+
+    void answeredAfter(long millis) {
+        turnMillis += millis;
+    }
+
+    boolean owes(Message request) {
+        return requests.stream().anyMatch(open -> open.message().equals(request));
     }
 
     PeerLink link() {

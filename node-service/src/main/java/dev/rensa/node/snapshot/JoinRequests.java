@@ -9,6 +9,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class JoinRequests {
     }
 
     void connected(PeerLink link) {
-        peers.put(link.key(), new JoinPeer(link));
+        peers.put(link.key(), new JoinPeer(link, clock.millis()));
     }
 
     void disconnected(NodeKey key) {
@@ -68,10 +69,11 @@ final class JoinRequests {
                 && peers.values().stream().noneMatch(peer -> peer.mayHave(state, now) && !peer.isStalled());
     }
 
-    /** Peers that can be asked about a state now. */
+    /** Peers that can be asked about a state now, in the order of their turns. */
     List<JoinPeer> free(BlockHash state) {
         return peers.values().stream()
                 .filter(peer -> peer.isFree(state, clock.millis()))
+                .sorted(Comparator.comparingLong(JoinPeer::turnMillis))
                 .toList();
     }
 
@@ -123,6 +125,7 @@ final class JoinRequests {
             return Optional.empty();
         }
         peer.requests().remove();
+        peer.answeredAfter(clock.millis() - request.sentMillis());
         request.cancelTimeout();
         return Optional.of(peer);
     }

@@ -10,9 +10,6 @@ public interface PeerTips {
     /** Whether no peer is believed to have a better header than this node. */
     boolean areKnown();
 
-    /** Whether all peers that connected by the given time and claim a better header have had time to show it. */
-    boolean haveHadTimeToRespond(long byMillis);
-
     /** A peer's tip, if its header is stored. */
     Optional<BlockHash> proven(NodeKey peer);
 }

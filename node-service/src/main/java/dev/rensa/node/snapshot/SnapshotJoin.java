@@ -176,9 +176,10 @@ public final class SnapshotJoin {
             return;
         }
         Message request = new Message.GetStateRoots(target.hash());
-        boolean asked = requests.include(request);
         for (JoinPeer peer : requests.free(target.hash())) {
-            asked = asked || requests.ask(peer, request);
+            if (!peer.owes(request)) {
+                requests.ask(peer, request);
+            }
         }
     }
 

@@ -19,8 +19,10 @@
 /// stored. If a branch with more work that forks below the base appears later, the node is not ready until its
 /// own branch has more work. An operator must decide which accounts are right.
 ///
-/// **Claims delay a join for a minute at most.** After a minute without 500 new headers, the node waits only
-/// for peers that connected within that minute and were not asked yet.
+/// **Claims delay a join for a minute at most.** The minute restarts only while headers of the past arrive.
+///
+/// **Slow peers cannot keep the requests.** All peers are asked for the bucket roots. A free request for buckets
+/// goes to the peer that has held such requests for the shortest time.
 ///
 /// **Who is banned.** A fast miner can make the best header commit to a wrong state, and a joining node cannot
 /// detect that. Only a peer whose own tip is based on that header is banned for data that does not match it.

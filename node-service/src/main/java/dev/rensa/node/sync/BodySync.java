@@ -17,7 +17,6 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -119,7 +118,7 @@ final class BodySync {
             return;
         }
         // The fastest first: they take the lowest bodies, which all others wait for.
-        free.sort(Comparator.comparingLong(SyncPeer::bytesPerSecond).reversed());
+        free.sort(SyncPeer.BEST_FIRST);
         window.refresh(peers, this::isObtainable, hash -> inFlight.containsKey(hash) || checking.containsKey(hash));
         for (SyncPeer peer : free) {
             while (peer.isFree() && inFlightBytes < MAX_IN_FLIGHT_BYTES && askPeer(peer)) {
@@ -243,6 +242,7 @@ final class BodySync {
     private void timedOut(SyncPeer peer, BodyRequest request) {
         release(request);
         peer.slowDown();
+        peer.failed(clock.millis());
         peer.distrust();
         ask();
     }
@@ -266,6 +266,7 @@ final class BodySync {
         if (bodies.stream().noneMatch(body -> body.block().equals(first))) {
             // The first body is never omitted for its size, so the peer does not have it.
             peer.lacks(first, clock.millis() + LACKING_MILLIS);
+            peer.failed(clock.millis());
             if (first.equals(peer.tip())) {
                 peer.distrust();
             }
@@ -273,7 +274,11 @@ final class BodySync {
         }
         long bytes = bodies.stream().mapToLong(MessageLimits::sizeOf).sum();
         usualBytes = Math.max(MIN_USUAL_BYTES, (3 * usualBytes + bytes / bodies.size()) / 4);
-        peer.noteSpeed(request, bytes, clock.millis() - request.sentMillis());
+        long elapsedMillis = clock.millis() - request.sentMillis();
+        peer.noteSpeed(request, bytes, elapsedMillis);
+        if (bodies.size() < request.hashes.size() || elapsedMillis > OVERTAKE_MILLIS + bytes / MIN_BYTES_PER_MILLI) {
+            peer.failed(clock.millis());
+        }
     }
 
     /** P-18 of docs/protocol-peers.md: bodies come in request order, each once, and only if requested. */

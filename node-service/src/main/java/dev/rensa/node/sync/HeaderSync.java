@@ -8,6 +8,7 @@ import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageLimits;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.sync.SyncPeer.HeaderProof;
 import dev.rensa.node.sync.SyncPeer.HeaderRequest;
 import dev.rensa.protocol.block.BlockHeader;
@@ -17,30 +18,22 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Downloads headers from the peers whose tips are unknown, in turn. Headers are fetched before bodies, because a header
- * takes work to make but only 160 bytes to receive. Writer thread only.
+ * Downloads headers from all peers whose tips are unknown. No peer waits for another, so a slow or lying one delays
+ * nothing. A peer whose answer brings nothing new pauses, so the fastest one sends most headers. Headers are fetched
+ * before bodies, because a header takes work to make but only 160 bytes to receive. Writer thread only.
  */
 final class HeaderSync {
 
-    /** How long a peer may take to answer before another one is asked. */
+    /** How long a peer may take to answer before its claim is ignored. */
     static final long TIMEOUT_MILLIS = 5_000;
 
-    /**
-     * Maximum number of peers that are asked at once, each for another tip: one that does not answer must not hold up
-     * the others. One slot is reserved for an outbound peer, because all inbound peers may belong to one attacker.
-     */
-    static final int MAX_REQUESTS = 3;
-
-    /** The peer that has waited longest is next. Claims are free, so they give no priority. */
-    private static final Comparator<SyncPeer> NEXT = Comparator.comparingLong(SyncPeer::waitingSinceMillis)
-            .thenComparing(SyncPeer::work, Comparator.reverseOrder());
+    /** Pause before a peer is asked again whose headers were not new. */
+    static final long REPEATED_PAUSE_MILLIS = 2_000;
 
     /** Pause before a peer whose headers were refused is asked again. */
     static final long REFUSED_PAUSE_MILLIS = 10_000;
@@ -56,6 +49,14 @@ final class HeaderSync {
     private final Timers timers;
     private final SyncListener listener;
 
+    /** The greatest height that any branch has reached without being stored. */
+    private long unstoredHeight;
+
+    /** The furthest proof whose connection was lost. That to a trusted block can take hours. */
+    private @Nullable Interrupted interrupted;
+
+    private record Interrupted(NodeKey peer, HeaderProof proof) {}
+
     HeaderSync(Chain chain, InstantSource clock, Timers timers, SyncListener listener) {
         this.chain = chain;
         this.clock = clock;
@@ -67,7 +68,12 @@ final class HeaderSync {
     void announced(SyncPeer peer, BlockHeader header, Work work) {
         peer.claims(header.hash(), header.height(), work);
         if (!proveTip(peer) && chain.find(header.parent()).isPresent()) {
-            accepted(peer, chain.acceptHeaders(List.of(header), clock.millis()), List.of(header));
+            // A header on a weak branch is not stored. If it leads to more work, the peer's answers will show it.
+            if (chain.acceptHeaders(List.of(header), clock.millis()) instanceof HeaderOutcome.Rejected rejected) {
+                refused(peer, header, rejected.rejection());
+            } else {
+                proveTip(peer);
+            }
         }
     }
 
@@ -77,37 +83,68 @@ final class HeaderSync {
             request.timeout().cancel();
             peer.headerRequest = null;
         }
-    }
-
-    /** Asks the peers whose tips are unknown. */
-    void ask(Collection<SyncPeer> peers) {
-        List<SyncPeer> needed = peers.stream()
-                .filter(peer -> needsHeaders(peer, peers))
-                .sorted(NEXT)
-                .toList();
-        for (SyncPeer peer : needed) {
-            if (hasPlace(peer, peers) && needsHeaders(peer, peers)) {
-                requestAgain(peer, peers);
-            }
+        HeaderProof proof = peer.headerProof;
+        if (proof != null
+                && (interrupted == null
+                        || proof.branch().height()
+                                >= interrupted.proof().branch().height())) {
+            interrupted = new Interrupted(peer.link().key(), proof);
         }
     }
 
-    private static boolean hasPlace(SyncPeer peer, Collection<SyncPeer> peers) {
-        List<SyncPeer> asked = peers.stream().filter(HeaderSync::isBeingAsked).toList();
-        long ofOthers = asked.stream().filter(other -> !other.isDialled()).count();
-        return asked.size() < MAX_REQUESTS && (peer.isDialled() || ofOthers < MAX_REQUESTS - 1);
+    /** Asks a peer if its tip is unknown, unless it owes an answer or pauses. */
+    void ask(SyncPeer peer) {
+        if (peer.headerRequest != null || clock.millis() < peer.headersNotBeforeMillis || chain.needsNewerRules()) {
+            return;
+        }
+        if (peer.work().compareTo(chain.head().work()) < 0
+                || chain.find(peer.tip()).isPresent()) {
+            peer.headerProof = null;
+            peer.lastHeader = null;
+            return;
+        }
+        resume(peer);
+        if (peer.ask(new Message.GetHeaders(locator(peer)))) {
+            peer.headerRequest = new HeaderRequest(
+                    peer.tip(),
+                    peer.work(),
+                    chain.bestHeader().height(),
+                    unstoredHeight,
+                    clock.millis(),
+                    timers.after(TIMEOUT_MILLIS, peer::distrust));
+        }
     }
 
-    /** Whether all peers that connected by then and claim a better tip have had time to respond. */
-    boolean haveHadTimeToRespond(Collection<SyncPeer> peers, long byMillis) {
-        return peers.stream()
-                .filter(peer -> peer.connectedMillis() <= byMillis && !peer.isDistrusted())
-                .filter(peer -> peer.work().compareTo(chain.bestHeader().work()) > 0)
-                .allMatch(peer -> peer.wasAskedForHeaders() && !isBeingAsked(peer));
+    private void resume(SyncPeer peer) {
+        if (interrupted != null && interrupted.peer().equals(peer.link().key())) {
+            HeaderProof proof = interrupted.proof();
+            peer.headerProof = chain.find(proof.branch().tip()).isEmpty() ? proof : null;
+            interrupted = null;
+        }
+    }
+
+    /** The chain's locator covers only the best branch, so the peer's own position is added. */
+    private List<BlockHash> locator(SyncPeer peer) {
+        List<BlockHash> locator = new ArrayList<>(chain.locator());
+        BlockEntry last = peer.lastHeader;
+        if (peer.headerProof != null) {
+            locator.addFirst(peer.headerProof.position());
+        } else if (last != null) {
+            // Other peers may have sent later headers of the same branch, which must not come again.
+            long above = locator.stream()
+                    .takeWhile(hash -> chain.find(hash).orElseThrow().header().height()
+                            > last.header().height())
+                    .count();
+            locator.add((int) above, last.hash());
+        }
+        if (locator.size() > MessageLimits.MAX_LOCATOR) {
+            locator.remove(locator.size() - 2);
+        }
+        return List.copyOf(locator);
     }
 
     /** A peer answers. */
-    void received(SyncPeer peer, List<BlockHeader> headers, Collection<SyncPeer> peers) {
+    void received(SyncPeer peer, List<BlockHeader> headers) {
         HeaderRequest request = peer.headerRequest;
         if (request == null) {
             peer.link()
@@ -121,60 +158,77 @@ final class HeaderSync {
         request.timeout().cancel();
         peer.headerRequest = null;
         HeaderProof proof = peer.headerProof;
+        BlockEntry before = peer.lastHeader;
         peer.headerProof = null;
+        peer.lastHeader = null;
         if (proof != null && !proof.storing()) {
-            prove(peer, proof, request, headers, peers);
-        } else if (proof == null || passes(peer, proof, headers)) {
-            take(peer, proof, request, headers, peers);
+            prove(peer, proof, request, headers);
+        } else if (proof != null) {
+            if (passes(peer, proof, headers)) {
+                storeProven(peer, proof, headers);
+            }
+        } else if (headers.isEmpty()) {
+            if (!proveTip(peer)) {
+                settle(peer, request, before == null ? best() : before);
+            }
+        } else {
+            take(peer, request, headers, before);
         }
     }
 
-    /** Handles headers that are stored if they have enough work. */
-    private void take(
-            SyncPeer peer,
-            @Nullable HeaderProof proof,
-            HeaderRequest request,
-            List<BlockHeader> headers,
-            Collection<SyncPeer> peers) {
-        Optional<BlockEntry> last;
-        if (headers.isEmpty()) {
-            last = request.continuation().or(() -> chain.find(chain.bestHeader().hash()));
-        } else {
-            HeaderOutcome outcome = proof == null
-                    ? chain.acceptHeaders(headers, clock.millis())
-                    : chain.acceptProven(headers, clock.millis());
-            if (outcome instanceof HeaderOutcome.Unproven(HeaderBranch branch)) {
-                goOnProving(peer, branch, request, headers, peers);
-                return;
+    /**
+     * Handles headers that are stored if they have enough work.
+     *
+     * @param before the last header of the answer before, if this one continues it
+     */
+    private void take(SyncPeer peer, HeaderRequest request, List<BlockHeader> headers, @Nullable BlockEntry before) {
+        HeaderOutcome outcome = chain.acceptHeaders(headers, clock.millis());
+        if (outcome instanceof HeaderOutcome.Unproven(HeaderBranch branch)) {
+            goOnProving(peer, branch, request, headers);
+        } else if (outcome instanceof HeaderOutcome.Rejected(int index, Rejection why)) {
+            refusedAnswer(peer, headers.get(index), why);
+        } else if (outcome instanceof HeaderOutcome.Accepted(int added, BlockEntry last) && !proveTip(peer)) {
+            // A short answer may end early: on quorum networks it ends with a header that has a certificate.
+            boolean isComplete =
+                    headers.size() < MessageLimits.MAX_HEADERS && last.work().compareTo(request.work()) >= 0;
+            if (isComplete
+                    || (before != null
+                            && last.header().height() <= before.header().height())) {
+                settle(peer, request, last);
+            } else {
+                goOnAfter(peer, request, last, added > 0);
             }
-            last = accepted(peer, outcome, headers);
         }
-        if (last.isEmpty() || proveTip(peer)) {
-            return;
-        }
-        if (proof != null && proof.passed() + 1 < proof.branch().milestones().size()) {
-            peer.headerProof = new HeaderProof(proof.branch(), true, proof.passed() + 1);
-            ask(peer, last, Optional.of(last.get().hash()), peers);
-            return;
-        }
-        // A short answer may end early: on quorum networks it ends with a header that has a certificate.
-        boolean complete = headers.isEmpty()
-                || (headers.size() < MessageLimits.MAX_HEADERS
-                        && last.get().work().compareTo(request.work()) >= 0);
-        if (complete || !isBeyond(last.get(), request.continuation())) {
-            settle(peer, request, last.get());
+    }
+
+    /** Known headers are no fault: another peer may have been faster, or the locator had a gap below a fork. */
+    private void goOnAfter(SyncPeer peer, HeaderRequest request, BlockEntry last, boolean isNew) {
+        peer.lastHeader = last;
+        if (isNew) {
+            peer.trust();
+        } else if (last.header().height() > request.knownHeight()) {
+            peer.headersNotBeforeMillis = clock.millis() + REPEATED_PAUSE_MILLIS;
         } else {
-            ask(peer, last, Optional.of(last.get().hash()), peers);
+            pause(peer, REPEATED_PAUSE_MILLIS);
+        }
+    }
+
+    private void storeProven(SyncPeer peer, HeaderProof proof, List<BlockHeader> headers) {
+        HeaderOutcome outcome = chain.acceptProven(headers, clock.millis());
+        if (outcome instanceof HeaderOutcome.Rejected(int index, Rejection why)) {
+            refusedAnswer(peer, headers.get(index), why);
+        } else if (outcome instanceof HeaderOutcome.Accepted(int added, BlockEntry last) && !proveTip(peer)) {
+            if (proof.passed() + 1 < proof.branch().milestones().size()) {
+                peer.headerProof = new HeaderProof(proof.branch(), true, proof.passed() + 1);
+            } else {
+                peer.lastHeader = last;
+            }
         }
     }
 
     /** Headers on top of a branch that shows too little work so far. */
-    private void prove(
-            SyncPeer peer,
-            HeaderProof proof,
-            HeaderRequest request,
-            List<BlockHeader> headers,
-            Collection<SyncPeer> peers) {
+    private void prove(SyncPeer peer, HeaderProof proof, HeaderRequest request, List<BlockHeader> headers) {
+
         if (proveTip(peer)) {
             return;
         }
@@ -187,23 +241,15 @@ final class HeaderSync {
                 ? new HeaderOutcome.Unproven(proof.branch())
                 : chain.extend(proof.branch(), headers, clock.millis());
         switch (outcome) {
-            case HeaderOutcome.Unproven(HeaderBranch branch) -> goOnProving(peer, branch, request, headers, peers);
-            case HeaderOutcome.Proven(HeaderBranch branch) -> {
-                peer.headerProof = new HeaderProof(branch, true, 0);
-                ask(peer, Optional.empty(), Optional.of(branch.fork()), peers);
-            }
+            case HeaderOutcome.Unproven(HeaderBranch branch) -> goOnProving(peer, branch, request, headers);
+            case HeaderOutcome.Proven(HeaderBranch branch) -> peer.headerProof = new HeaderProof(branch, true, 0);
             // The headers arrived from another peer meanwhile, so ask again.
             case HeaderOutcome.Accepted _ -> pause(peer, REFUSED_PAUSE_MILLIS);
-            case HeaderOutcome.Rejected(int index, Rejection why) -> refused(peer, headers.get(index), why);
+            case HeaderOutcome.Rejected(int index, Rejection why) -> refusedAnswer(peer, headers.get(index), why);
         }
     }
 
-    private void goOnProving(
-            SyncPeer peer,
-            HeaderBranch branch,
-            HeaderRequest request,
-            List<BlockHeader> headers,
-            Collection<SyncPeer> peers) {
+    private void goOnProving(SyncPeer peer, HeaderBranch branch, HeaderRequest request, List<BlockHeader> headers) {
         // On the way to a trusted block, an answer ends early if its last headers have no certificate.
         boolean hasMore = headers.size() == MessageLimits.MAX_HEADERS
                 || (chain.trustedHeight() > 0
@@ -211,7 +257,16 @@ final class HeaderSync {
                         && branch.work().compareTo(request.work()) < 0);
         if (hasMore && !branch.isEndless(chain.trustedHeight())) {
             peer.headerProof = new HeaderProof(branch, false, 0);
-            ask(peer, Optional.empty(), Optional.of(branch.tip()), peers);
+            // Others have come as far meanwhile. This peer keeps its position, in case their branch fails.
+            long ofOthers = unstoredHeight
+                    - request.unstoredHeight()
+                    + chain.bestHeader().height()
+                    - request.knownHeight();
+            if (ofOthers >= headers.size()) {
+                peer.headersNotBeforeMillis = clock.millis() + REPEATED_PAUSE_MILLIS;
+            }
+            unstoredHeight = Math.max(unstoredHeight, branch.height());
+
         } else if (branch.work().compareTo(request.work()) < 0) {
             blameForClaim(peer);
         } else {
@@ -256,70 +311,13 @@ final class HeaderSync {
         return entry.isPresent();
     }
 
-    private boolean needsHeaders(SyncPeer peer, Collection<SyncPeer> peers) {
-        return peer.headerRequest == null
-                && clock.millis() >= peer.headersNotBeforeMillis
-                && peer.work().compareTo(chain.head().work()) >= 0
-                && chain.find(peer.tip()).isEmpty()
-                && peers.stream().noneMatch(other -> isAskedFor(other, peer.tip()));
-    }
-
-    private static boolean isBeingAsked(SyncPeer peer) {
-        return peer.headerRequest != null && !peer.headersOverdue;
-    }
-
-    private static boolean isAskedFor(SyncPeer peer, BlockHash tip) {
-        HeaderRequest request = peer.headerRequest;
-        return request != null && !peer.headersOverdue && request.tip().equals(tip);
-    }
-
-    private void requestAgain(SyncPeer peer, Collection<SyncPeer> peers) {
-        peer.headerProof = null;
-        ask(peer, Optional.empty(), Optional.empty(), peers);
-    }
-
-    private void ask(
-            SyncPeer peer, Optional<BlockEntry> continuation, Optional<BlockHash> from, Collection<SyncPeer> peers) {
-        if (chain.needsNewerRules()) {
-            return;
-        }
-        List<BlockHash> locator = new ArrayList<>(chain.locator());
-        from.ifPresent(hash -> {
-            // The locator covers only the best branch. Without this, the peer would send the same headers again.
-            locator.addFirst(hash);
-            if (locator.size() > MessageLimits.MAX_LOCATOR) {
-                locator.remove(locator.size() - 2);
-            }
-        });
-        if (!peer.ask(new Message.GetHeaders(List.copyOf(locator)))) {
-            return;
-        }
-        peer.askedForHeaders(clock.millis());
-        peer.headersOverdue = false;
-        peer.headerRequest = new HeaderRequest(
-                continuation,
-                peer.tip(),
-                peer.work(),
-                clock.millis(),
-                timers.after(TIMEOUT_MILLIS, () -> timedOut(peer, peers)));
-    }
-
-    private void timedOut(SyncPeer peer, Collection<SyncPeer> peers) {
-        peer.headersOverdue = true;
-        peer.distrust();
-        ask(peers);
-    }
-
-    /** Whether a full response made progress, so that repeated requests terminate. */
-    private static boolean isBeyond(BlockEntry last, Optional<BlockEntry> continuation) {
-        return continuation
-                .map(from -> last.header().height() > from.header().height())
-                .orElse(true);
+    private BlockEntry best() {
+        return chain.find(chain.bestHeader().hash()).orElseThrow();
     }
 
     /** The answers ended without the tip that was claimed: the peer has moved to a known one, or it lied. */
     private void settle(SyncPeer peer, HeaderRequest request, BlockEntry last) {
-        BlockEntry best = chain.find(chain.bestHeader().hash()).orElseThrow();
+        BlockEntry best = best();
         BlockEntry proven = last.work().compareTo(best.work()) > 0 ? last : best;
         if (proven.work().compareTo(request.work()) < 0) {
             blameForClaim(peer);
@@ -343,19 +341,12 @@ final class HeaderSync {
                                 "the headers have less work than the peer claimed for its tip"));
     }
 
-    private Optional<BlockEntry> accepted(SyncPeer peer, HeaderOutcome outcome, List<BlockHeader> headers) {
-        return switch (outcome) {
-            case HeaderOutcome.Accepted(int added, BlockEntry last) -> {
-                proveTip(peer);
-                yield Optional.of(last);
-            }
-            // Announced on a weak branch: if it leads to more work, its headers will show it.
-            case HeaderOutcome.Unproven _, HeaderOutcome.Proven _ -> Optional.empty();
-            case HeaderOutcome.Rejected(int index, Rejection rejection) -> {
-                refused(peer, headers.get(index), rejection);
-                yield Optional.empty();
-            }
-        };
+    /** P-21: unlike an announcement, an answer ends with a header that has a certificate. */
+    private void refusedAnswer(SyncPeer peer, BlockHeader header, Rejection rejection) {
+        if (rejection.reason() == RejectionReason.NOT_FINAL) {
+            peer.link().penalise(100, rejection);
+        }
+        refused(peer, header, rejection);
     }
 
     private void refused(SyncPeer peer, BlockHeader header, Rejection rejection) {

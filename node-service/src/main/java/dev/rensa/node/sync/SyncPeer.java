@@ -10,11 +10,11 @@ import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +44,15 @@ final class SyncPeer {
     /** Bodies that a peer was found to lack; the oldest are forgotten. */
     static final int MAX_LACKING = 1_024;
 
+    /**
+     * The order in which peers are asked for bodies. Those that deliver come first, by speed. The others take turns, and a
+     * new key gains nothing.
+     */
+    static final Comparator<SyncPeer> BEST_FIRST = Comparator.<SyncPeer>comparingLong(peer -> -peer.bytesPerSecond)
+            .thenComparingLong(peer -> peer.failedMillis);
+
     private final PeerLink link;
-    private final long connectedMillis;
+
     private final Deque<BodyRequest> bodyRequests = new ArrayDeque<>();
     private final Map<BlockHash, Long> lackingUntil = new LinkedHashMap<>();
 
@@ -54,10 +61,8 @@ final class SyncPeer {
     private Work work;
     private boolean distrusted;
 
-    /** When it was asked for headers last; when it connected, if never. */
-    private long waitingSinceMillis;
-
-    private boolean askedForHeaders;
+    /** When it last failed to deliver bodies completely and in time; when it connected, if never. */
+    private long failedMillis;
 
     /** The open request for headers, if any. */
     @Nullable
@@ -67,8 +72,9 @@ final class SyncPeer {
     @Nullable
     HeaderProof headerProof;
 
-    /** Whether that request has timed out. */
-    boolean headersOverdue;
+    /** The stored header with which its last answer ended, if more must follow. */
+    @Nullable
+    BlockEntry lastHeader;
 
     /** The end of the backoff, after which the peer may be asked for headers again. */
     long headersNotBeforeMillis;
@@ -76,17 +82,23 @@ final class SyncPeer {
     /** How many bytes of bodies to ask for at once. It follows the peer's speed. */
     private long batchBytes = FIRST_BATCH_BYTES;
 
-    /** Bytes of bodies per second, of the last answers; 0 before the first. */
+    /** Bytes of bodies per second, of the last answers; 0 before the first and after a failure. */
     private long bytesPerSecond;
 
     /**
      * A request for headers.
      *
-     * @param continuation the last header of the answer before, if this asks for what follows it
      * @param tip what the peer claimed to have when it was asked, and its work
+     * @param knownHeight that of this node's best header at that time
+     * @param unstoredHeight the greatest height of an unstored branch at that time
      */
     record HeaderRequest(
-            Optional<BlockEntry> continuation, BlockHash tip, Work work, long sentMillis, Timers.Cancellable timeout) {}
+            BlockHash tip,
+            Work work,
+            long knownHeight,
+            long unstoredHeight,
+            long sentMillis,
+            Timers.Cancellable timeout) {}
 
     /**
      * Headers that are downloaded twice: first to see that they lead to enough work, then to store them.
@@ -94,7 +106,16 @@ final class SyncPeer {
      * @param storing whether this is the second time
      * @param passed milestones of the branch that the second time has passed
      */
-    record HeaderProof(HeaderBranch branch, boolean storing, int passed) {}
+    record HeaderProof(HeaderBranch branch, boolean storing, int passed) {
+
+        /** The header after which the peer continues. */
+        BlockHash position() {
+            if (!storing) {
+                return branch.tip();
+            }
+            return passed == 0 ? branch.fork() : branch.milestones().get(passed - 1);
+        }
+    }
 
     /** A request for bodies. */
     static final class BodyRequest extends PendingRequest {
@@ -116,8 +137,7 @@ final class SyncPeer {
     SyncPeer(PeerLink link, long connectedMillis) {
         PeerInfo info = link.info();
         this.link = link;
-        this.connectedMillis = connectedMillis;
-        this.waitingSinceMillis = connectedMillis;
+        this.failedMillis = connectedMillis;
         this.tip = info.tip();
         this.height = info.height();
         this.work = info.work();
@@ -125,29 +145,6 @@ final class SyncPeer {
 
     PeerLink link() {
         return link;
-    }
-
-    /** Whether the connection is outbound. */
-    boolean isDialled() {
-        return link.info().outbound();
-    }
-
-    long connectedMillis() {
-        return connectedMillis;
-    }
-
-    /** Since when it waits for its turn to be asked for headers. */
-    long waitingSinceMillis() {
-        return waitingSinceMillis;
-    }
-
-    void askedForHeaders(long nowMillis) {
-        askedForHeaders = true;
-        waitingSinceMillis = nowMillis;
-    }
-
-    boolean wasAskedForHeaders() {
-        return askedForHeaders;
     }
 
     BlockHash tip() {
@@ -220,15 +217,15 @@ final class SyncPeer {
         return batchBytes;
     }
 
-    /** Measured speed in bytes per second; 0 before the first answer. */
-    long bytesPerSecond() {
-        return bytesPerSecond;
-    }
-
     /** Called when the peer did not respond in time. */
     void slowDown() {
         batchBytes = Math.max(MIN_BATCH_BYTES, batchBytes / 2);
-        bytesPerSecond /= 2;
+    }
+
+    /** Puts the peer behind all others, because an answer was late or incomplete. */
+    void failed(long nowMillis) {
+        bytesPerSecond = 0;
+        failedMillis = nowMillis;
     }
 
     /** Records the size and duration of a response. */

@@ -94,7 +94,7 @@ public final class Synchroniser {
     public void received(PeerLink link, Message.Headers message) {
         SyncPeer peer = peers.get(link.key());
         if (peer != null) {
-            headers.received(peer, message.headers(), peers.values());
+            headers.received(peer, message.headers());
             goOn();
         }
     }
@@ -166,14 +166,6 @@ public final class Synchroniser {
                 && Readiness.isWithin(new ChainHead(peer.tip(), head.header(), peer.work()), head.work(), blocks);
     }
 
-    /**
-     * Whether all peers that connected by the given time and claim better headers than are known here have had time to
-     * show them.
-     */
-    public boolean haveHadTimeToRespond(long byMillis) {
-        return headers.haveHadTimeToRespond(peers.values(), byMillis);
-    }
-
     /** The tip of a peer, if its header is known here. */
     public Optional<BlockHash> provenTip(NodeKey key) {
         return Optional.ofNullable(peers.get(key))
@@ -192,7 +184,7 @@ public final class Synchroniser {
     }
 
     private void goOn() {
-        headers.ask(peers.values());
+        peers.values().forEach(headers::ask);
         bodies.ask();
         updateProgress();
     }

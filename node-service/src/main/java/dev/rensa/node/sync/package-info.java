@@ -29,8 +29,10 @@
 /// it becomes ready on the best branch that it has, and reports `bodiesWithheld`. Without this limit, a miner
 /// that withholds a few blocks could stop every node permanently. A branch that arrives later is still followed.
 ///
-/// **Claims do not decide who is asked.** A claimed height costs nothing. The peer that has waited longest is
-/// asked next for headers, and one of three parallel requests is reserved for peers that this node dialled.
+/// **No peer can hold a place.** Every peer with an unknown tip is asked for headers at once, because a slow peer
+/// would keep any place that others wait for. A peer whose answer has nothing new pauses for two seconds. That
+/// limits the duplicates to one answer per peer and pause. For bodies, a late or incomplete answer puts a peer
+/// behind all others.
 @NullMarked
 package dev.rensa.node.sync;
 

@@ -40,6 +40,7 @@ class ConsensusMutantsTest {
             VotingPermitTest.class,
             FormerAnswersTest.class,
             TrustedBlockTest.class,
+            SlowPeersTest.class,
             RestoreRulesTest.class,
             RulesSwitchTest.class,
             LedgerTimeTest.class,

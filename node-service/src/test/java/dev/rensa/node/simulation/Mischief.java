@@ -322,6 +322,31 @@ interface Mischief {
         return message -> message instanceof Message.StateChunk ? Optional.empty() : Optional.of(message);
     }
 
+    /** Gives one true bucket per request, and everything just before its timeout. */
+    static Mischief stingyWithAccounts() {
+        return new Mischief() {
+            private boolean isAboutState;
+
+            @Override
+            public Optional<Message> alter(Message message) {
+                isAboutState = message instanceof Message.StateRoots || message instanceof Message.StateChunk;
+                return Optional.of(
+                        message instanceof Message.StateChunk answer
+                                        && answer.buckets().size() > 1
+                                ? new Message.StateChunk(
+                                        answer.block(),
+                                        answer.first(),
+                                        answer.buckets().subList(0, 1))
+                                : message);
+            }
+
+            @Override
+            public long delayMillis() {
+                return isAboutState ? 9_000 : 0;
+            }
+        };
+    }
+
     static Transaction forge(Transaction transaction) {
         byte[] bytes = transaction.toBytes();
         bytes[bytes.length - 1] ^= 1;

@@ -22,6 +22,7 @@ import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -63,6 +64,14 @@ final class ScriptedValidator {
                 world.trace().add("script>" + node + " " + Words.of(message));
                 node.run(() -> node.events().received(link, message));
             }
+        }
+    }
+
+    /** Closes its connection to a node. The next message opens another. */
+    void leave(SimulatedNode node) {
+        Link link = links.remove(node);
+        if (link != null && node.isUp() && link.life == node.life()) {
+            node.run(() -> node.events().disconnected(link, new Rejection(RejectionReason.UNREACHABLE, "it has left")));
         }
     }
 

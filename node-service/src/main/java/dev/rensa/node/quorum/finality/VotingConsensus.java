@@ -172,7 +172,23 @@ public final class VotingConsensus extends FinalHeaderRules {
      */
     @Override
     public Optional<Rejection> admit(List<BlockHeader> headers, StorageBatch batch) {
-        EpochState reached = state;
+        return admit(state, headers, batch);
+    }
+
+    @Override
+    public Position position() {
+        return positionAt(state);
+    }
+
+    private Position positionAt(EpochState reached) {
+        return headers -> {
+            Optional<Rejection> rejection = admit(reached, headers, new StorageBatch());
+            return new Step(positionAt(rejection.isEmpty() ? next : reached), rejection);
+        };
+    }
+
+    private Optional<Rejection> admit(EpochState from, List<BlockHeader> headers, StorageBatch batch) {
+        EpochState reached = from;
         nextEpochs = epochs;
         if (!headers.getFirst().parent().equals(reached.tip())) {
             return Optional.of(notFollowing(headers, reached));
