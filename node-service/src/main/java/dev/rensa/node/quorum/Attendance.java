@@ -4,28 +4,69 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Validators;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
- * Tracks the last slot in which each validator was active. This node does not wait for a leader that was inactive in
- * the recent slots, until it is active again. Writer thread only.
+ * Decides which leaders this node waits for. A distant validator that has fallen behind follows the final blocks, and
+ * its votes come too late. It catches up only if the others wait in its slot. So a recent height counts like a vote.
+ * Times are monotonic. Writer thread only.
  */
 final class Attendance {
+
+    /** How old a reported height may be, and how long the report counts. A leader can catch up so much in its slot. */
+    private static final long RECENT_MILLIS = 2_000;
+
+    /** The last slot in which each validator was active. */
     private final Map<PublicKey, Long> heard = new HashMap<>();
+
+    private final Map<PublicKey, Long> nearUntilMillis = new HashMap<>();
+
+    /** This node's recent heights, by the time when it reached them. */
+    private final NavigableMap<Long, Long> heights = new TreeMap<>();
+
+    /** This node has a new final block. */
+    void reached(long height, long nowMillis) {
+        heights.put(nowMillis, height);
+        heights.headMap(oldestRecent(nowMillis)).clear();
+    }
+
+    /** The height that was reached last. The chain is further while this node catches up. */
+    long height() {
+        return heights.lastEntry().getValue();
+    }
+
+    private long oldestRecent(long nowMillis) {
+        Long before = heights.floorKey(nowMillis - RECENT_MILLIS);
+        return before == null ? heights.firstKey() : before;
+    }
 
     void heard(PublicKey validator, long slot) {
         heard.merge(validator, slot, Math::max);
     }
 
+    /** A validator says that it has the blocks up to a height. */
+    void reported(PublicKey validator, long height, long nowMillis) {
+        if (height >= heights.getOrDefault(oldestRecent(nowMillis), 0L)) {
+            nearUntilMillis.put(validator, nowMillis + RECENT_MILLIS);
+        }
+    }
+
     /** The last connection to a validator has closed, as when its process ends. */
     void left(PublicKey validator) {
         heard.put(validator, Long.MIN_VALUE);
+        nearUntilMillis.remove(validator);
     }
 
-    /**
-     * Whether all others have led a slot since this validator was last active. A validator that was never active gets
-     * one turn.
-     */
-    boolean isAbsent(PublicKey validator, long slot, Validators validators) {
-        return heard.computeIfAbsent(validator, _ -> slot) + validators.size() < slot;
+    /** Whether all others have led a slot since this validator was last active. */
+    boolean isQuiet(PublicKey validator, long slot, Validators validators) {
+        return heard.getOrDefault(validator, slot) + validators.size() < slot;
+    }
+
+    /** Whether this node skips the validator's slot at once. A validator that was never active gets one turn. */
+    boolean isAbsent(PublicKey validator, long slot, Validators validators, long nowMillis) {
+        heard.putIfAbsent(validator, slot);
+        return isQuiet(validator, slot, validators)
+                && nowMillis >= nearUntilMillis.getOrDefault(validator, Long.MIN_VALUE);
     }
 }

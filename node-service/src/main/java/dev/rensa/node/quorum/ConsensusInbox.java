@@ -128,6 +128,16 @@ final class ConsensusInbox {
         }
     }
 
+    /** Asks the validators whose votes do not arrive in time where they are. */
+    void askQuietValidators(QuorumPeers peers, long nowMillis) {
+        for (PeerLink link : peers.validators()) {
+            QuorumPeer peer = peers.find(link);
+            if (peer != null && validator.misses(link.key().key()) && peer.takeQuestion(nowMillis)) {
+                sendPosition(link, false);
+            }
+        }
+    }
+
     void sendPosition(PeerLink link, boolean isAnswer) {
         if (!validator.isSilent()) {
             link.send(validator.position(isAnswer).toMessage());

@@ -122,6 +122,11 @@ final class OwnVotes {
                         vote.statement().slot() == slot && vote.statement().kind() == kind);
     }
 
+    /** The highest slot of a vote since the newest final block, or 0. */
+    long newestSlot() {
+        return votes.stream().mapToLong(vote -> vote.statement().slot()).max().orElse(0);
+    }
+
     List<Vote> all() {
         return List.copyOf(votes);
     }

@@ -175,6 +175,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         rules.tick();
         labClock.ifPresent(lab -> lab.tick(nowMillis(), clocks.isConfirmed()));
         step();
+        inbox.askQuietValidators(peers, nowMillis());
         boolean isDue = !chain.isImporting() && hasWork();
         Optional<String> stall = stalls.look(nowMillis(), height(), isDue, validators, others);
         role = new ConsensusRole(
@@ -205,10 +206,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         return pacemaker;
     }
 
-    /**
-     * A crash or a malicious peer can leave the header of a final block without its body. The only copies may then be
-     * those that validators have kept with their votes.
-     */
+    /** After a crash, the only bodies of a final header may be those that validators have kept with their votes. */
     private boolean lacksBody(Block block) {
         return !chain.isImporting()
                 && block.header().parent().equals(chain.head().hash())

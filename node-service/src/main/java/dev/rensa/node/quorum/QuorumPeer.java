@@ -18,6 +18,9 @@ final class QuorumPeer {
     /** An honest validator asks a few times a second. Its requests are short, but the answers can be long. */
     private static final int MAX_ANSWERS_PER_SECOND = 20;
 
+    /** Shorter than an answer counts in {@link Attendance}. */
+    private static final long QUESTION_PAUSE_MILLIS = 1_000;
+
     private final CertifiedLink certified;
 
     /** Unverified certificates for the headers that the peer sends next, oldest first. */
@@ -27,6 +30,7 @@ final class QuorumPeer {
 
     private long second;
     private int answers;
+    private long nextQuestionMillis = Long.MIN_VALUE;
 
     QuorumPeer(CertifiedLink certified) {
         this.certified = certified;
@@ -62,6 +66,15 @@ final class QuorumPeer {
         while (!offered.isEmpty() && isStored.test(offered.firstEntry().getKey())) {
             offered.pollFirstEntry();
         }
+    }
+
+    /** Returns true once per pause. */
+    boolean takeQuestion(long nowMillis) {
+        boolean isDue = nowMillis >= nextQuestionMillis;
+        if (isDue) {
+            nextQuestionMillis = nowMillis + QUESTION_PAUSE_MILLIS;
+        }
+        return isDue;
     }
 
     /** Counts a request, and returns whether it is answered. A peer repeats the requests that it still needs. */

@@ -67,6 +67,7 @@ final class Validator {
     /** Restores what this validator knew when it last voted. Call it once. */
     void start() {
         own.keepOnlyAfter(tally.epoch());
+        tally.attendance().reached(node.height(), node.nowMillis());
         tally.restore(own.certificates(), own.all());
         own.blocks().forEach(block -> proposed(block, self));
     }
@@ -97,7 +98,7 @@ final class Validator {
     }
 
     boolean isVoting() {
-        return isActive() && !isHalted && !isSilent && !isWaitingForOthers();
+        return isActive() && !isSilent() && !isWaitingForOthers();
     }
 
     /** Whether it must hear from more validators, or let them decide more slots, before it may vote. */
@@ -107,7 +108,8 @@ final class Validator {
 
     /** Whether another validator claims to be past a restore that this node was not told of. */
     boolean mayHaveMissedRestore() {
-        return !node.isBeforeTrustedBlock() && permit.hasAnswerAfterRestore(slots().current());
+        return !node.isBeforeTrustedBlock()
+                && permit.hasAnswerAfterRestore(tally.attendance().height(), slots().current());
     }
 
     /** Whether it has stopped because another process votes with its key. */
@@ -117,7 +119,12 @@ final class Validator {
 
     /** Whether it neither votes nor proposes, nor reports its position. Others then count it as absent. */
     boolean isSilent() {
-        return isSilent;
+        return isSilent || isHalted;
+    }
+
+    /** Whether this validator must ask another one for its position, to know whether to wait for its proposal. */
+    boolean misses(PublicKey validator) {
+        return isActive() && tally.attendance().isQuiet(validator, slots().current(), validators());
     }
 
     void beSilent(boolean shouldBeSilent) {
@@ -132,6 +139,7 @@ final class Validator {
         }
         timer.finalized(candidates.find(reached.tip()).map(it -> it.seenMillis).orElseGet(node::nowMillis));
         tally.moveTo(reached);
+        tally.attendance().reached(node.height(), node.nowMillis());
         own.keepOnlyAfter(reached);
         if (reached.epoch() != before.epoch()) {
             permit.epochChanged();
@@ -145,8 +153,8 @@ final class Validator {
                 permit.answered(validator, position);
             }
             isBehind |= position.slot() > slots().current();
-            // A validator that is catching up answers, but it cannot lead yet.
             tally.attendance().heard(validator, Math.min(position.slot(), slots().current()));
+            tally.attendance().reported(validator, position.height(), node.nowMillis());
         }
     }
 
@@ -351,7 +359,8 @@ final class Validator {
         }
         long slot = slots().current();
         PublicKey leader = validators().leader(slot);
-        boolean isAbsent = !leader.equals(self) && tally.attendance().isAbsent(leader, slot, validators());
+        boolean isAbsent =
+                !leader.equals(self) && tally.attendance().isAbsent(leader, slot, validators(), node.nowMillis());
         return isAlwaysSkipped(slot)
                 || timer.hasExpired(slots(), isAbsent)
                 || slots().at(slot).count(VoteKind.SKIP) > validators().tolerated();
@@ -361,7 +370,7 @@ final class Validator {
     private void repeat() {
         boolean isAsking = permit.isAsking(validators());
         boolean isWaiting = isAsking || (isActive() && (isBehind || isBusy()));
-        if (isWaiting && !isSilent && timer.takeRepetition(isAsking)) {
+        if (isWaiting && !isSilent() && timer.takeRepetition(isAsking)) {
             isBehind = false;
             node.broadcast(position(false));
             // Also repeat the votes of others, because the validators may not be fully connected.
@@ -378,11 +387,7 @@ final class Validator {
      * voted. The current slot is lower if the store has votes without their certificates.
      */
     QuorumMessage.Position position(boolean isAnswer) {
-        long voted = own.all().stream()
-                .mapToLong(vote -> vote.statement().slot())
-                .max()
-                .orElse(0);
-        long slot = isAnswer ? Math.max(slots().current(), voted) : slots().current();
+        long slot = isAnswer ? Math.max(slots().current(), own.newestSlot()) : slots().current();
         return new QuorumMessage.Position(node.height(), slot, isAnswer);
     }
 }

@@ -44,9 +44,14 @@ final class VotingPermit {
         answers.put(validator, position);
     }
 
-    /** Whether a validator has answered with a slot that only a restore can have reached. */
-    boolean hasAnswerAfterRestore(long slot) {
-        return answers.values().stream().anyMatch(answer -> TrustedBlock.isRestoreBetween(slot, answer.slot()));
+    /**
+     * Whether a validator has answered with a slot that only a restore can have reached. A validator with more blocks
+     * may have reached any slot by counting.
+     */
+    boolean hasAnswerAfterRestore(long height, long slot) {
+        return answers.values().stream()
+                .filter(answer -> height >= answer.height())
+                .anyMatch(answer -> TrustedBlock.isRestoreBetween(slot, answer.slot()));
     }
 
     /** Whether a vote of this node in that slot would be the first sign of lost votes. */

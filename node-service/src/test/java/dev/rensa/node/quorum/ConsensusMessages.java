@@ -76,6 +76,18 @@ public final class ConsensusMessages {
                 : Optional.empty();
     }
 
+    public static boolean isPosition(Message message) {
+        return content(message) instanceof QuorumMessage.Position;
+    }
+
+    /** A position with other numbers. */
+    public static Message moved(Message position, long blocks, long slots) {
+        QuorumMessage.Position old = (QuorumMessage.Position) content(position);
+        return new QuorumMessage.Position(
+                        Math.max(0, old.height() + blocks), Math.max(0, old.slot() + slots), old.isAnswer())
+                .toMessage();
+    }
+
     private static Object content(Message message) {
         return message instanceof Message.Consensus consensus ? QuorumMessage.of(consensus) : message;
     }

@@ -5,6 +5,7 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -78,7 +79,7 @@ final class Connection {
         }
 
         private void connect() {
-            readyAtMillis = world.schedule().nowMillis() + world.network().latencyMillis();
+            readyAtMillis = world.schedule().nowMillis() + latencyMillis();
             at(readyAtMillis, () -> {
                 if (open && isOwnerAlive()) {
                     told = true;
@@ -96,12 +97,16 @@ final class Connection {
         }
 
         private void notice(Rejection why) {
-            world.schedule().after(world.network().latencyMillis(), () -> {
+            world.schedule().after(latencyMillis(), () -> {
                 if (isBelievedIn()) {
                     gone = true;
                     owner.run(() -> owner.events().disconnected(this, why));
                 }
             });
+        }
+
+        private long latencyMillis() {
+            return world.network().latencyMillis(owner, remote);
         }
 
         private End otherEnd() {
@@ -124,10 +129,12 @@ final class Connection {
             }
             world.traffic().sent(message);
             Optional<Message> sent = owner.mischief().alter(message, remote);
-            sent.ifPresent(m -> otherEnd().expect(m, owner.mischief().delayMillis()));
+            sent.map(m -> world.network().wire().carry(m, owner, remote))
+                    .orElse(List.of())
+                    .forEach(m -> otherEnd().expect(m, owner.mischief().delayMillis()));
             owner.mischief().besides(message).forEach(m -> otherEnd().expect(m, 0));
             if (owner.mischief().hangsUp()) {
-                at(world.schedule().nowMillis() + world.network().latencyMillis(), Connection.this::breakDown);
+                at(world.schedule().nowMillis() + latencyMillis(), Connection.this::breakDown);
             }
             return true;
         }
@@ -139,7 +146,9 @@ final class Connection {
 
         @Override
         public OptionalLong clockAheadMillis() {
-            return OptionalLong.of(remote.skewMillis() - owner.skewMillis());
+            return OptionalLong.of(remote.skewMillis()
+                    - owner.skewMillis()
+                    + world.network().wire().pingErrorMillis());
         }
 
         @Override
@@ -150,7 +159,7 @@ final class Connection {
         /** Lets a message arrive, behind all that were sent before it. */
         private void expect(Message message, long additionalMillis) {
             long now = world.schedule().nowMillis();
-            readyAtMillis = Math.max(readyAtMillis, now + world.network().latencyMillis() + additionalMillis);
+            readyAtMillis = Math.max(readyAtMillis, now + latencyMillis() + additionalMillis);
             at(readyAtMillis, () -> {
                 if (open && isBelievedIn()) {
                     world.trace().add(remote + ">" + owner + " " + Words.of(message));

@@ -38,6 +38,7 @@ class ConsensusMutantsTest {
             VotingRulesTest.class,
             HostilePeerTest.class,
             VotingPermitTest.class,
+            AttendanceTest.class,
             FormerAnswersTest.class,
             TrustedBlockTest.class,
             SlowPeersTest.class,

@@ -43,7 +43,11 @@ final class Money {
 
     /** Rules under which validators make a block a second. */
     Money(int maxBlockBytes, QuorumRules quorum) {
-        this(maxBlockBytes, QuorumRules.TARGET, 1_000, Optional.of(quorum));
+        this(maxBlockBytes, quorum, 1_000);
+    }
+
+    Money(int maxBlockBytes, QuorumRules quorum, long spacingMillis) {
+        this(maxBlockBytes, QuorumRules.TARGET, spacingMillis, Optional.of(quorum));
     }
 
     /** Halvings and checkpoints come often. */

@@ -28,6 +28,12 @@ final class Network {
     /** Which group a node is in; nodes of different groups cannot talk. */
     private final Map<SimulatedNode, Integer> groups = new HashMap<>();
 
+    /** The site of each node that is not at the first one. */
+    private final Map<SimulatedNode, Integer> sites = new HashMap<>();
+
+    private long distanceMillis;
+    private Wire wire = Wire.HONEST;
+
     Network(World world, Random random) {
         this.world = world;
         this.random = random;
@@ -61,8 +67,29 @@ final class Network {
         redial();
     }
 
-    long latencyMillis() {
-        return random.nextLong(minLatencyMillis, maxLatencyMillis + 1L);
+    /** What a link between two sites takes in addition, each way. */
+    Network distance(long millis) {
+        distanceMillis = millis;
+        return this;
+    }
+
+    /** All nodes begin at site 0. */
+    void place(SimulatedNode node, int site) {
+        sites.put(node, site);
+    }
+
+    /** Lets all links pass through this wire from now on. */
+    void use(Wire newWire) {
+        wire = newWire;
+    }
+
+    Wire wire() {
+        return wire;
+    }
+
+    long latencyMillis(SimulatedNode from, SimulatedNode to) {
+        boolean isFar = !sites.getOrDefault(from, 0).equals(sites.getOrDefault(to, 0));
+        return random.nextLong(minLatencyMillis, maxLatencyMillis + 1L) + (isFar ? distanceMillis : 0);
     }
 
     boolean isFull() {

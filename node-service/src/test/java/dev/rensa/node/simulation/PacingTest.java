@@ -1,15 +1,9 @@
 package dev.rensa.node.simulation;
 
-import static dev.rensa.protocol.quorum.VoteKind.SKIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.quorum.ConsensusMessages;
-import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
-import dev.rensa.protocol.money.Amount;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A payment waits for the spacing and for messages, and for nothing else. All times are simulated. */
 class PacingTest {
@@ -60,22 +54,6 @@ class PacingTest {
         for (int turn = 0; turn < 8; turn++) {
             assertThat(millisUntilFinal(world)).isLessThanOrEqualTo(SPACING_MILLIS + ROUND_MILLIS);
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldWaitForAReturningLeaderOnlyWhenItHasCaughtUp(boolean hasCaughtUp) {
-        LoneValidator scene = new LoneValidator();
-        for (int skipped = 0; skipped < 8; skipped++) {
-            scene.decide(scene.node.slot(), SKIP, BlockHash.ZERO);
-        }
-        long slot = scene.node.slot();
-
-        scene.tell(scene.leader(), ConsensusMessages.answer(0, hasCaughtUp ? slot : 1));
-        scene.world.submit(scene.node, scene.peer.payment(scene.node, Amount.ofMon(1)));
-        scene.world.runFor(SPACING_MILLIS);
-
-        assertThat(scene.hasVoted(slot, SKIP, BlockHash.ZERO)).isEqualTo(!hasCaughtUp);
     }
 
     private static World fourValidators() {

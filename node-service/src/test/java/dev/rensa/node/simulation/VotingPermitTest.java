@@ -15,6 +15,8 @@ import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteStatement;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a validator may vote after a start, with or without its history. */
 class VotingPermitTest {
@@ -218,6 +220,23 @@ class VotingPermitTest {
         added.start();
 
         world.awaitFinalBlocks(3);
+    }
+
+    /** A busy network reaches that slot in 14 hours. */
+    @ParameterizedTest
+    @CsvSource({"0,true", "504000,false"})
+    void shouldSuspectARestoreOnlyIfNoBlocksExplainASlot(long height, boolean isSuspected) {
+        loseVolume();
+
+        scene.tell(scene.peer, ConsensusMessages.answer(height, 504_001));
+
+        assertThat(node.quorum()
+                        .orElseThrow()
+                        .role()
+                        .problem()
+                        .filter(text -> text.contains("after a restore"))
+                        .isPresent())
+                .isEqualTo(isSuspected);
     }
 
     private void skip() {

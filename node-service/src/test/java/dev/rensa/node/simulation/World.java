@@ -89,10 +89,19 @@ final class World {
 
     /** The same with the rules of its genesis. */
     static World ofValidators(long seed, int count, int rules) {
-        List<PublicKey> keys = IntStream.range(0, count)
+        return new World(seed, new Money(MAX_BLOCK_BYTES, new QuorumRules(firstNodes(count), 20_000, rules)));
+    }
+
+    /** Validators with the defaults of a new genesis: rules 2, ten blocks a second, and one a minute when idle. */
+    static World atDefaultSpacing(long seed, int count) {
+        QuorumRules rules = new QuorumRules(firstNodes(count), 60_000, RulesVersion.ASSETS);
+        return new World(seed, new Money(MAX_BLOCK_BYTES, rules, 100)).backgroundTakes(3);
+    }
+
+    private static Validators firstNodes(int count) {
+        return new Validators(IntStream.range(0, count)
                 .mapToObj(index -> SimulatedNode.keyOf(index).publicKey())
-                .toList();
-        return new World(seed, new Money(MAX_BLOCK_BYTES, new QuorumRules(new Validators(keys), 20_000, rules)));
+                .toList());
     }
 
     private World(long seed, Money money) {
@@ -498,7 +507,7 @@ final class World {
                         && (!allHonest || node.core().progress().state() == SyncProgress.State.SYNCED));
     }
 
-    private String describe() {
+    String describe() {
         StringBuilder words = new StringBuilder();
         for (SimulatedNode node : nodes) {
             words.append('\n').append(node).append(node.isHonest() ? "" : " (dishonest)");

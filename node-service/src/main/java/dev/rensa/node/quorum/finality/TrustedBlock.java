@@ -39,7 +39,10 @@ public record TrustedBlock(long height, BlockHash hash, long slot) {
         return Instant.ofEpochSecond(slot / SLOTS_PER_SECOND);
     }
 
-    /** Whether only a restore can lie between two slots. So many skipped slots would take years. */
+    /**
+     * Whether only a restore can lie between two slots that have no final block between them. A busy network counts so
+     * many slots in hours, but it would need days to skip them.
+     */
     public static boolean isRestoreBetween(long earlierSlot, long laterSlot) {
         return laterSlot - earlierSlot >= SLOTS_PER_SECOND / 2;
     }

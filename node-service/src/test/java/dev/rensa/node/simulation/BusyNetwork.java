@@ -1,0 +1,151 @@
+package dev.rensa.node.simulation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * A quorum network as it runs in production: the default spacing, payments without a pause, and validators on several
+ * continents. Faults come for some seconds. Then the network must recover by itself. {@link ServiceAudit} watches.
+ */
+final class BusyNetwork {
+
+    static final long YEAR_MILLIS = 365 * 86_400_000L;
+
+    private static final long FAULTS_MILLIS = 4_000;
+
+    /** How many turns of each validator are counted after the recovery. */
+    private static final int ROUNDS = 4;
+
+    final World world;
+    final List<SimulatedNode> validators;
+    final ServiceAudit audit;
+
+    private final Random random;
+    private final Set<SimulatedNode> emptied = new HashSet<>();
+
+    /** Mostly four validators, because seven cost five times as much. */
+    static World world(long seed) {
+        return World.atDefaultSpacing(seed, Math.floorMod(seed, 16) == 0 ? 7 : 4);
+    }
+
+    /** Starts the validators at random sites, and runs until each has had a turn. */
+    BusyNetwork(World world, Random random) {
+        this.world = world;
+        this.random = random;
+        int count = world.money().genesis().quorum().orElseThrow().validators().size();
+        validators = List.copyOf(world.addNodes(count).nodes());
+        // One far validator is the hardest case, because the others have a quorum without it.
+        int farCount = random.nextInt(3) > 0 ? 1 : random.nextInt(count);
+        List<SimulatedNode> shuffled = some(count);
+        shuffled.subList(0, farCount).forEach(node -> world.network().place(node, random.nextInt(1, 4)));
+        world.network().mesh().latency(1, 3).distance(random.nextInt(75, 151)).start();
+        audit = new ServiceAudit(
+                world, new Customers(world, shuffled.subList(random.nextBoolean() ? 0 : farCount, count)));
+        world.awaitFinalBlocks(count);
+    }
+
+    /** The whole story. Peers and accounts that a test has added before go on throughout. */
+    void play() {
+        suffer();
+        recover();
+        check(validators);
+    }
+
+    /** Lets one to three kinds of faults begin at random moments. */
+    void suffer() {
+        List<Runnable> faults = new ArrayList<>(List.of(
+                this::restart, this::loseVolume, this::partition, this::breakLinks, this::setClocks, this::tamper));
+        Collections.shuffle(faults, random);
+        faults.subList(0, random.nextInt(1, 4))
+                .forEach(fault -> world.schedule().after(random.nextLong(FAULTS_MILLIS / 2), fault));
+        world.runFor(FAULTS_MILLIS);
+    }
+
+    private void restart() {
+        for (SimulatedNode node : some(random.nextBoolean() ? 1 : random.nextInt(validators.size()) + 1)) {
+            node.losePower();
+            startSoon(node);
+        }
+    }
+
+    private void loseVolume() {
+        SimulatedNode node = some(1).getFirst();
+        emptied.add(node);
+        node.loseDisk();
+        startSoon(node);
+    }
+
+    private void startSoon(SimulatedNode node) {
+        world.schedule().after(random.nextLong(FAULTS_MILLIS / 2), () -> {
+            if (!node.isUp()) {
+                node.start();
+            }
+        });
+    }
+
+    private void partition() {
+        world.network().partition();
+        world.schedule().after(random.nextLong(FAULTS_MILLIS / 2), world.network()::heal);
+    }
+
+    private void breakLinks() {
+        world.network().fullLinks(0.02);
+        world.network().breakOne();
+    }
+
+    /** Fewer than a quorum agree on a wrong time. Others may be down, so that these are most of those that run. */
+    private void setClocks() {
+        long error = clockError();
+        int quorum = validators.getFirst().epoch().validators().quorum();
+        some(random.nextInt(1, quorum)).forEach(node -> node.setClock(error));
+    }
+
+    private void tamper() {
+        world.network().use(new LyingWire(random, clockError(), emptied::contains));
+    }
+
+    private long clockError() {
+        return (random.nextBoolean() ? YEAR_MILLIS : random.nextLong(65_000, 600_000))
+                * (random.nextInt(3) == 0 ? -1 : 1);
+    }
+
+    /** Ends the faults, and runs until every validator votes and has the blocks that were final by then. */
+    void recover() {
+        world.network().fullLinks(0).use(Wire.HONEST);
+        validators.stream().filter(node -> Math.abs(node.skewMillis()) > 2_000).forEach(node -> node.setClock(0));
+        audit.expectPayments();
+        long height = highest();
+        long endMillis = world.schedule().nowMillis() + ServiceAudit.MAX_PAYMENT_MILLIS;
+        while (!validators.stream().allMatch(node -> node.isDoingItsPart() && node.height() > height)) {
+            if (world.schedule().nowMillis() > endMillis) {
+                throw new AssertionError("a validator has not returned: " + world.describe());
+            }
+            world.runFor(50);
+        }
+    }
+
+    /** Runs for some rounds, in which each of these validators must propose its share. Then checks the votes. */
+    void check(List<SimulatedNode> leaders) {
+        // A validator that was absent is asked for its position once a second.
+        world.runFor(1_500);
+        long height = highest();
+        world.await(
+                "some rounds have passed", () -> leaders.getFirst().height() >= height + ROUNDS * validators.size());
+        audit.checkBlocksAbove(height, leaders);
+        world.audit().check(world.honest());
+    }
+
+    private long highest() {
+        return validators.stream().mapToLong(SimulatedNode::height).max().orElseThrow();
+    }
+
+    private List<SimulatedNode> some(int count) {
+        List<SimulatedNode> shuffled = new ArrayList<>(validators);
+        Collections.shuffle(shuffled, random);
+        return shuffled.subList(0, count);
+    }
+}
