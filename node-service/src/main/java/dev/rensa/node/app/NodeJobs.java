@@ -28,7 +28,7 @@ class NodeJobs {
     NodeJobs(RunningNode node, NodeConfig config, Vertx vertx) {
         this.node = node;
         this.environment = new EnvironmentCheck(node, config.dataDir());
-        this.syncLog = new SyncLog(node.logic.core::progress);
+        this.syncLog = new SyncLog(node.logic.core::progress, node.store.chain::trustedHeight);
         SchedulerFallback fallback = new SchedulerFallback(
                 InstantSource.system(),
                 List.of(

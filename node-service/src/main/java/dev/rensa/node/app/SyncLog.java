@@ -2,6 +2,8 @@ package dev.rensa.node.app;
 
 import dev.rensa.node.sync.SyncProgress;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -14,16 +16,24 @@ final class SyncLog {
     private static final Logger LOG = Logger.getLogger(SyncLog.class);
 
     private final Supplier<SyncProgress> progress;
+    private final LongSupplier trustedHeight;
+    private Optional<String> belowTrustedBlock = Optional.empty();
     private boolean catchingUp;
     private boolean withheld;
 
-    SyncLog(Supplier<SyncProgress> progress) {
+    SyncLog(Supplier<SyncProgress> progress, LongSupplier trustedHeight) {
+        this.trustedHeight = trustedHeight;
         this.progress = progress;
     }
 
     void run() {
         SyncProgress now = progress.get();
         logWithheld(now);
+        Optional<String> below = now.belowTrustedBlock(trustedHeight.getAsLong());
+        if (!below.equals(belowTrustedBlock)) {
+            below.ifPresent(LOG::info);
+        }
+        belowTrustedBlock = below;
         if (now.targetHeight() - now.height() > FAR_BLOCKS) {
             catchingUp = true;
             LOG.infof(

@@ -38,6 +38,8 @@ class SyncReadiness implements HealthCheck {
                 .withData("targetHeight", progress.targetHeight())
                 .withData("bodiesWithheld", progress.withheld())
                 .withData("firstPeerAwaited", node.peers.search.awaitsFirstPeer());
+        progress.belowTrustedBlock(node.store.chain.trustedHeight())
+                .ifPresent(why -> answer.withData("trustedBlock", why));
         clock.offsetMillis().ifPresent(offset -> answer.withData("clockOffsetMillis", offset));
         clock.problem().ifPresent(problem -> answer.withData("clock", problem));
         RulesStatus.needed(node.store.chain).ifPresent(rules -> answer.withData("neededRules", rules));

@@ -23,6 +23,7 @@ import dev.rensa.node.snapshot.PeerTips;
 import dev.rensa.node.snapshot.SnapshotJoin;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.node.snapshot.SnapshotServer;
+import dev.rensa.node.sync.Lag;
 import dev.rensa.node.sync.PeerTip;
 import dev.rensa.node.sync.SyncProgress;
 import dev.rensa.node.sync.Synchroniser;
@@ -56,11 +57,8 @@ public final class NodeCore implements PeerEvents {
     /** How often transactions that have waited too long are dropped. */
     public static final long EXPIRY_MILLIS = 60_000;
 
-    /**
-     * How many blocks a peer may lag and still get transaction announcements, and how many this node may lag and still
-     * announce every tip.
-     */
-    static final int NEAR_BLOCKS = 10;
+    /** How far a peer may lag and still get transaction announcements, and this node and still announce every tip. */
+    private static final Lag NEAR = new Lag(10, 5_000);
 
     private static final Rejection JOINING = new Rejection(
             RejectionReason.NOT_READY, "this node is still joining from a snapshot: submit to another node");
@@ -85,6 +83,7 @@ public final class NodeCore implements PeerEvents {
     private final SnapshotJoin join;
     private final PeerExchange exchange;
     private final ClockWatch clockWatch;
+    private final long nearBlocks;
 
     /** Tasks that wait for the snapshot join. They restore the saved mempool, once per process. */
     private final List<Runnable> afterJoining = new ArrayList<>();
@@ -128,6 +127,7 @@ public final class NodeCore implements PeerEvents {
         this.snapshots = new SnapshotServer(chain, timers, states);
         this.join = new SnapshotJoin(chain, joinFromSnapshot, clock, timers, states, peerTips(), this::joined);
         this.exchange = new PeerExchange(random, timers, clock, proved);
+        this.nearBlocks = NEAR.blocksAt(chain.genesis().spacingMillis());
         this.clockWatch = new ClockWatch(chain, clock);
     }
 
@@ -304,7 +304,7 @@ public final class NodeCore implements PeerEvents {
     }
 
     private void noteNearness(PeerLink link) {
-        if (synchroniser.isNear(link.key(), NEAR_BLOCKS)) {
+        if (synchroniser.isNear(link.key(), nearBlocks)) {
             relay.peerCaughtUp(link.key());
         }
     }
@@ -325,7 +325,7 @@ public final class NodeCore implements PeerEvents {
 
             @Override
             public void arrived() {
-                tips.headChanged(chain.bestHeader().height() - chain.head().height() > NEAR_BLOCKS);
+                tips.headChanged(chain.bestHeader().height() - chain.head().height() > nearBlocks);
                 synchroniser.headChanged();
             }
 

@@ -26,8 +26,8 @@ import java.util.Optional;
  */
 final class BlockServer {
 
-    /** How many blocks below the head single transactions are served for. A peer that lags further requests bodies. */
-    static final int GIVEN_BELOW_HEAD = 16;
+    /** How far below the head single transactions are served for. A peer that lags further requests bodies. */
+    private static final Lag GIVEN_BELOW_HEAD = new Lag(16, 5_000);
 
     private final ChainView chain;
     private final AnswersInOrder answers;
@@ -77,9 +77,11 @@ final class BlockServer {
 
     /** Transactions of a block that was connected here recently; none if it was not. */
     private Optional<Message> transactions(PeerLink link, Message.GetBlockTransactions request) {
+        long below = chain.head().height()
+                - GIVEN_BELOW_HEAD.blocksAt(chain.genesis().spacingMillis());
         List<Transaction> transactions = chain.find(request.block())
-                .filter(entry -> entry.state() == BlockState.CONNECTED
-                        && entry.header().height() > chain.head().height() - GIVEN_BELOW_HEAD)
+                .filter(entry ->
+                        entry.state() == BlockState.CONNECTED && entry.header().height() > below)
                 .flatMap(entry -> chain.block(request.block()))
                 .map(Block::transactions)
                 .orElse(List.of());

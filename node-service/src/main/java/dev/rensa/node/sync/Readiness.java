@@ -12,22 +12,27 @@ import java.math.BigInteger;
  */
 final class Readiness {
 
-    /** Blocks of current work that may be missing for a node to become ready. */
-    static final int READY_WITHIN = 2;
+    /** What may be missing for a node to become ready. On a distant node, some bodies are always on their way. */
+    private static final Lag READY_WITHIN = new Lag(2, 1_000);
 
-    /** Blocks of current work that must be missing for it to become unready. */
-    static final int UNREADY_BEYOND = 20;
+    /** What must be missing for it to become unready. A lost request for a body alone takes over two seconds. */
+    private static final Lag UNREADY_BEYOND = new Lag(20, 5_000);
 
     /**
      * How long neither the head nor the lowest missing body may move: three times what a silent peer has for an answer.
      */
     static final long STALL_MILLIS = 60_000;
 
+    private final long spacingMillis;
     private boolean ready = true;
     private boolean withheld;
     private BlockHash head = BlockHash.ZERO;
     private long firstMissing;
     private long movedMillis;
+
+    Readiness(long spacingMillis) {
+        this.spacingMillis = spacingMillis;
+    }
 
     /**
      * Updates the readiness.
@@ -43,7 +48,8 @@ final class Readiness {
         }
         head = newHead.hash();
         firstMissing = missing;
-        boolean near = isWithin(newHead, best, ready && !withheld ? UNREADY_BEYOND : READY_WITHIN);
+        Lag permitted = ready && !withheld ? UNREADY_BEYOND : READY_WITHIN;
+        boolean near = isWithin(newHead, best, permitted.blocksAt(spacingMillis));
         boolean isStalled = nowMillis - movedMillis >= STALL_MILLIS;
         withheld = !near && !moved && (withheld || (isStalled && !ready));
         ready = near || withheld;
@@ -56,7 +62,7 @@ final class Readiness {
     }
 
     /** Whether {@code work} is at most that many blocks of the head's difficulty ahead of the head. */
-    static boolean isWithin(ChainHead head, Work work, int blocks) {
+    static boolean isWithin(ChainHead head, Work work, long blocks) {
         BigInteger slack = Work.ofTarget(head.header().target()).value().multiply(BigInteger.valueOf(blocks));
         return work.value().subtract(head.work().value()).compareTo(slack) <= 0;
     }

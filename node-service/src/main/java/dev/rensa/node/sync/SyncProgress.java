@@ -1,5 +1,6 @@
 package dev.rensa.node.sync;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -29,6 +30,23 @@ public record SyncProgress(
     public SyncProgress notReady() {
         return new SyncProgress(
                 state, height, headerHeight, targetHeight, transactionsPerSecond, remainingMillis, false, withheld);
+    }
+
+    /** Why the node is not ready, if it is below the height of its {@code rensa.trusted-block}. */
+    public Optional<String> belowTrustedBlock(long trustedHeight) {
+        if (height >= trustedHeight) {
+            return Optional.empty();
+        }
+        String reason;
+        if (headerHeight >= trustedHeight) {
+            reason = "It has found that block's header, and is catching up.";
+        } else if (targetHeight >= trustedHeight) {
+            reason = "It is checking that the headers of its peers lead to that block.";
+        } else {
+            reason = "No peer offers a chain with that block. Check the setting and the peers.";
+        }
+        return Optional.of("This node is not ready, because it lacks block " + trustedHeight
+                + " of rensa.trusted-block. " + reason);
     }
 
     /** What is being fetched. */

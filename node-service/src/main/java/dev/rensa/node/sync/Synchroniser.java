@@ -35,7 +35,7 @@ public final class Synchroniser {
     private final HeaderSync headers;
     private final BodySync bodies;
     private final BlockServer server;
-    private final Readiness readiness = new Readiness();
+    private final Readiness readiness;
 
     private final CatchUpSpeed speed = new CatchUpSpeed();
 
@@ -62,6 +62,7 @@ public final class Synchroniser {
         this.headers = new HeaderSync(chain, clock, timers, listener);
         this.bodies = new BodySync(chain, clock, timers, intake, comingOtherwise, listener, peers.values());
         this.server = new BlockServer(chain, timers, serving);
+        this.readiness = new Readiness(chain.genesis().spacingMillis());
         this.progress = measure();
     }
 
@@ -159,7 +160,7 @@ public final class Synchroniser {
     }
 
     /** Whether a peer's tip is at most this many blocks of current work behind our head. */
-    public boolean isNear(NodeKey key, int blocks) {
+    public boolean isNear(NodeKey key, long blocks) {
         SyncPeer peer = peers.get(key);
         ChainHead head = chain.head();
         return peer != null

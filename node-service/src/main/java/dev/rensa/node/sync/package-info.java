@@ -24,7 +24,7 @@
 /// under way to all peers together, responses become short (256 KiB) instead of waiting. Blocks and accounts
 /// have separate threads, because reading a thousand account buckets takes tens of milliseconds.
 ///
-/// **Withheld bodies delay a node for 60 s at most.** A node that is more than 20 blocks of work behind valid
+/// **Withheld bodies delay a node for 60 s at most.** A node that is more than 20 blocks and 5 s behind valid
 /// headers is neither ready nor mining. If neither its head nor the lowest missing body changes for a minute,
 /// it becomes ready on the best branch that it has, and reports `bodiesWithheld`. Without this limit, a miner
 /// that withholds a few blocks could stop every node permanently. A branch that arrives later is still followed.

@@ -1,6 +1,7 @@
 package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.peer.message.Message;
@@ -58,11 +59,13 @@ class TrustedBlockTest {
         node.trust(new TrustedBlock(1, first.hash()));
         fresh.world.runFor(2_000);
         assertThat(node.core().progress().ready()).isFalse();
+        assertThat(node.core().progress().belowTrustedBlock(1)).get(STRING).contains("lacks block 1", "No peer offers");
 
         fresh.announce(first);
         fresh.world.runFor(2_000);
 
         assertThat(node.core().progress().ready()).isTrue();
+        assertThat(node.core().progress().belowTrustedBlock(1)).isEmpty();
     }
 
     @Test
@@ -89,6 +92,7 @@ class TrustedBlockTest {
         assertThat(sendPage(real, fresh.peer)).containsExactly(1L, 2L, 3L);
         assertThat(sendPage(real, slower)).containsExactly(1L, 2L, 3L);
         assertThat(sendPage(real, slower)).isEmpty();
+        assertThat(node.core().progress().belowTrustedBlock(10)).get(STRING).contains("is checking");
         assertThat(sendPage(real, fresh.peer)).containsExactly(4L, 5L, 6L);
         fresh.peer.leave(node);
         fresh.peer.takeHeard();

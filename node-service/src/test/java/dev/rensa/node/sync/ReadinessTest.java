@@ -11,29 +11,36 @@ import dev.rensa.protocol.work.CompactTarget;
 import dev.rensa.protocol.work.Work;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadinessTest {
 
     private static final CompactTarget TARGET = CompactTarget.fromHex("1f00ffff");
     private static final int OWN_BLOCKS = 1_000;
 
-    private final Readiness readiness = new Readiness();
+    private Readiness readiness = new Readiness(5_000);
 
     private long nowMillis = 1_000_000;
     private long firstMissing = OWN_BLOCKS + 1;
 
-    @Test
-    void shouldStayReadyWhileBlocksOfTheMomentAreOnTheirWay() {
-        assertThat(update(OWN_BLOCKS + Readiness.UNREADY_BEYOND)).isTrue();
-        assertThat(update(OWN_BLOCKS + Readiness.UNREADY_BEYOND + 1)).isFalse();
+    @ParameterizedTest
+    @CsvSource({"5000, 20", "100, 50"})
+    void shouldStayReadyWhileBlocksOfTheMomentAreOnTheirWay(long spacingMillis, int blocks) {
+        readiness = new Readiness(spacingMillis);
+
+        assertThat(update(OWN_BLOCKS + blocks)).isTrue();
+        assertThat(update(OWN_BLOCKS + blocks + 1)).isFalse();
     }
 
-    @Test
-    void shouldBecomeReadyOnlyCloseToTheBestPeer() {
+    @ParameterizedTest
+    @CsvSource({"5000, 2", "100, 10"})
+    void shouldBecomeReadyOnlyCloseToTheBestPeer(long spacingMillis, int blocks) {
+        readiness = new Readiness(spacingMillis);
         update(2 * OWN_BLOCKS);
 
-        assertThat(update(OWN_BLOCKS + Readiness.READY_WITHIN + 1)).isFalse();
-        assertThat(update(OWN_BLOCKS + Readiness.READY_WITHIN)).isTrue();
+        assertThat(update(OWN_BLOCKS + blocks + 1)).isFalse();
+        assertThat(update(OWN_BLOCKS + blocks)).isTrue();
     }
 
     @Test
