@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What members who flood the mempool leave to a customer without coins. */
-class FairShareTest {
+public class FairShareTest {
 
     private static final long MAX_BYTES = 1 << 20;
     private static final int BLOCK_BYTES = 64 << 10;

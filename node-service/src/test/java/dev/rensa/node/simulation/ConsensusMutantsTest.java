@@ -2,6 +2,7 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.mempool.FairShareTest;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -42,6 +43,7 @@ class ConsensusMutantsTest {
             FormerAnswersTest.class,
             TrustedBlockTest.class,
             SlowPeersTest.class,
+            FairShareTest.class,
             RestoreRulesTest.class,
             RulesSwitchTest.class,
             LedgerTimeTest.class,
