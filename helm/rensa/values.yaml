@@ -70,10 +70,12 @@ node:
     # -- Key within the Secret
     key: admin-key
   tls:
-    # -- Secret with `tls.crt`, `tls.key` (PKCS #8) and `ca.crt`, the same for all nodes. It encrypts connections between nodes
+    # -- Secret with `tls.crt`, `tls.key` (PKCS #8) and `ca.crt`, the same for all nodes. Nodes then also check certificates
     existingSecret: ""
     # -- Whether connecting nodes must present a certificate
     mutual: true
+    # -- Whether nodes refuse plain links, which only releases before 0.4 need
+    required: false
   apiTls:
     # -- Secret with `tls.crt`, `tls.key` and `ca.crt` for `*.rensa-peers.NAMESPACE.svc` and `rensa-node.NAMESPACE.svc`. The nodes' API then also has TLS on port 8443, which wallet, explorer, backup and Ingress use
     existingSecret: ""

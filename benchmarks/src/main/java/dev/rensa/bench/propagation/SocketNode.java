@@ -81,6 +81,7 @@ final class SocketNode implements AutoCloseable {
                         Set.of(),
                         genesis.maxBlockBytes(),
                         Optional.empty(),
+                        true,
                         PeerLimits.DEFAULT.withPeers(MAX_PEERS, MAX_PEERS, MAX_PEERS)),
                 identity,
                 () -> new LocalTip(

@@ -81,7 +81,8 @@ final class NetworkWatch implements NetworkReport {
                 peer.latencyMillis().isPresent() ? peer.latencyMillis().getAsDouble() : null,
                 peer.bytesIn(),
                 peer.bytesOut(),
-                peer.score());
+                peer.score(),
+                peer.encrypted());
     }
 
     private CandidateView view(Candidate candidate) {

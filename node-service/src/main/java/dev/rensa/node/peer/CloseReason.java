@@ -39,7 +39,7 @@ final class CloseReason {
                 ? new Rejection(
                         reason,
                         reason == RejectionReason.TLS_FAILED
-                                ? "the peer uses TLS, but this node does not (rensa.peer.tls)"
+                                ? "the peer refuses a connection without TLS"
                                 : "the peer said goodbye: " + reason.code())
                 : new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "expected a goodbye");
         theirs = said;

@@ -5,8 +5,8 @@ import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.message.Hello;
 import dev.rensa.node.peer.message.LocalTip;
 import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.tls.DowngradeMark;
 import dev.rensa.protocol.crypto.Bytes32;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.verdict.Fault;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -54,7 +54,7 @@ record ConnectionScope(
         Hello own = new Hello(
                 config.network(),
                 identity.nodeKey(),
-                Hash.of(challenge),
+                DowngradeMark.on(challenge),
                 listenPort.getAsInt(),
                 config.advertisedHost(),
                 config.name(),
@@ -65,7 +65,7 @@ record ConnectionScope(
                 purpose != ConnectionPurpose.ACCEPTED,
                 own,
                 binding,
-                hello -> check(hello, purpose, remote),
+                hello -> check(hello, purpose, remote).or(() -> checkDowngrade(hello, binding, remote)),
                 key -> purpose == ConnectionPurpose.FEELER
                         ? Optional.of(LinkTable.enough())
                         : links.checkProven(key, link));
@@ -109,6 +109,16 @@ record ConnectionScope(
                     "node key " + hello.nodeKey() + " is not on this node's allow-list"));
         }
         return Optional.empty();
+    }
+
+    /** P-23: two nodes that prefer TLS meet without it only if somebody between them has interfered. */
+    private Optional<Rejection> checkDowngrade(Hello hello, byte[] binding, PeerAddress remote) {
+        if (binding.length > 0 || !DowngradeMark.isOn(hello.challenge())) {
+            return Optional.empty();
+        }
+        String detail = remote + " knows TLS, but the connection has none; something between the nodes may suppress it";
+        log.warn(() -> "refused a plain link: " + detail);
+        return Optional.of(new Rejection(RejectionReason.TLS_FAILED, detail));
     }
 
     /**

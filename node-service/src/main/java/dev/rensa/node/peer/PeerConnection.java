@@ -42,6 +42,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     private final NetSocket socket;
     private final Context context;
     private final boolean dialed;
+    private final boolean encrypted;
     private final PeerAddress remoteAddress;
     private final Handshake handshake;
     private final InboundFrames inboundFrames;
@@ -70,6 +71,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
         this.socket = socket;
         this.context = context;
         this.dialed = purpose != ConnectionPurpose.ACCEPTED;
+        this.encrypted = binding.length > 0;
         this.remoteAddress = ConnectionScope.addressOf(socket);
         PeerLimits limits = scope.limits();
         this.outgoing = new OutgoingQueue(socket, limits.writeQueueBytes(), scope.sendBudget(), scope.traffic());
@@ -123,6 +125,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     PeerStatus status() {
         return new PeerStatus(
                 info(),
+                encrypted,
                 connectedSinceMillis,
                 heartbeat.latencyMillis(),
                 bytesIn,

@@ -34,7 +34,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +67,7 @@ public final class PeerTransport implements AutoCloseable {
     private final BanList bans;
     private final ConnectionScope scope;
     private final ExecutorService decoders;
-    private final Optional<TlsSessions> tls;
+    private final TlsSessions tls;
     private final NetServer server;
     private final NetClient client;
     private volatile int listenPort;
@@ -129,8 +128,8 @@ public final class PeerTransport implements AutoCloseable {
                 new SendBudget(config.limits().sendBytes()),
                 new Traffic(),
                 log);
-        this.tls = config.tls()
-                .map(settings -> new TlsSessions(settings, config.limits().handshakeTimeoutMillis()));
+        this.tls = new TlsSessions(
+                config.tls(), config.tlsRequired(), config.limits().handshakeTimeoutMillis());
         this.server = vertx.createNetServer(serverOptions());
         this.client = vertx.createNetClient(clientOptions());
     }
@@ -219,8 +218,8 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /**
-     * Connects and performs the handshake. It always completes within the handshake timeout plus two connect timeouts,
-     * one of which is for the name lookup. A failure is returned as a value, not thrown.
+     * Connects and performs the handshake. The name lookup, each connection and each handshake have a timeout. An older
+     * node needs a second connection, without TLS. A failure is returned as a value, not thrown.
      */
     public CompletionStage<DialOutcome> dial(PeerAddress address) {
         Optional<Rejection> refusal = links.checkDialing();
@@ -237,13 +236,20 @@ public final class PeerTransport implements AutoCloseable {
         return dial(address, ConnectionPurpose.FEELER);
     }
 
+    private record Dial(
+            PeerAddress address,
+            InetSocketAddress place,
+            ConnectionPurpose purpose,
+            CompletableFuture<DialOutcome> outcome) {}
+
     private CompletionStage<DialOutcome> dial(PeerAddress address, ConnectionPurpose purpose) {
         CompletableFuture<DialOutcome> outcome = new CompletableFuture<>();
         names.addresses(address.host(), config.limits().connectTimeoutMillis()).whenComplete((found, failure) -> {
             if (failure != null || found.isEmpty()) {
                 outcome.complete(refused(unresolved(address, failure)));
             } else {
-                connect(new InetSocketAddress(found.getFirst(), address.port()), address, purpose, outcome);
+                InetSocketAddress place = new InetSocketAddress(found.getFirst(), address.port());
+                connect(new Dial(address, place, purpose, outcome), true);
             }
         });
         return outcome;
@@ -263,39 +269,45 @@ public final class PeerTransport implements AutoCloseable {
                 "the name " + address.host() + " was not resolved" + (cause == null ? "" : ": " + cause.getMessage()));
     }
 
-    private void connect(
-            InetSocketAddress place,
-            PeerAddress address,
-            ConnectionPurpose purpose,
-            CompletableFuture<DialOutcome> outcome) {
+    private void connect(Dial dial, boolean withTls) {
         // From another thread the socket could close before it has a close handler, and the dial would never end.
-        vertx.runOnContext(_ -> client.connect(SocketAddress.inetSocketAddress(place))
-                .onSuccess(socket -> greet(socket, purpose, outcome))
-                .onFailure(e -> outcome.complete(unreachable(address, e))));
+        vertx.runOnContext(_ -> client.connect(SocketAddress.inetSocketAddress(dial.place()))
+                .onSuccess(socket -> greet(socket, dial, withTls))
+                .onFailure(e -> dial.outcome().complete(unreachable(dial.address(), e))));
     }
 
-    private void greet(NetSocket socket, ConnectionPurpose purpose, CompletableFuture<DialOutcome> outcome) {
+    private void greet(NetSocket socket, Dial dial, boolean withTls) {
         long openedNanos = System.nanoTime();
-        secure(socket, true, () -> {})
+        (withTls ? secure(socket, true) : Future.succeededFuture(ChannelBinding.NONE))
                 .onSuccess(binding -> {
                     PeerConnection connection =
-                            new PeerConnection(scope, socket, vertx.getOrCreateContext(), purpose, binding);
-                    connection.outcome().thenAccept(outcome::complete);
+                            new PeerConnection(scope, socket, vertx.getOrCreateContext(), dial.purpose(), binding);
+                    connection.outcome().thenAccept(dial.outcome()::complete);
                     connection.start(millisSince(openedNanos));
                 })
-                .onFailure(e -> outcome.complete(refused(tlsFailed(socket, e))));
+                .onFailure(e -> {
+                    if (tls.mayDialPlain(e)) {
+                        // Anybody can forge that answer. The plain handshake then fails by P-23.
+                        socket.close();
+                        connect(dial, false);
+                    } else {
+                        dial.outcome().complete(refused(tlsFailed(socket, e)));
+                    }
+                });
     }
 
-    /** Begins TLS where it is configured, and returns the channel binding. */
-    private Future<byte[]> secure(NetSocket socket, boolean dialed, Runnable heard) {
+    /** Begins TLS, and returns the channel binding. */
+    private Future<byte[]> secure(NetSocket socket, boolean dialed) {
         socket.exceptionHandler(e -> LOG.debug("a connection failed before the handshake", e));
-        return tls.map(sessions -> sessions.begin(socket, dialed, heard))
-                .orElseGet(() -> Future.succeededFuture(ChannelBinding.NONE));
+        return tls.begin(socket, dialed);
     }
 
+    /** Port probes and slow peers also end here, and are not logged. */
     private Rejection tlsFailed(NetSocket socket, Throwable failure) {
         Rejection rejection = TlsFailures.explain(failure);
-        scope.log().warn(() -> "TLS with " + ConnectionScope.addressOf(socket) + " failed: " + rejection);
+        if (rejection.reason() == RejectionReason.TLS_FAILED) {
+            scope.log().warn(() -> "TLS with " + ConnectionScope.addressOf(socket) + " failed: " + rejection);
+        }
         socket.close();
         return rejection;
     }
@@ -324,8 +336,7 @@ public final class PeerTransport implements AutoCloseable {
             return;
         }
         long openedNanos = System.nanoTime();
-        AtomicBoolean spoke = new AtomicBoolean();
-        secure(socket, false, () -> spoke.set(true))
+        secure(socket, false)
                 .onSuccess(binding -> {
                     PeerConnection connection = new PeerConnection(
                             scope, socket, vertx.getOrCreateContext(), ConnectionPurpose.ACCEPTED, binding);
@@ -334,10 +345,9 @@ public final class PeerTransport implements AutoCloseable {
                 })
                 .onFailure(e -> {
                     links.endHandshake(host);
-                    if (spoke.get()) {
+                    if (tlsFailed(socket, e).reason() == RejectionReason.TLS_FAILED) {
                         bans.badHandshake(host);
                     }
-                    tlsFailed(socket, e);
                 });
     }
 

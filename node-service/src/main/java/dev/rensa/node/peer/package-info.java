@@ -4,9 +4,16 @@
 /// side proves that it has its node key by signing a fresh challenge. The key also reveals connections to
 /// oneself and second connections to the same node.
 ///
+/// **The node keys authenticate TLS.** The JDK's TLS knows no BIP-340 keys. A listener therefore shows a
+/// throwaway certificate, and both node keys then sign the session. An authority is an additional check.
+///
+/// **Only older nodes get a plain link.** They answer TLS with a plain goodbye, and the dialer then connects
+/// again. Anybody can forge that goodbye, so each newer node marks its signed hello, and refuses a marked
+/// hello without TLS.
+///
 /// **TLS starts on open connections.** A TLS server of Vert.x reports a connection only after the TLS
 /// handshake, so half-open connections could not be counted. The handshake's proofs cover the keying material
-/// that the TLS session exports (RFC 9266). The owner of a trusted certificate therefore cannot forward the
+/// that the TLS session exports (RFC 9266). A relay, even with a trusted certificate, cannot forward the
 /// proofs of two nodes between two sessions. The certificate's hash would not be enough, because it is the same
 /// in every session. Host names in certificates are not checked, because the key identifies a node. Certificate
 /// files are read at start, so a renewed certificate needs a restart.

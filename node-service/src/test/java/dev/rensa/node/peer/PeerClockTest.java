@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class PeerClockTest {
 
     private static final Vertx VERTX = Vertx.vertx();
-    private static final PeerLimits OFTEN = TestLimits.withTimes(PeerNode.LIMITS, 1_000, 50, 45_000);
+    private static final PeerLimits OFTEN = TestLimits.withTimes(PeerNode.LIMITS, 10_000, 50, 45_000);
 
     private final List<PeerNode> nodes = new ArrayList<>();
 

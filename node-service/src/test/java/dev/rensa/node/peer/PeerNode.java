@@ -34,7 +34,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     public static final BlockHash NETWORK = BlockHash.fromHex("11".repeat(32));
     public static final int MAX_BLOCK_BYTES = 4 << 20;
     public static final PeerLimits LIMITS = TestLimits.withBudgets(
-            TestLimits.withTimes(PeerLimits.DEFAULT.withPeers(8, 6, 8), 1_000, 15_000, 45_000),
+            TestLimits.withTimes(PeerLimits.DEFAULT.withPeers(8, 6, 8), 10_000, 15_000, 45_000),
             16,
             1 << 20,
             64L << 20,
@@ -104,14 +104,20 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
             Set<NodeKey> allowed,
             Optional<PeerTls> tls,
             Place place) {
-        return start(vertx, key, network, Optional.empty(), limits, allowed, tls, place);
+        return start(vertx, key, network, Optional.empty(), limits, allowed, tls, false, place);
     }
 
     /** Starts a node of a group in the test network, which admits nodes without a group. */
     static PeerNode startAdmitting(Vertx vertx, int key, String group) {
         BlockHash network = PeerGroup.identify(NETWORK, Optional.of(group));
         Place place = new Place("127.0.0.1", 0, new HostLookups());
-        return start(vertx, key, network, Optional.of(NETWORK), LIMITS, Set.of(), Optional.empty(), place);
+        return start(vertx, key, network, Optional.of(NETWORK), LIMITS, Set.of(), Optional.empty(), false, place);
+    }
+
+    /** Starts a node of the test network that refuses plain links. */
+    public static PeerNode startRequiringTls(Vertx vertx, int key) {
+        Place place = new Place("127.0.0.1", 0, new HostLookups());
+        return start(vertx, key, NETWORK, Optional.empty(), LIMITS, Set.of(), Optional.empty(), true, place);
     }
 
     private static PeerNode start(
@@ -122,6 +128,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
             PeerLimits limits,
             Set<NodeKey> allowed,
             Optional<PeerTls> tls,
+            boolean tlsRequired,
             Place place) {
         PeerTransportConfig config = new PeerTransportConfig(
                 network,
@@ -134,6 +141,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
                 allowed,
                 MAX_BLOCK_BYTES,
                 tls,
+                tlsRequired,
                 limits);
         PeerNode node = new PeerNode(vertx, config, identity(key), place.names());
         node.transport.start().toCompletableFuture().join();
@@ -163,8 +171,12 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     }
 
     public DialOutcome dial(PeerNode other) {
+        return dial(other.address());
+    }
+
+    public DialOutcome dial(PeerAddress address) {
         return transport
-                .dial(other.address())
+                .dial(address)
                 .toCompletableFuture()
                 .orTimeout(AWAIT_SECONDS, TimeUnit.SECONDS)
                 .join();

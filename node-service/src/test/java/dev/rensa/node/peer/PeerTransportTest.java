@@ -264,7 +264,7 @@ class PeerTransportTest {
         PeerNode higher = node(2);
         PeerNode restarted = node(2);
         assertThat(lower.key()).isLessThan(higher.key());
-        lower.dial(higher);
+        PeerNode.await("a handshake in time", () -> lower.dial(higher) instanceof DialOutcome.Connected);
         lower.nextConnected();
 
         PeerNode.await(
@@ -461,6 +461,7 @@ class PeerTransportTest {
                     Set.of(),
                     1 << 20,
                     Optional.empty(),
+                    false,
                     PeerNode.LIMITS);
             try (PeerTransport transport = new PeerTransport(
                     VERTX,

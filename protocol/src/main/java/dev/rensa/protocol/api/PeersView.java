@@ -21,6 +21,7 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
      * @param direction {@code inbound} or {@code outbound}
      * @param work its cumulative work, a decimal number
      * @param latencyMillis last round trip, absent before the first
+     * @param encrypted whether the link uses TLS; absent in the answers of releases before 0.4
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record PeerView(
@@ -35,7 +36,39 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
             @Nullable Double latencyMillis,
             long bytesIn,
             long bytesOut,
-            int score) {}
+            int score,
+            @Nullable Boolean encrypted) {
+
+        /** A peer as releases before 0.4 describe it. */
+        public PeerView(
+                String nodeKey,
+                String name,
+                String address,
+                String direction,
+                long connectedSinceMillis,
+                long height,
+                String tip,
+                String work,
+                @Nullable Double latencyMillis,
+                long bytesIn,
+                long bytesOut,
+                int score) {
+            this(
+                    nodeKey,
+                    name,
+                    address,
+                    direction,
+                    connectedSinceMillis,
+                    height,
+                    tip,
+                    work,
+                    latencyMillis,
+                    bytesIn,
+                    bytesOut,
+                    score,
+                    null);
+        }
+    }
 
     /**
      * An address that discovery found.

@@ -118,8 +118,12 @@ public interface NodeConfig {
         Tls tls();
     }
 
-    /** Encryption between nodes; off unless its three files are named. */
+    /** Encryption between nodes. The three files add a certificate authority to the check of the node keys. */
     interface Tls {
+
+        /** Whether nodes without TLS are refused. With the three files they always are. */
+        @WithDefault("false")
+        boolean required();
 
         /** PEM file of this node's certificate, with its chain. */
         Optional<Path> certificate();

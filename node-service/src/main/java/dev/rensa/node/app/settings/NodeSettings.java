@@ -86,6 +86,7 @@ public final class NodeSettings {
                     allowedKeys(peer),
                     maxBlockBytes,
                     tls(peer),
+                    peer.tls().required(),
                     PeerLimits.DEFAULT.withPeers(
                             peer.max(), Math.min(peer.max(), peer.maxOutbound()), peer.maxPerAddress()));
         } catch (IllegalArgumentException e) {
@@ -123,7 +124,7 @@ public final class NodeSettings {
 
     private static Path required(String name, Optional<Path> file) {
         return file.orElseThrow(() -> new IllegalArgumentException("rensa.peer.tls." + name
-                + " is missing: TLS between nodes needs a certificate, its key and a trust store"));
+                + " is missing: TLS with an authority needs a certificate, its key and a trust store"));
     }
 
     /** The configured node key, or the one in the data directory, which is created at the first start. */

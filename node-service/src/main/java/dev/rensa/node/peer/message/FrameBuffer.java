@@ -20,12 +20,6 @@ public final class FrameBuffer {
     /** A payload's first allocation; it doubles with what has arrived. */
     private static final int FIRST_ALLOCATION = 16 * 1024;
 
-    /** First bytes of a TLS record (RFC 8446, 5.1): far beyond the length of any frame. */
-    private static final byte TLS_ALERT = 0x15;
-
-    private static final byte TLS_HANDSHAKE = 0x16;
-    private static final byte TLS_MAJOR_VERSION = 3;
-
     private final FrameGate gate;
 
     private byte[] chunk = {};
@@ -111,10 +105,6 @@ public final class FrameBuffer {
 
     private int readLength() {
         int length = ((head[0] & 0xff) << 24) | ((head[1] & 0xff) << 16) | ((head[2] & 0xff) << 8) | (head[3] & 0xff);
-        if (handshakeOnly && head[1] == TLS_MAJOR_VERSION && (head[0] == TLS_ALERT || head[0] == TLS_HANDSHAKE)) {
-            throw new MalformedException(
-                    RejectionReason.TLS_FAILED, "the peer uses TLS, but this node does not (rensa.peer.tls)");
-        }
         // P-1: the length is checked before anything after it is read.
         if (length < FrameType.TYPE_BYTES || length > MessageLimits.MAX_FRAME_BYTES) {
             throw new MalformedException(

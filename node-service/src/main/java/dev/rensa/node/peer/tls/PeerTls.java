@@ -3,7 +3,7 @@ package dev.rensa.node.peer.tls;
 import java.nio.file.Path;
 
 /**
- * The TLS settings for peer connections. Every certificate must be issued by an authority in the trust store. Host
+ * TLS with a certificate authority. Every certificate must be issued by an authority in the trust store. Host
  * names are not checked, because a node is identified by its key and its address may change. Only TLS 1.3 is allowed;
  * its exported key binds the handshake's proofs.
  *

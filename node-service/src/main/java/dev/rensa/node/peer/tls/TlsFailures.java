@@ -37,7 +37,7 @@ public final class TlsFailures {
         if (find(failure, ClosedChannelException.class) != null) {
             return new Rejection(RejectionReason.UNREACHABLE, "the peer closed the connection");
         }
-        if (find(failure, NotSslRecordException.class) != null) {
+        if (isPlainPeer(failure)) {
             return tls("the peer does not use TLS, but this node requires it (rensa.peer.tls)");
         }
         if (find(failure, CertPathBuilderException.class) != null
@@ -54,6 +54,10 @@ public final class TlsFailures {
                 ? tls("the peer refuses this node's certificate (rensa.peer.tls.certificate) or its TLS settings: "
                         + message)
                 : tls("TLS with the peer failed: " + message);
+    }
+
+    static boolean isPlainPeer(Throwable failure) {
+        return find(failure, NotSslRecordException.class) != null;
     }
 
     /**

@@ -1,7 +1,14 @@
 package dev.rensa.node.peer.tls;
 
+import dev.rensa.node.peer.message.Frames;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.protocol.verdict.RejectionReason;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -11,9 +18,12 @@ import io.vertx.core.Promise;
 import io.vertx.core.impl.ContextInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.NetSocketInternal;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
@@ -23,31 +33,43 @@ import javax.net.ssl.SSLSession;
  */
 public final class TlsSessions {
 
-    // P-16: every connection uses this version, and checks the authority of a certificate but not its names.
-    private static final String VERSION = "TLSv1.3";
+    // P-16: every connection uses this version. Names in certificates are never checked.
+    static final String VERSION = "TLSv1.3";
 
     /** The protocol of an engine's session before there is one. */
     private static final String NO_SESSION = "NONE";
 
-    private final SslContext serving;
-    private final SslContext dialing;
+    private interface Engines {
+        SSLEngine create(boolean dialed);
+    }
+
+    private final Engines engines;
+    private final boolean allowsPlain;
     private final long timeoutMillis;
 
     /**
-     * Reads certificate, key and authorities.
+     * Reads certificate, key and authorities, or makes a key.
      *
+     * @param authority empty if the node keys alone authenticate the sessions
+     * @param required whether peers without TLS are refused; with an authority they always are
      * @param timeoutMillis from the beginning of TLS to its end
      * @throws IllegalArgumentException with a message that names the file
      */
-    public TlsSessions(PeerTls tls, long timeoutMillis) {
+    public TlsSessions(Optional<PeerTls> authority, boolean required, long timeoutMillis) {
+        this.engines = authority.map(TlsSessions::certified).orElseGet(() -> new NodeKeyTls()::engine);
+        this.allowsPlain = authority.isEmpty() && !required;
+        this.timeoutMillis = timeoutMillis;
+    }
+
+    private static Engines certified(PeerTls tls) {
         Map.of("certificate", tls.certificate(), "key", tls.key(), "trust store", tls.trust())
                 .forEach(TlsSessions::requireReadable);
-        this.timeoutMillis = timeoutMillis;
         try {
-            this.serving = builder(tls, true)
+            SslContext serving = builder(tls, true)
                     .clientAuth(tls.mutual() ? ClientAuth.REQUIRE : ClientAuth.NONE)
                     .build();
-            this.dialing = builder(tls, false).build();
+            SslContext dialing = builder(tls, false).build();
+            return dialed -> (dialed ? dialing : serving).newEngine(ByteBufAllocator.DEFAULT);
         } catch (SSLException | IllegalArgumentException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new IllegalArgumentException(
@@ -74,42 +96,68 @@ public final class TlsSessions {
         }
     }
 
+    /** Whether a dial that failed so should be repeated without TLS, because the listener seems to be an older node. */
+    public boolean mayDialPlain(Throwable failure) {
+        return allowsPlain && TlsFailures.isPlainPeer(failure);
+    }
+
     /**
      * Starts TLS; to be called on the connection's event loop and context, before a byte has arrived.
      *
-     * @param heard runs when the first byte of an inbound connection arrives
      * @return what the session is bound to ({@link ChannelBinding}), delivered on the same context and before what the
-     *     peer sent after its handshake
+     *     peer sent after its handshake; {@link ChannelBinding#NONE} for a permitted dialer without TLS
      */
-    public Future<byte[]> begin(NetSocket socket, boolean dialed, Runnable heard) {
+    public Future<byte[]> begin(NetSocket socket, boolean dialed) {
         ChannelPipeline pipeline =
                 ((NetSocketInternal) socket).channelHandlerContext().pipeline();
-        SslHandler handler =
-                (dialed ? dialing : serving).newHandler(pipeline.channel().alloc());
-        handler.setHandshakeTimeoutMillis(timeoutMillis);
         // Netty's listener knows no Vert.x context; without one, the connection would get another event loop's.
         Promise<byte[]> bound = ContextInternal.current().promise();
+        if (!pipeline.channel().isActive()) {
+            // Netty would wait for the connection to open, without a timeout.
+            bound.fail(new ClosedChannelException());
+            return bound.future();
+        }
+        SslHandler handler = new SslHandler(engines.create(dialed));
+        handler.setHandshakeTimeoutMillis(timeoutMillis);
         handler.handshakeFuture().addListener(ended -> {
-            if (!ended.isSuccess()) {
-                bound.fail(ended.cause());
-                return;
-            }
-            SSLSession session = handler.engine().getSession();
-            if (session.getProtocol().equals(NO_SESSION)) {
-                // Netty reports a closed engine as a success, because it has nothing left to do.
-                bound.fail(new TlsFailures.EndedException());
-                return;
-            }
-            try {
-                bound.complete(ChannelBinding.of(session));
-            } catch (SSLException e) {
-                bound.fail(e);
+            if (ended.isSuccess()) {
+                bind(handler.engine().getSession(), bound);
+            } else {
+                bound.tryFail(ended.cause());
             }
         });
         pipeline.addFirst(handler);
         if (!dialed) {
-            pipeline.addFirst(new PlaintextDetector(heard));
+            pipeline.addFirst(new PlaintextDetector(() -> withoutTls(pipeline, handler, bound)));
         }
         return bound.future();
+    }
+
+    private static void bind(SSLSession session, Promise<byte[]> bound) {
+        if (session.getProtocol().equals(NO_SESSION)) {
+            // Netty reports a closed engine as a success, because it has nothing left to do.
+            bound.tryFail(new TlsFailures.EndedException());
+            return;
+        }
+        try {
+            bound.tryComplete(ChannelBinding.of(session));
+        } catch (SSLException e) {
+            bound.tryFail(e);
+        }
+    }
+
+    /** A refused dialer gets the reason in plain text, because TLS would close the connection without one. */
+    private void withoutTls(ChannelPipeline pipeline, SslHandler handler, Promise<byte[]> bound) {
+        if (allowsPlain) {
+            bound.tryComplete(ChannelBinding.NONE);
+        } else {
+            byte[] goodbye = Frames.of(new Message.Goodbye(RejectionReason.TLS_FAILED));
+            ChannelHandlerContext belowTls = pipeline.context(handler);
+            var _ = belowTls.writeAndFlush(Unpooled.wrappedBuffer(goodbye));
+            var _ = belowTls.close();
+            bound.tryFail(new NotSslRecordException());
+        }
+        // This fails the handler's handshake, so it comes after the result.
+        pipeline.remove(handler);
     }
 }

@@ -24,11 +24,18 @@ class NodeSettingsTest {
     private static final NodeKey BILL = new NodeKey(TestNetwork.account(2));
 
     @Test
-    void shouldAllowAllPeersWithoutTlsByDefault() {
+    void shouldAllowAllPeersWithoutAnAuthorityByDefault() {
         PeerTransportConfig config = transport(Map.of());
 
         assertThat(config.allowedKeys()).isEmpty();
         assertThat(config.tls()).isEmpty();
+        assertThat(config.tlsRequired()).isFalse();
+    }
+
+    @Test
+    void shouldRequireTlsWithoutAnyFile() {
+        assertThat(transport(Map.of("rensa.peer.tls.required", "true")).tlsRequired())
+                .isTrue();
     }
 
     @Test

@@ -27,7 +27,11 @@ public final class Wire implements AutoCloseable {
     private final DataInputStream in;
 
     public Wire(PeerNode node) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), node.transport.listenPort());
+        this(new Socket(InetAddress.getLoopbackAddress(), node.transport.listenPort()));
+    }
+
+    public Wire(Socket socket) throws IOException {
+        this.socket = socket;
         socket.setSoTimeout(READ_MILLIS);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
@@ -100,11 +104,17 @@ public final class Wire implements AutoCloseable {
                 .toBytes();
     }
 
+    /** The handshake of a dialer that knows no TLS. */
     public static Handshake handshake(int key) {
+        return handshake(key, true);
+    }
+
+    public static Handshake handshake(int key, boolean dialed) {
         NodeIdentity identity = PeerNode.identity(key);
         LocalTip tip = new LocalTip(0, PeerNode.NETWORK, Work.ZERO);
         Hello hello =
                 new Hello(PeerNode.NETWORK, identity.nodeKey(), Hash.ZERO, 0, Optional.empty(), "wire", "wire/1", tip);
-        return new Handshake(identity, true, hello, ChannelBinding.NONE, _ -> Optional.empty(), _ -> Optional.empty());
+        return new Handshake(
+                identity, dialed, hello, ChannelBinding.NONE, _ -> Optional.empty(), _ -> Optional.empty());
     }
 }

@@ -18,13 +18,11 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -45,7 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real transports on loopback that speak TLS, or should. */
+/** Real transports on loopback with a certificate authority. */
 class PeerTlsTest {
 
     private static final Vertx VERTX = Vertx.vertx();
@@ -126,13 +124,13 @@ class PeerTlsTest {
     void shouldBindTlsToTheLoopOfItsConnection() throws Exception {
         Set<Boolean> same = ConcurrentHashMap.newKeySet();
         CountDownLatch ended = new CountDownLatch(10);
-        TlsSessions serving = new TlsSessions(first.trusting(false, first), 10_000);
-        TlsSessions dialing = new TlsSessions(first.trusting(false, first), 10_000);
+        TlsSessions serving = new TlsSessions(Optional.of(first.trusting(false, first)), true, 10_000);
+        TlsSessions dialing = new TlsSessions(Optional.of(first.trusting(false, first)), true, 10_000);
         NetServer server = VERTX.createNetServer(
                         new NetServerOptions().setHost("127.0.0.1").setPort(0))
                 .connectHandler(socket -> {
                     Context own = VERTX.getOrCreateContext();
-                    serving.begin(socket, false, () -> {}).onComplete(_ -> {
+                    serving.begin(socket, false).onComplete(_ -> {
                         same.add(own.equals(Vertx.currentContext()));
                         ended.countDown();
                     });
@@ -146,7 +144,7 @@ class PeerTlsTest {
         for (int i = 0; i < 5; i++) {
             client.connect(server.actualPort(), "127.0.0.1").onSuccess(socket -> {
                 Context own = VERTX.getOrCreateContext();
-                dialing.begin(socket, true, () -> {}).onComplete(_ -> {
+                dialing.begin(socket, true).onComplete(_ -> {
                     same.add(own.equals(Vertx.currentContext()));
                     ended.countDown();
                 });
@@ -192,19 +190,37 @@ class PeerTlsTest {
     }
 
     @Test
-    void shouldSayThatOneSideAloneSpeaksTls() throws Exception {
-        PeerNode plain = PeerNode.start(VERTX, 1);
-        nodes.add(plain);
-        PeerNode secure = node(2, second.trusting(true, second));
+    void shouldRefuseANodeWithoutACertificateInBothDirections() throws Exception {
+        PeerNode uncertified = kept(PeerNode.start(VERTX, 1));
+        PeerNode certified = node(2, second.trusting(true, second));
 
-        Rejection fromPlain = refusal(plain.dial(secure));
-        Rejection fromSecure = refusal(secure.dial(plain));
+        Rejection atUncertified = refusal(uncertified.dial(certified));
+        Rejection atCertified = refusal(certified.dial(uncertified));
 
-        assertThat(fromPlain.reason()).isEqualTo(RejectionReason.TLS_FAILED);
-        assertThat(fromPlain.detail()).contains("the peer uses TLS");
-        assertThat(fromSecure.reason()).isEqualTo(RejectionReason.TLS_FAILED);
-        assertThat(fromSecure.detail()).contains("the peer does not use TLS");
-        assertThat(plain.untold() + secure.untold()).isZero();
+        assertThat(atUncertified.reason()).isEqualTo(RejectionReason.TLS_FAILED);
+        assertThat(atUncertified.detail()).contains("rensa.peer.tls.certificate");
+        assertThat(atCertified.reason()).isEqualTo(RejectionReason.TLS_FAILED);
+        assertThat(atCertified.detail()).contains("rensa.peer.tls.trust");
+        assertThat(uncertified.untold() + certified.untold()).isZero();
+    }
+
+    @Test
+    void shouldNeverSpeakPlainText() throws Exception {
+        DefaultTlsTest.assertRefusesOlderNodes(node(1, first.trusting(false, first)));
+    }
+
+    /** A dialer without an authority accepts the certificate of any relay. */
+    @Test
+    void shouldRefuseProofsThatAMiddlemanPassesOnBetweenNodesWithoutAnAuthority() throws Exception {
+        PeerNode a = kept(PeerNode.start(VERTX, 1));
+        PeerNode b = kept(PeerNode.start(VERTX, 2));
+        NetServer middle = middleman(stranger.trusting(false, stranger), b.address());
+
+        Rejection refusal = refusal(a.dial(new PeerAddress("127.0.0.1", middle.actualPort())));
+
+        assertThat(refusal.reason()).isEqualTo(RejectionReason.INVALID_NODE_KEY_PROOF);
+        assertThat(a.untold() + b.untold()).isZero();
+        middle.close().toCompletionStage().toCompletableFuture().join();
     }
 
     /** The man in the middle has a trusted certificate and forwards every byte, but uses two different sessions. */
@@ -253,12 +269,15 @@ class PeerTlsTest {
         Path noKey = Files.writeString(directory.resolve("no.key"), "nothing");
 
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> new TlsSessions(new PeerTls(first.certificate(), noKey, first.certificate(), true), 1))
+                .isThrownBy(() -> new TlsSessions(
+                        Optional.of(new PeerTls(first.certificate(), noKey, first.certificate(), true)), true, 1))
                 .withMessageContaining(noKey.toString());
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new TlsSessions(
-                        new PeerTls(first.certificate(), first.key(), directory.resolve("missing.pem"), true), 1))
+                        Optional.of(
+                                new PeerTls(first.certificate(), first.key(), directory.resolve("missing.pem"), true)),
+                        true,
+                        1))
                 .withMessageContaining("missing.pem");
     }
 
@@ -266,14 +285,13 @@ class PeerTlsTest {
         PemKeyCertOptions key = new PemKeyCertOptions()
                 .setCertPath(tls.certificate().toString())
                 .setKeyPath(tls.key().toString());
-        PemTrustOptions trust = new PemTrustOptions().addCertPath(tls.trust().toString());
         NetServerOptions serving = new NetServerOptions().setHost("127.0.0.1").setPort(0);
-        serving.setSsl(true).setKeyCertOptions(key).setTrustOptions(trust).setClientAuth(ClientAuth.REQUIRED);
+        serving.setSsl(true).setKeyCertOptions(key);
         NetClientOptions dialing = new NetClientOptions();
         dialing.setHostnameVerificationAlgorithm("")
                 .setSsl(true)
                 .setKeyCertOptions(key)
-                .setTrustOptions(trust);
+                .setTrustAll(true);
         return VERTX.createNetServer(serving)
                 .connectHandler(towardsA -> {
                     towardsA.pause();
