@@ -4,7 +4,7 @@
 CLUSTER_RELEASED=4eac4c9
 # The first release with validators. The tests upgrade its chart, its programs and its rules.
 CLUSTER_RELEASED_QUORUM=a892541d
-# The last release, which .ci/rehearsal installs first.
+# The last release, which .ci/rehearsal and ./rensa test upgrade start from.
 CLUSTER_RELEASED_LAST=105ee3c9
 CLUSTER_TAG=cluster-test
 
@@ -56,10 +56,27 @@ cluster_run() {
     test_packaged "$@" -Dit.tags=cluster -Dnetwork.forks=1
 }
 
+# Takes a commit and a folder.
+cluster_unpack() {
+    [ -d "$2/helm" ] || { git -C "$root" cat-file -e "$1^{commit}" && mkdir -p "$2" \
+        && git -C "$root" archive "$1" | tar --extract --directory "$2"; } \
+        || fail "The released commit $1 could not be unpacked. A shallow checkout needs git fetch --unshallow."
+}
+
+# Builds the node of the last release once, and upgrades a network of it. That needs neither images nor a cluster.
+upgrade_test() {
+    local last=$home/released/$CLUSTER_RELEASED_LAST
+    test_prepare
+    cluster_unpack "$CLUSTER_RELEASED_LAST" "$last"
+    [ -f "$last/node-service/target/quarkus-app/quarkus-run.jar" ] \
+        || root=$last build_maven -Dunchecked -Dmaven.test.skip -pl node-service -am package \
+        || fail "The release $CLUSTER_RELEASED_LAST could not be built."
+    test_named MixedReleasesIT -Dit.tags=cluster "-Dreleased.last.checkout=$last" "$@"
+}
+
 # Takes a commit and a folder. The released version builds its programs and images with its own script, once.
 cluster_build_released() {
-    [ -d "$2/helm" ] || { mkdir -p "$2" && git -C "$root" archive "$1" | tar --extract --directory "$2"; } \
-        || fail "The released commit $1 could not be unpacked."
+    cluster_unpack "$1" "$2"
     { [ -d "$2/explorer-service/target" ] && "$container_program" image inspect "rensa/explorer:$1" >/dev/null 2>&1; } \
         || RENSA_HOME=$2/.rensa RENSA_TAG=$1 MAVEN_ARGS="-Dmaven.test.skip -Derrorprone.main=-parameters" \
             "$2/rensa" images --own-base

@@ -12,7 +12,7 @@ test_command() {
             for argument in "$@"; do
                 case $argument in
                     -*) ;;
-                    all | rest | checks | cluster | native | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
+                    all | rest | checks | cluster | native | upgrade | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
                 esac
             done
             ;;
@@ -21,7 +21,7 @@ test_command() {
     case $what in
         tools) clienttools_find && say "$clienttools" ;;
         java) other_java_find "$@" ;;
-        cluster | native) "${what}_test" "$@" ;;
+        cluster | native | upgrade) "${what}_test" "$@" ;;
         quick) test_prepare && test_run "$TEST_QUICK_PERCENT" -Dunchecked -Pquick verify "$@" ;;
         all) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks verify "$@" ;;
         rest) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks,rest verify "$@" ;;

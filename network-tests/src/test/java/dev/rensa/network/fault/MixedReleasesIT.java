@@ -1,0 +1,142 @@
+package dev.rensa.network.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.FundedAccount;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.TestGenesis;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.PeersView.PeerView;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.genesis.Genesis;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Four validators of the last release are replaced one by one under load. It needs a build of that release, so only
+ * {@code ./rensa test upgrade} runs it.
+ */
+@Tag("cluster")
+class MixedReleasesIT {
+
+    private static final int VALIDATORS = 4;
+    private static final Duration BOUND = Duration.ofMinutes(2);
+
+    private final Path released = Path.of(Objects.requireNonNull(
+            System.getProperty("released.last.checkout"), "run this test with ./rensa test upgrade"));
+    private final List<FundedAccount> accounts =
+            IntStream.range(0, 8).mapToObj(FundedAccount::new).toList();
+    private final Genesis genesis =
+            TestGenesis.ofValidators("mixed", VALIDATORS, 100, Block.MAX_TRANSACTION_BYTES / 8, accounts);
+    private final Set<String> upgraded = new HashSet<>();
+    private final Set<String> directionsOfPlainLinks = new HashSet<>();
+    private LocalNetwork network;
+    private TransferLoad load;
+
+    @Test
+    void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(@TempDir Path directory) {
+        Map<String, String> settings =
+                Map.of("rensa.discovery.interval", "1s", "rensa.discovery.exchange-enabled", "false");
+        network = LocalNetwork.ofValidators(directory, VALIDATORS, VALIDATORS, genesis, settings);
+        load = new TransferLoad(network, genesis, accounts);
+        try (var _ = network;
+                var _ = load) {
+            List<LocalNode> nodes = network.nodes();
+            startTheRelease(nodes);
+
+            nodes.forEach(node -> replace(node, true));
+            replace(nodes.getFirst(), false);
+            replace(nodes.getFirst(), true);
+
+            load.stop();
+            nodes.forEach(load::assertAllMined);
+            network.awaitAgreement();
+            assertThat(directionsOfPlainLinks).containsExactlyInAnyOrder("inbound", "outbound");
+            assertThat(nodes)
+                    .allSatisfy(node ->
+                            assertThat(node.client().validators().evidence()).isEmpty());
+            System.out.println(load.accepted() + " payments were made during the upgrade");
+        }
+    }
+
+    /** Each node dials only those before it, so that older nodes are both dialers and listeners. */
+    private void startTheRelease(List<LocalNode> nodes) {
+        for (int i = 0; i < nodes.size(); i++) {
+            String known = nodes.subList(0, i + 1).stream()
+                    .map(node -> "127.0.0.1:" + node.peerPort())
+                    .collect(Collectors.joining(","));
+            nodes.get(i).set("rensa.discovery.static", known);
+            nodes.get(i).startFrom(released);
+        }
+        nodes.forEach(LocalNode::awaitReady);
+        load.start();
+        awaitWholeNetwork();
+    }
+
+    private void replace(LocalNode node, boolean upgrades) {
+        node.stop();
+        // Three validators are just a quorum, so each of them must count the votes of both releases.
+        awaitNewPayment();
+        if (upgrades) {
+            upgraded.add(node.name());
+            node.start();
+        } else {
+            upgraded.remove(node.name());
+            node.startFrom(released);
+        }
+        node.awaitReady();
+        awaitWholeNetwork();
+        network.nodes().stream().filter(it -> upgraded.contains(it.name())).forEach(this::assertLinks);
+    }
+
+    private void awaitWholeNetwork() {
+        await(
+                "all validators are connected and vote",
+                () -> network.nodes().stream()
+                        .allMatch(node -> node.client().status().peers() == VALIDATORS - 1
+                                && node.metric("rensa_quorum_voting") == 1));
+        awaitNewPayment();
+    }
+
+    /** Waits until a payment that is not signed yet is final on every running node. */
+    private void awaitNewPayment() {
+        long nonce = load.accepted() / accounts.size() + 1;
+        String sender = new Address(genesis.addressPrefix(), accounts.getFirst().publicKey()).toString();
+        await(
+                "a new payment is final",
+                () -> network.running().stream()
+                        .allMatch(node -> node.client().account(sender).nextNonce() > nonce));
+    }
+
+    private void assertLinks(LocalNode node) {
+        List<PeerView> peers = node.client().peers().peers();
+        assertThat(peers).hasSize(VALIDATORS - 1);
+        for (PeerView peer : peers) {
+            assertThat(peer.encrypted())
+                    .as("%s to %s is encrypted", node.name(), peer.name())
+                    .isEqualTo(upgraded.contains(peer.name()));
+            assertThat(peer.score()).isZero();
+            if (!upgraded.contains(peer.name())) {
+                directionsOfPlainLinks.add(peer.direction());
+            }
+        }
+        assertThat(node.metric("rensa_peers_plain")).isEqualTo(VALIDATORS - upgraded.size());
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        Await.until(what, BOUND, network::summary, condition);
+    }
+}
