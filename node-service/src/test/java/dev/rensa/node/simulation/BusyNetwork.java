@@ -1,5 +1,6 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.node.simulation.FloodingMember.Flood;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -29,7 +30,8 @@ final class BusyNetwork {
 
     /** Mostly four validators, because seven cost five times as much. */
     static World world(long seed) {
-        return World.atDefaultSpacing(seed, Math.floorMod(seed, 16) == 0 ? 7 : 4);
+        return World.atDefaultSpacing(seed, Math.floorMod(seed, 16) == 0 ? 7 : 4)
+                .limitMempools(FloodingMember.LIMITS);
     }
 
     /** Starts the validators at random sites, and runs until each has had a turn. */
@@ -50,7 +52,18 @@ final class BusyNetwork {
 
     /** The whole story. Peers and accounts that a test has added before go on throughout. */
     void play() {
-        suffer();
+        if (random.nextBoolean()) {
+            Stranger.visit(world, validators, random);
+        }
+        if (random.nextInt(3) == 0) {
+            Flood[] floods = Flood.values();
+            new FloodingMember(world, some(1).getFirst(), floods[random.nextInt(floods.length)]);
+        }
+        if (random.nextInt(4) == 0) {
+            needOneThatIsBehind();
+        } else {
+            suffer();
+        }
         recover();
         check(validators);
     }
@@ -63,6 +76,26 @@ final class BusyNetwork {
         faults.subList(0, random.nextInt(1, 4))
                 .forEach(fault -> world.schedule().after(random.nextLong(FAULTS_MILLIS / 2), fault));
         world.runFor(FAULTS_MILLIS);
+    }
+
+    /** One validator is cut off. When it returns, so many others have crashed that no block follows without it. */
+    private void needOneThatIsBehind() {
+        List<SimulatedNode> shuffled = some(validators.size());
+        int quorum = validators.getFirst().epoch().validators().quorum();
+        List<SimulatedNode> crashing = shuffled.subList(quorum, shuffled.size());
+        world.network().separate(shuffled.subList(0, 1));
+        world.runFor(FAULTS_MILLIS);
+        crashing.forEach(SimulatedNode::kill);
+        world.runFor(500);
+        world.network().heal();
+        long height = highest();
+        long endMillis = world.schedule().nowMillis() + ServiceAudit.MAX_PAYMENT_MILLIS;
+        world.await(
+                "a block follows", () -> highest() > height || world.schedule().nowMillis() > endMillis);
+        if (highest() == height) {
+            throw new AssertionError("a quorum runs, and no block follows: " + world.describe());
+        }
+        crashing.forEach(SimulatedNode::start);
     }
 
     private void restart() {

@@ -14,7 +14,6 @@ import dev.rensa.node.core.NodeCore;
 import dev.rensa.node.core.NodeListener;
 import dev.rensa.node.lab.Lab;
 import dev.rensa.node.mempool.Mempool;
-import dev.rensa.node.mempool.MempoolLimits;
 import dev.rensa.node.mempool.SenderView;
 import dev.rensa.node.mining.BlockAssembler;
 import dev.rensa.node.mining.BlockTemplate;
@@ -168,7 +167,7 @@ final class SimulatedNode implements NodeListener {
             trusted.ifPresent(this::trust);
             InstantSource clock = () -> Instant.ofEpochMilli(world.schedule().nowMillis() + skewMillis);
             ledgerClock = new AdjustedClock(chain, clock);
-            mempool = new Mempool(chain, ledgerClock, MempoolLimits.DEFAULT, this);
+            mempool = new Mempool(chain, ledgerClock, world.mempoolLimits(), this);
             int thisLife = life;
             Timers timers = (delay, task) -> world.schedule().after(delay, () -> {
                 if (up && life == thisLife) {

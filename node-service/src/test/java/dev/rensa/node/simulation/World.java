@@ -5,6 +5,7 @@ import dev.rensa.node.chain.block.BlockOutcome;
 import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.mempool.Admission;
+import dev.rensa.node.mempool.MempoolLimits;
 import dev.rensa.node.quorum.ValidatorEvents;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.sync.SyncProgress;
@@ -53,6 +54,7 @@ final class World {
     private final Map<TransactionId, Boolean> signatures = new HashMap<>();
 
     private int maxReorganisationDepth = 10_000;
+    private MempoolLimits mempoolLimits = MempoolLimits.DEFAULT;
     private long maxBackgroundMillis = 20;
     private boolean busy = true;
     private boolean pinned;
@@ -122,6 +124,16 @@ final class World {
     World limitReorganisations(int depth) {
         maxReorganisationDepth = depth;
         return this;
+    }
+
+    /** For the nodes that start from now on. */
+    World limitMempools(MempoolLimits limits) {
+        mempoolLimits = limits;
+        return this;
+    }
+
+    MempoolLimits mempoolLimits() {
+        return mempoolLimits;
     }
 
     /** Longest time that a piece of background work takes, such as computing a state root. */
