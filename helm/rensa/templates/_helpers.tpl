@@ -44,7 +44,8 @@ The seed for a wallet or an explorer, unless the user names the nodes. It is a v
 this setting. Takes (dict "root" $ "component" "wallet" "values" .Values.wallet).
 */}}
 {{- define "rensa.seedEnv" -}}
-{{- $named := false }}
+{{- /* The seed has no TLS, so it would stand in for nodes whose certificate is wrong. */}}
+{{- $named := not (empty (include "rensa.nodeApiSecret" .root)) }}
 {{- range $setting := list "dns-names" "fallback-dns-names" }}
 {{- $key := printf "rensa.%s.%s" $.component $setting }}
 {{- if not (kindIs "invalid" (index (default dict $.values.config) $key)) }}{{ $named = true }}{{ end }}

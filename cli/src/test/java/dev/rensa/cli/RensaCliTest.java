@@ -210,6 +210,9 @@ class RensaCliTest {
         wallet.on("GET /transfers?asset=all&from=2027-01-02&zone=UTC&time=block", 400, "{'code':'malformed-request'}")
                 .on("GET /transfers?asset=all&from=2027-01-02&zone=UTC", "{'transfers':[" + sent + "]}");
         assertThat(run("history --from 2027-01-02 --zone UTC").out()).contains("2027-01-15 12:00");
+
+        wallet.on("GET /transfers?asset=all&from=2027-01-02&zone=UTC&time=block", 403, "{'code':'forbidden'}");
+        assertThat(run("history --from 2027-01-02 --zone UTC").out()).isEmpty();
     }
 
     @ParameterizedTest

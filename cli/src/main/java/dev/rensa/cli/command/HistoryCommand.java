@@ -72,6 +72,9 @@ public final class HistoryCommand {
         try {
             return read.apply(where.with("time", "block"));
         } catch (RefusalException e) {
+            if (!e.code().equals("malformed-request")) {
+                throw e;
+            }
             return read.apply(where);
         }
     }

@@ -141,9 +141,9 @@ class ChartSettingsTest {
                         "https://rensa-node-0.rensa-peers.shop.svc:8443,https://rensa-node-1.rensa-peers.shop.svc:8443")
                 .containsEntry("quarkus.tls.nodes.trust-store.pem.certs", "/etc/rensa/nodes/ca.crt")
                 .doesNotContainKey("rensa." + service + ".dns-names");
-        assertThat(Scenario.find(objects, "Deployment", "rensa-" + service)
-                        .pod()
-                        .findValues("secret"))
+        JsonNode pod = Scenario.find(objects, "Deployment", "rensa-" + service).pod();
+        assertThat(pod.findValuesAsText("value")).as("no way around TLS").noneMatch(value -> value.endsWith(":8080"));
+        assertThat(pod.findValues("secret"))
                 .filteredOn(secret -> secret.path("secretName").asText().equals("certificate"))
                 .singleElement()
                 .satisfies(secret -> assertThat(secret.findValuesAsText("key")).containsExactly("ca.crt"));

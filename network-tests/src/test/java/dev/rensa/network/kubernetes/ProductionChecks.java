@@ -19,6 +19,7 @@ import dev.rensa.client.request.Operation;
 import dev.rensa.client.view.AccessKey;
 import dev.rensa.client.view.Asset;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
     private static final String EXPLORER = "rensa-explorer.rensa.svc.cluster.local:8070";
 
     void runAll(RehearsalReport report) {
+        Instant start = Instant.now();
         int failures = report.failureCount();
         report.check("machines", this::machines);
         report.check("proposals", ProductionChecks::awaitProposals);
@@ -47,7 +49,7 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
         report.check("definition", this::definition);
         report.check("validity", this::validity);
         report.check("issuer", this::issuer);
-        report.check("backups", this::backups);
+        report.check("backups", () -> backups(start));
         report.check("standby", this::standby);
         report.check("helm-test", () -> assertThat(NETWORK.helmTest()).contains("Every node has the new final block."));
         assertThat(report.failureCount() - failures).as("failed checks").isZero();
@@ -215,8 +217,8 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
                 422, () -> issuer.perform(Operation.handOver(Sale.ASSET, shop)).send());
     }
 
-    private void backups() {
-        release.awaitScheduledBackups();
+    private void backups(Instant start) {
+        release.awaitScheduledBackups(start);
         assertThat(NETWORK.runJobOfChart("verify")).contains("ends with block");
     }
 

@@ -116,14 +116,14 @@ final class ProductionRelease {
                 """).indent(10)));
     }
 
-    /** Waits until both schedules have made a backup, and returns the end of the older one. */
-    Instant awaitScheduledBackups() {
+    /** Waits until both schedules have made a new backup, and returns the end of the older one. */
+    Instant awaitScheduledBackups(Instant after) {
         return Stream.of("cronjob/rensa-backup", "cronjob/wallet-backup")
                 .map(schedule -> {
                     NETWORK.await(
                             schedule + " has succeeded",
-                            () -> !lastSuccess(schedule).isEmpty());
-                    return Instant.parse(lastSuccess(schedule));
+                            () -> lastSuccess(schedule).isAfter(after));
+                    return lastSuccess(schedule);
                 })
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
@@ -227,7 +227,8 @@ final class ProductionRelease {
         return Surroundings.NAMESPACE.field("pod/proxy", ".status.podIP");
     }
 
-    private static String lastSuccess(String schedule) {
-        return NAMESPACE.field(schedule, ".status.lastSuccessfulTime");
+    private static Instant lastSuccess(String schedule) {
+        String time = NAMESPACE.field(schedule, ".status.lastSuccessfulTime");
+        return time.isEmpty() ? Instant.MIN : Instant.parse(time);
     }
 }

@@ -210,7 +210,7 @@ public final class Rehearsal {
     }
 
     private void loseEverythingAndRestore() {
-        Instant backups = release.awaitScheduledBackups();
+        Instant backups = release.awaitScheduledBackups(Instant.now().minus(Duration.ofMinutes(2)));
         business.awaitSales();
         database.destroy();
         release.destroy();
