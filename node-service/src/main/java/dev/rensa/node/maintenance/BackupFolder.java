@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 final class BackupFolder {
 
     private static final String GENESIS = "genesis.json";
+    private static final String CURSOR = "cursor";
     private static final String UNFINISHED = "unfinished.part";
     private static final Pattern BLOCKS = Pattern.compile("blocks-[0-9]{12}\\.rensa");
     private static final int BUFFER_BYTES = 1 << 16;
@@ -84,6 +85,19 @@ final class BackupFolder {
         String document = GenesisDocument.of(genesis).toJson();
         publish(GENESIS, out -> {
             out.write(document.getBytes(StandardCharsets.UTF_8));
+            return true;
+        });
+    }
+
+    /** The content of the {@link BackupCursor}; empty if there is none. It is the only file that changes. */
+    byte[] cursor() throws IOException {
+        Path file = folder.resolve(CURSOR);
+        return Files.isReadable(file) ? Files.readAllBytes(file) : new byte[0];
+    }
+
+    void saveCursor(byte[] cursor) throws IOException {
+        publish(CURSOR, out -> {
+            out.write(cursor);
             return true;
         });
     }

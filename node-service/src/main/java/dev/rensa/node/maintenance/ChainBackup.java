@@ -50,8 +50,7 @@ public final class ChainBackup {
         try (FileChannel _ = folder.lock()) {
             boolean isNew = folder.isNew();
             Genesis genesis = isNew ? requireQuorum(node.genesis()) : folder.genesis();
-            ProvenHeaders headers = ProvenHeaders.inMemory(genesis, trusted);
-            BackupFolder.prove(folder.files(), headers);
+            ProvenHeaders headers = BackupCursor.follow(folder, genesis, trusted);
             BackupSource.Position position = node.position();
             requireFit(position, headers);
             if (isNew) {

@@ -7,6 +7,8 @@ import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
@@ -76,6 +78,20 @@ final class ProvenHeaders {
             }
             return refusal;
         });
+    }
+
+    /** The same, from where {@link #save} was called. */
+    static ProvenHeaders resumed(Genesis genesis, Optional<TrustedBlock> trusted, ByteReader saved) {
+        ProvenHeaders proven = inMemory(genesis, trusted);
+        proven.consensus.resume(saved);
+        proven.last = BlockHeader.read(saved);
+        proven.lastHash = proven.last.hash();
+        return proven;
+    }
+
+    /** Writes all that later headers depend on. All blocks so far must be proven. */
+    ByteWriter save(ByteWriter writer) {
+        return consensus.save(writer).writeBytes(last.toBytes());
     }
 
     /** Stores the headers and all certificates in an empty chain. */

@@ -83,6 +83,18 @@ public final class VotingConsensus extends FinalHeaderRules {
         }
     }
 
+    /** Writes the validators after the newest final header, and all their changes. */
+    public ByteWriter save(ByteWriter writer) {
+        byte[] ends = epochs.toBytes();
+        return writer.writeBytes(state.toBytes()).writeU31(ends.length).writeBytes(ends);
+    }
+
+    /** Continues from what {@link #save} wrote. Only for a reader of headers that stores none. */
+    public void resume(ByteReader saved) {
+        state = EpochState.read(saved);
+        epochs = Epochs.of(genesis.quorum().orElseThrow().validators(), saved.readBytes(saved.readU31()));
+    }
+
     /** Whether the ledger was restored up to this block. */
     public boolean isRestoredAt(BlockHash block) {
         return trusted.filter(it -> it.slot() > 0 && it.hash().equals(block)).isPresent();
