@@ -25,11 +25,17 @@ final class JoinRequests {
     /** Pause before a peer is asked again for a state that it does not keep. */
     static final long LACKING_MILLIS = 10_000;
 
+    /** How long a state that some peers lack is expected from the others, without any data of it. */
+    static final long OTHERS_MILLIS = 3 * TIMEOUT_MILLIS;
+
     private final InstantSource clock;
     private final Timers timers;
     private final Consumer<Message> release;
     private final Runnable whenReleased;
     private final Map<NodeKey, JoinPeer> peers = new LinkedHashMap<>();
+
+    /** When a peer first lacked a state, since data last came or the state was chosen. */
+    private long lackedMillis = Long.MAX_VALUE;
 
     /**
      * Starts without peers.
@@ -60,13 +66,19 @@ final class JoinRequests {
     }
 
     /**
-     * Whether a peer is known to lack the state, and all others lack it too or are silent. Silent peers thus cause no
-     * delay.
+     * Whether a peer is known to lack the state, and all others lack it too or are silent. New keys are not silent yet, so
+     * they are waited for only a limited time.
      */
     boolean cannotDeliver(BlockHash state) {
         long now = clock.millis();
         return peers.values().stream().anyMatch(peer -> !peer.mayHave(state, now))
-                && peers.values().stream().noneMatch(peer -> peer.mayHave(state, now) && !peer.isStalled());
+                && (now - lackedMillis > OTHERS_MILLIS
+                        || peers.values().stream().noneMatch(peer -> peer.mayHave(state, now) && !peer.isStalled()));
+    }
+
+    /** Data of the state has come, or another state was chosen. */
+    void progressed() {
+        lackedMillis = Long.MAX_VALUE;
     }
 
     /** Peers that can be asked about a state now, in the order of their turns. */
@@ -133,6 +145,7 @@ final class JoinRequests {
     /** Records that the peer lacks this state. It is not asked for it for a while. */
     void lacks(JoinPeer peer, BlockHash state) {
         peer.lacks(state, clock.millis() + LACKING_MILLIS);
+        lackedMillis = Math.min(lackedMillis, clock.millis());
     }
 
     /** Penalises a peer for data that no header commits to. */

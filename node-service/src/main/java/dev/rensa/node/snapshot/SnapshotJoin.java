@@ -382,6 +382,7 @@ public final class SnapshotJoin {
     }
 
     private void enter(State state) {
+        requests.progressed();
         long base = state == State.NONE ? chain.baseHeight() : target.height();
         progress = new SnapshotProgress(state, base, state == State.NONE ? 0 : plan.chunksDone());
     }

@@ -97,6 +97,27 @@ class SlowPeersTest {
         assertThat(joiner.chain().baseHeight()).isPositive();
     }
 
+    @Test
+    void shouldMoveToANewerStateThoughNewKeysMightHaveTheOldOne() {
+        mine(60);
+        SimulatedNode silent = world.addNode(Mischief.silentAboutAccounts());
+        world.network().mesh().start();
+        world.await("the silent peer has the chain", () -> silent.height() == 60);
+        world.network().separate(List.of(source));
+        SimulatedNode joiner = world.addJoiner();
+        world.await("the import begins", () -> joiner.chain().isImporting());
+        silent.kill();
+        mine(40);
+        world.network().heal();
+
+        for (int number = 0; number < 20; number++) {
+            new ScriptedPeer(joiner, number, joiner.chain().bestHeader());
+            world.runFor(4_000);
+        }
+
+        assertThat(joiner.chain().baseHeight()).isPositive();
+    }
+
     /** One claim at a time, each with a new key, while the chain grows by ten blocks a second. */
     @Test
     void shouldJoinAFastChainInSpiteOfAFalseClaim() {
