@@ -226,6 +226,8 @@ topologySpreadConstraints:
   - maxSkew: 1
     topologyKey: kubernetes.io/hostname
     whenUnsatisfiable: ScheduleAnyway
+    # If the old pods counted, a rolling update could end with all new pods on one machine.
+    matchLabelKeys: [pod-template-hash]
     labelSelector:
       matchLabels:
         {{- include "rensa.selector" . | nindent 8 }}

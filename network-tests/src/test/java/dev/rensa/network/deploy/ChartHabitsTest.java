@@ -302,7 +302,11 @@ class ChartHabitsTest {
 
         assertThat(several.at("/spec/replicas").asInt()).isEqualTo(replicas);
         assertThat(several.at("/spec/strategy/type").asText()).isEqualTo("RollingUpdate");
-        assertThat(several.pod().at("/spec/topologySpreadConstraints")).hasSize(1);
+        assertThat(several.pod()
+                        .at("/spec/topologySpreadConstraints/0/matchLabelKeys/0")
+                        .asText())
+                .as("only the pods of one revision count when the replicas are spread")
+                .isEqualTo("pod-template-hash");
         assertThat(elements(several.pod().at("/spec/volumes")))
                 .noneMatch(volume -> volume.has("persistentVolumeClaim"));
         assertThat(elements(several.containers().findFirst().orElseThrow().path("env"))

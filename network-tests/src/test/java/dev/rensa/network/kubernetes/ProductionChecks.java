@@ -158,7 +158,7 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
                         "--header",
                         "X-Rensa-Api-Key: " + release.adminKey(),
                         "--json",
-                        "{\"reference\":\"issuer\"}",
+                        "{\"label\":\"issuer\",\"reference\":\"issuer\"}",
                         "https://" + WALLET + "/wallets"))
                 .as("the status of a call with JSON that prefers HTTP/2")
                 .isEqualTo("200");

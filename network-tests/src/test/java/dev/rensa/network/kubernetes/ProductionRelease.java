@@ -29,6 +29,8 @@ final class ProductionRelease {
 
     private static final List<String> SERVICES = List.of("node", "wallet", "explorer");
     private static final String NEXT_TAG = "rehearsal";
+    private static final String TLS =
+            "--set=wallet.tls.existingSecret=wallet-tls,explorer.tls.existingSecret=explorer-tls";
     private static final String CURL = """
         call() { curl --fail-with-body --silent --show-error --cacert /files/ca.crt -H "X-Rensa-Api-Key: $(cat /files/admin-key)" "$@"; }
         wallet=https://proxy.surroundings:8443/wallet
@@ -85,10 +87,14 @@ final class ProductionRelease {
         install("released", checkout.getFileName().toString(), "--values=" + tls);
     }
 
+    /** Uses nothing that the last release lacks, so that a rollback needs no pause. */
+    void upgradeAsItIs() {
+        install("next", NEXT_TAG, TLS);
+    }
+
     void upgrade(String... more) {
-        String tls = "--set=wallet.tls.existingSecret=wallet-tls,explorer.tls.existingSecret=explorer-tls"
-                + ",node.apiTls.existingSecret=node-tls";
-        install("next", NEXT_TAG, Stream.concat(Stream.of(tls), Stream.of(more)).toArray(String[]::new));
+        Stream<String> tls = Stream.of(TLS + ",node.apiTls.existingSecret=node-tls");
+        install("next", NEXT_TAG, Stream.concat(tls, Stream.of(more)).toArray(String[]::new));
     }
 
     void rollBack(Path checkout) {

@@ -74,7 +74,7 @@ public final class Rehearsal {
                 new Step("surroundings", Kind.SETUP, this::startSurroundings),
                 new Step("install", Kind.SETUP, this::install),
                 new Step("open", Kind.SETUP, this::open),
-                new Step("upgrade", Kind.SELLING, release::upgrade),
+                new Step("upgrade", Kind.SELLING, release::upgradeAsItIs),
                 new Step("rollback", Kind.SELLING, () -> release.rollBack(released)),
                 new Step("upgrade-again", Kind.SELLING, release::upgrade),
                 new Step(
