@@ -31,7 +31,8 @@ mine.sync(client=node, body=MineRequest(miner=payer.address, blocks=2))
 payment = NewTransfer(recipient=shop.address, amount=150_000_000, memo="two cups of sencha")
 transfer = expect(TransferView, create_transfer.sync(payer.id, client=wallet, body=payment))
 for _ in range(150):
-    if transfer.state == "mined":
+    # A slow wallet may see several new blocks at once, so the state can skip "mined".
+    if transfer.state in ("mined", "final"):
         break
     if transfer.state == "submitted":
         mine.sync(client=node, body=MineRequest(blocks=1))

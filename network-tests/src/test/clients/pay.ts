@@ -29,7 +29,8 @@ const accepted = answer(
     }),
 );
 let state: string = accepted.state;
-for (let attempt = 0; attempt < 150 && state !== "mined"; attempt++) {
+// A slow wallet may see several new blocks at once, so the state can skip "mined".
+for (let attempt = 0; attempt < 150 && !["mined", "final"].includes(state); attempt++) {
     if (state === "submitted") {
         answer(await node.POST("/mine", { body: { blocks: 1 } }));
     }

@@ -204,7 +204,7 @@ class OpenApiIT {
         JsonNode report = JSON.readTree(output);
         NodeClient node = network.nodes().getFirst().client();
 
-        assertThat(report.path("state").asText()).isEqualTo("mined");
+        assertThat(report.path("state").asText()).isIn("mined", "final");
         assertThat(node.account(report.path("recipient").asText()).balance()).isEqualTo(PAID);
         assertThat(report.at("/refusal/status").asInt()).isEqualTo(422);
         assertThat(report.at("/refusal/code").asText()).isEqualTo("insufficient-funds");
