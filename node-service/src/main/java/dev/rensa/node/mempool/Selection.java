@@ -106,7 +106,7 @@ final class Selection {
      */
     List<Transaction> select(Iterable<PooledTransaction> byFee, Collection<SenderQueue> senders, boolean hasAssets) {
         // Taking turns costs more, so coin payments alone keep the order of rules 1.
-        boolean isComplete = hasAssets && context.hasAssets() ? inTurns(senders) : byAge(byFee);
+        boolean isComplete = (hasAssets && context.hasAssets()) ? inTurns(senders) : byAge(byFee);
         if (!isComplete) {
             shareTheRest(senders);
         }

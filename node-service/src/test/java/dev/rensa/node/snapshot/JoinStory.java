@@ -214,11 +214,6 @@ final class JoinStory {
         }
 
         @Override
-        public boolean haveHadTimeToRespond(long byMillis) {
-            return true;
-        }
-
-        @Override
         public Optional<BlockHash> proven(NodeKey peer) {
             return Optional.of(proven.getOrDefault(peer, chain.bestHeader().hash()));
         }
