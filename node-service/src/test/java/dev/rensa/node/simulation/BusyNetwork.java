@@ -19,7 +19,7 @@ final class BusyNetwork {
     private static final long FAULTS_MILLIS = 4_000;
 
     /** How many turns of each validator are counted after the recovery. */
-    private static final int ROUNDS = 4;
+    private static final long ROUNDS = 4;
 
     final World world;
     final List<SimulatedNode> validators;
