@@ -44,6 +44,7 @@ class DecodersTest {
     private static final Set<String> READ_OWN_DATA = Set.of(
             "AssetIndex",
             "ArmingOrder",
+            "BackupCursor",
             "Ballot",
             "Epochs",
             "Evidence",
