@@ -87,6 +87,9 @@ final class MessageDelivery {
                     frame::done);
             if (frame.type().isRequest()) {
                 gate.ask(work);
+            } else if (frame.type() == FrameType.HEADERS) {
+                // P-21: their certificates may still wait, and headers without them get the peer banned.
+                gate.follow(work);
             } else {
                 gate.tell(work);
             }

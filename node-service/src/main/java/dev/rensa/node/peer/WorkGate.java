@@ -27,7 +27,7 @@ final class WorkGate {
     /**
      * Work that a peer causes.
      *
-     * @param units what it costs ({@link WorkCost}); work of no units never waits
+     * @param units what it costs ({@link WorkCost}); work of no units waits only in {@link #follow}
      * @param drop runs instead of the task when the connection ends before its turn comes
      */
     record Work(int units, Runnable task, Runnable drop) {}
@@ -65,6 +65,11 @@ final class WorkGate {
         pass(work, asked);
     }
 
+    /** Submits work that must not overtake what was told before it, even if it has no units. */
+    void follow(Work work) {
+        enqueue(work, told);
+    }
+
     /** Drops all waiting and future work, because the peer is gone. */
     synchronized void close() {
         open = false;
@@ -77,7 +82,13 @@ final class WorkGate {
     private synchronized void pass(Work work, Queue<Work> lane) {
         if (work.units() == 0) {
             work.task().run();
-        } else if (open) {
+        } else {
+            enqueue(work, lane);
+        }
+    }
+
+    private synchronized void enqueue(Work work, Queue<Work> lane) {
+        if (open) {
             lane.add(work);
             drain();
         } else {
@@ -104,6 +115,6 @@ final class WorkGate {
     }
 
     private boolean take(int workUnits) {
-        return bucket.take(workUnits, unitsPerSecond, unitsPerSecond, nanos.getAsLong());
+        return workUnits == 0 || bucket.take(workUnits, unitsPerSecond, unitsPerSecond, nanos.getAsLong());
     }
 }

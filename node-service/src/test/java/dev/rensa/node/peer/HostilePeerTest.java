@@ -12,6 +12,7 @@ import dev.rensa.node.peer.message.Wire;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -277,6 +278,22 @@ class HostilePeerTest {
             wire.send(MessageCodec.encode(new Message.Headers(List.of())));
 
             assertThat(node.nextDisconnected().reason()).isEqualTo(RejectionReason.UNEXPECTED_MESSAGE);
+        }
+    }
+
+    /** P-21: headers that overtook their certificates would get an honest peer banned. */
+    @Test
+    void shouldDeliverHeadersAfterCertificatesThatWaitForTheRateLimit() throws Exception {
+        restart(TestLimits.withBudgets(PATIENT, 16, 1 << 20, 64L << 20, 64L << 20, 1));
+        try (Wire wire = new Wire(node)) {
+            wire.shakeHands(2);
+            node.nextConnected().send(new Message.GetHeaders(List.of()));
+
+            wire.send(MessageCodec.encode(new Message.Consensus(ByteBuffer.allocate(256))));
+            wire.send(MessageCodec.encode(new Message.Headers(List.of())));
+
+            assertThat(node.nextMessage()).isInstanceOf(Message.Consensus.class);
+            assertThat(node.nextMessage()).isInstanceOf(Message.Headers.class);
         }
     }
 
