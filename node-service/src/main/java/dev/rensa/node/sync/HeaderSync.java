@@ -228,7 +228,6 @@ final class HeaderSync {
 
     /** Headers on top of a branch that shows too little work so far. */
     private void prove(SyncPeer peer, HeaderProof proof, HeaderRequest request, List<BlockHeader> headers) {
-
         if (proveTip(peer)) {
             return;
         }
@@ -257,6 +256,8 @@ final class HeaderSync {
                         && branch.work().compareTo(request.work()) < 0);
         if (hasMore && !branch.isEndless(chain.trustedHeight())) {
             peer.headerProof = new HeaderProof(branch, false, 0);
+            // One late answer must not hide the peer's claim for the whole search.
+            peer.trust();
             // Others have come as far meanwhile. This peer keeps its position, in case their branch fails.
             long ofOthers = unstoredHeight
                     - request.unstoredHeight()
@@ -266,7 +267,6 @@ final class HeaderSync {
                 peer.headersNotBeforeMillis = clock.millis() + REPEATED_PAUSE_MILLIS;
             }
             unstoredHeight = Math.max(unstoredHeight, branch.height());
-
         } else if (branch.work().compareTo(request.work()) < 0) {
             blameForClaim(peer);
         } else {

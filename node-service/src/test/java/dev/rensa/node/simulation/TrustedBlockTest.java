@@ -102,6 +102,18 @@ class TrustedBlockTest {
     }
 
     @Test
+    void shouldSayThatItSearchesAfterALateAnswer() {
+        grow(real, 7, 0);
+        node.trust(new TrustedBlock(7, real.node.chain().canonicalHash(7).orElseThrow()));
+        announce(real, fresh.peer);
+        fresh.world.runFor(6_000);
+
+        assertThat(sendPage(real, fresh.peer)).containsExactly(1L, 2L, 3L);
+
+        assertThat(node.core().progress().belowTrustedBlock(7)).get(STRING).contains("is checking");
+    }
+
+    @Test
     void shouldNotGiveUpASnapshotWhileItSearches() {
         SimulatedNode joiner = fresh.world.addJoiner();
         joiner.trust(new TrustedBlock(1, BlockHash.ZERO));
