@@ -150,7 +150,7 @@ groups:
           severity: warning
         annotations:
           summary: The mempool of {{ $labels.pod }} is nearly full
-          description: More transactions arrive than blocks can contain. Those with the lowest fees are removed.
+          description: More transactions arrive than blocks can contain. The largest senders lose theirs first.
           runbook: docs/operations.md, RensaMempoolFull
   - name: rensa-services
     rules:
