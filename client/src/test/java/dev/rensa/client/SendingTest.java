@@ -28,6 +28,8 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +61,22 @@ class SendingTest {
         assertThat(wallet.header("Prefer")).containsOnly("handling=strict");
         assertThat(wallet.header("X-Rensa-Api-Key")).containsOnly(ScriptedWallet.KEY);
         assertThat(order(rensa).idempotencyKey()).isNotEqualTo(order.idempotencyKey());
+    }
+
+    @Test
+    void shouldPayWhileTheApplicationBlocksTheCommonPool() {
+        Semaphore release = new Semaphore(0);
+        int workers = ForkJoinPool.getCommonPoolParallelism();
+        for (int i = 0; i < workers; i++) {
+            ForkJoinPool.commonPool().execute(release::acquireUninterruptibly);
+        }
+        wallet.answers(payment("requested"));
+
+        try {
+            assertThat(order(impatient).send().state()).isEqualTo(PaymentState.REQUESTED);
+        } finally {
+            release.release(workers);
+        }
     }
 
     @Test

@@ -194,33 +194,48 @@ public final class WalletConnection implements AutoCloseable {
     /** The JDK's own time limit ends with the headers, so this one waits for the body as well. */
     private <T> T exchange(HttpCall call, HttpResponse.BodySubscriber<T> success, Consumer<HttpHeaders> headers)
             throws FailedAttempt {
-        CompletableFuture<HttpResponse<Attempt<T>>> answer = http.client().sendAsync(request(call), head -> {
+        // The JDK completes its own future in the common pool, which the application may block. The body does not wait
+        // there.
+        CompletableFuture<Attempt<T>> answer = new CompletableFuture<>();
+        CompletableFuture<HttpResponse<Attempt<T>>> sending = http.client().sendAsync(request(call), head -> {
             headers.accept(head.headers());
-            Optional<FailedAttempt> unusable = unusable(call, head);
-            if (head.statusCode() / 100 == 2 && unusable.isEmpty()) {
-                return HttpResponse.BodySubscribers.mapping(success, body -> () -> body);
+            HttpResponse.BodySubscriber<Attempt<T>> body = bodyOf(call, head, success);
+            var unusedStage = body.getBody().thenAccept(answer::complete);
+            return body;
+        });
+        var unused = sending.whenComplete((response, failure) -> {
+            if (failure != null) {
+                answer.completeExceptionally(failure);
+            } else if (response.body() == null) {
+                // The JDK skips the body when a proxy asks for a password before it opens a tunnel.
+                answer.complete(() -> {
+                    throw FailedAttempt.answered(response.statusCode(), response.headers(), new byte[0]);
+                });
             }
-            return HttpResponse.BodySubscribers.mapping(HttpResponse.BodySubscribers.ofByteArray(), body -> () -> {
-                throw unusable.orElseGet(() -> FailedAttempt.answered(head.statusCode(), head.headers(), body));
-            });
         });
         try {
-            HttpResponse<Attempt<T>> response =
-                    answer.get(timeout.plus(call.waiting).toMillis(), TimeUnit.MILLISECONDS);
-            // The JDK skips the body when a proxy asks for a password before it opens a tunnel.
-            if (response.body() == null) {
-                throw FailedAttempt.answered(response.statusCode(), response.headers(), new byte[0]);
-            }
-            return response.body().run();
+            return answer.get(timeout.plus(call.waiting).toMillis(), TimeUnit.MILLISECONDS)
+                    .run();
         } catch (ExecutionException e) {
             throw FailedAttempt.unanswered(base, Objects.requireNonNullElse(e.getCause(), e));
         } catch (TimeoutException e) {
-            answer.cancel(true);
+            sending.cancel(true);
             throw FailedAttempt.unanswered(base, e);
         } catch (InterruptedException e) {
-            answer.cancel(true);
+            sending.cancel(true);
             throw FailedAttempt.interrupted(e);
         }
+    }
+
+    private <T> HttpResponse.BodySubscriber<Attempt<T>> bodyOf(
+            HttpCall call, HttpResponse.ResponseInfo head, HttpResponse.BodySubscriber<T> success) {
+        Optional<FailedAttempt> unusable = unusable(call, head);
+        if (head.statusCode() / 100 == 2 && unusable.isEmpty()) {
+            return HttpResponse.BodySubscribers.mapping(success, body -> () -> body);
+        }
+        return HttpResponse.BodySubscribers.mapping(HttpResponse.BodySubscribers.ofByteArray(), body -> () -> {
+            throw unusable.orElseGet(() -> FailedAttempt.answered(head.statusCode(), head.headers(), body));
+        });
     }
 
     /** Why an answer with a status of success is not what the call asked for. */
