@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No command loses its output or a user's file without a word. */
@@ -111,6 +112,20 @@ class OutputTest {
         assertThat(file).hasContent(RECEIPT);
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("receipt.json", "latest");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "receipt p1 --output, payment, false",
+        "receipt p1 --output, statement, true",
+        "statement POINT --proof, payment, true",
+        "statement POINT --proof, statement, false"
+    })
+    void shouldTellAReceiptFromAProof(String line, String vector, boolean asks) throws IOException {
+        Path file = Files.copy(Path.of(VECTORS + vector + ".json"), folder.resolve("kept.json"));
+
+        assertThat(CliRun.of(line + " " + file, environment).err().contains("Replace it?"))
+                .isEqualTo(asks);
     }
 
     @Test

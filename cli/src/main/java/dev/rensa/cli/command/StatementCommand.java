@@ -110,7 +110,7 @@ public final class StatementCommand {
                     csv, walletName == null ? ExportKind.ASSET_STATEMENT : ExportKind.WALLET_STATEMENT, terminal);
         }
         if (proof != null) {
-            UserFiles.requireWritable(proof, ExportKind.RECEIPT, terminal);
+            UserFiles.requireWritable(proof, ExportKind.PROOF, terminal);
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.UUID;
 public final class UserFiles {
 
     /** Enough to tell the kind of a file. */
-    private static final int BEGINNING_BYTES = 256;
+    private static final int BEGINNING_BYTES = 512;
 
     private UserFiles() {}
 
