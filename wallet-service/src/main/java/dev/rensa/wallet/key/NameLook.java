@@ -18,10 +18,10 @@ public record NameLook(String text) {
     private static final Pattern SPACES = Pattern.compile("[\\p{Z}\\s\\x{2800}]+");
     private static final Pattern DASHES = Pattern.compile("[\\p{Pd}\\x{2212}\\x{30fc}]");
 
-    /** Cyrillic and Greek letters, and the Latin ones that most fonts draw alike. */
-    private static final String FOREIGN = "АВЕКМНОРСТХУІЈЅаеорсхуіјѕвкмнтΑΒΕΖΗΙΚΜΝΟΡΤΥΧον";
+    /** Cyrillic and Greek letters, kanji and hiragana, and the Latin letters or katakana that most fonts draw alike. */
+    private static final String FOREIGN = "АВЕКМНОРСТХУІЈЅаеорсхуіјѕвкмнтΑΒΕΖΗΙΚΜΝΟΡΤΥΧον" + "一力工口二卜夕八へ";
 
-    private static final String LATIN = "ABEKMHOPCTXYIJSaeopcxyijsbkmhtABEZHIKMNOPTYXov";
+    private static final String TWINS = "ABEKMHOPCTXYIJSaeopcxyijsbkmhtABEZHIKMNOPTYXov" + "ーカエロニトタハヘ";
 
     public static NameLook of(String name) {
         String latin = name.chars().allMatch(each -> each < 0x80) ? name : withoutDisguise(name);
@@ -34,7 +34,7 @@ public record NameLook(String text) {
         for (int index = 0; index < text.length(); index++) {
             int place = FOREIGN.indexOf(text.charAt(index));
             if (place >= 0) {
-                text.setCharAt(index, LATIN.charAt(place));
+                text.setCharAt(index, TWINS.charAt(place));
             }
         }
         return DASHES.matcher(text).replaceAll("-");

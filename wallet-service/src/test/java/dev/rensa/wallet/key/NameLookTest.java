@@ -18,6 +18,7 @@ class NameLookTest {
         "山田 花子, 山田\u3000 花子",
         "card-1, card\u20131",
         "cafe, \u0441\u0430fe",
+        "カフェー, \u529bフェ\u4e00",
         "МИР, мир"
     })
     void shouldNotTellApart(String name, String other) {
@@ -25,7 +26,7 @@ class NameLookTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"カス, ガス", "Zoe, Zo\u00eb", "till 1 2, till 12", "card-1, card-11"})
+    @CsvSource({"カス, ガス", "Zoe, Zo\u00eb", "till 1 2, till 12", "card-1, card-11", "mail, mall"})
     void shouldTellApart(String name, String other) {
         assertThat(NameLook.of(other)).isNotEqualTo(NameLook.of(name));
     }
