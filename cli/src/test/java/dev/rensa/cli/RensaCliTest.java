@@ -200,6 +200,15 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldListLostPaymentsWithTheirIds() {
+        String lost = PAYMENT.formatted("expired").replace("}", ",'amount':1}");
+        wallet.on("GET /transfers?asset=all&state=lost", "{'transfers':[" + lost + "]}");
+
+        assertThat(run("history --lost").out()).contains("expired", "p1");
+        assertThat(run("history --lost --state final").err()).contains("Leave out --state");
+    }
+
+    @Test
     void shouldDateASentPaymentByItsBlock() {
         String sent = PAYMENT.formatted("final").replace("}", ",'amount':1,'blockAtMillis':1800014400000}");
         wallet.on("GET /transfers?asset=all&from=2027-01-01&zone=UTC&time=block", "{'transfers':[" + sent + "]}");

@@ -2,6 +2,7 @@ package dev.rensa.cli.command;
 
 import dev.rensa.cli.session.PeriodOptions;
 import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.error.RefusalException;
@@ -44,7 +45,7 @@ public final class HistoryCommand {
             @Mixin PeriodOptions period,
             @Option(names = "--zone", paramLabel = "ZONE", description = BalanceCommand.ZONE) @Nullable
                     ZoneId chosenZone,
-            @Option(names = "--ids", description = "also show the ids of sent payments") boolean withIds,
+            @Option(names = "--ids", description = "also show the ids of sent payments") boolean wantsIds,
             @Mixin Listing listing,
             @Mixin WalletSession session) {
         ZoneId zone = chosenZone == null ? ZoneId.systemDefault() : chosenZone;
@@ -59,6 +60,7 @@ public final class HistoryCommand {
                 ? listing.take(wallet.received(where).all())
                 : List.of();
         List<HistoryLine> lines = listing.take(HistoryLine.merge(sent, received).stream());
+        boolean withIds = wantsIds || filters.lost;
         TextTable table =
                 new TextTable(2).row("TIME", "WHAT", "AMOUNT", "", "FROM", "TO", "STATE", "MEMO", withIds ? "ID" : "");
         if (!session.terminal().wantsJson()) {
@@ -90,6 +92,9 @@ public final class HistoryCommand {
         @Nullable
         PaymentState state;
 
+        @Option(names = "--lost", description = "sent, lost in a restore of the ledger, and not paid again")
+        boolean lost;
+
         @Option(names = "--asset", paramLabel = "ASSET", description = "only this asset, or the coin's symbol")
         @Nullable
         String symbol;
@@ -103,6 +108,9 @@ public final class HistoryCommand {
         String key;
 
         Where where(WalletSession session) {
+            if (lost && state != null) {
+                throw CommandFailure.usage("--lost lists payments in several states. Leave out --state.");
+            }
             Where where = symbol == null
                     ? Where.any()
                     : session.isCoin(symbol)
@@ -110,12 +118,13 @@ public final class HistoryCommand {
                             : Where.asset(session.asset(symbol).symbol());
             where = memo == null ? where : where.memo(memo);
             where = state == null ? where : where.state(state);
+            where = lost ? where.lost() : where;
             where = party == null ? where : where.counterparty(session.names().address(party));
             return key == null ? where : where.idempotencyKey(key);
         }
 
         boolean permitReceived() {
-            return key == null && (state == null || OF_RECEIVED.contains(state));
+            return key == null && !lost && (state == null || OF_RECEIVED.contains(state));
         }
     }
 }

@@ -50,6 +50,14 @@ public record Where(JsonObject parameters) {
         return with("state", state.code());
     }
 
+    /**
+     * Sent payments that were final before the ledger was restored, and are not paid again: those that wait, and those
+     * that have ended with the reason {@code payment-lost}. It replaces a {@link #state}.
+     */
+    public Where lost() {
+        return with("state", "lost");
+    }
+
     /** Sent to this address, or received from it. */
     public Where counterparty(String address) {
         return with("counterparty", address);

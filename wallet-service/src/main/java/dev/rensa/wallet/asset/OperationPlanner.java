@@ -115,12 +115,10 @@ public final class OperationPlanner {
         return ceilings;
     }
 
-    /** Whether the rules accept operations that were planned earlier. */
-    public boolean accepts(List<AssetOperation> operations) {
-        return applyAll(operations.stream()
-                        .filter(each -> !(each instanceof Clear))
-                        .toList())
-                .isEmpty();
+    /** Why the rules refuse operations that were planned earlier, if they do. */
+    public Optional<Rejection> refusal(List<AssetOperation> operations) {
+        return applyAll(
+                operations.stream().filter(each -> !(each instanceof Clear)).toList());
     }
 
     /**

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * counterparty of any operation count.
  *
  * @param wallets ids; empty for all wallets
- * @param state its code
+ * @param state its code; for transfers also {@code lost}
  * @param counterparty the recipient of a transfer, or the sender of a received payment
  * @param period in which a transfer was accepted, or in which the block of a received payment lies
  */

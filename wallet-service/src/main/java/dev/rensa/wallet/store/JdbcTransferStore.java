@@ -6,8 +6,10 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
+import dev.rensa.wallet.store.search.LostRows;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
@@ -17,6 +19,8 @@ import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Transfers, their audit log, and the blocks that were followed. */
@@ -157,6 +161,24 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public List<Transfer> finalAbove(BlockHash network, long height) {
         return sent.finalAbove(network, height);
+    }
+
+    @Override
+    public List<LostTransfer> lost(BlockHash network) {
+        String where = OPEN + " AND state IN ('signed', 'submitted') AND " + LostRows.WAS_FINAL;
+        return database.inSnapshot(_ -> {
+            Map<TransferId, Long> heights = LostRows.lastHeights(database, where, network.toHex());
+            return heights.isEmpty()
+                    ? List.of()
+                    : sent.select(where, network.toHex()).stream()
+                            .map(each -> new LostTransfer(each, Objects.requireNonNull(heights.get(each.id()))))
+                            .toList();
+        });
+    }
+
+    @Override
+    public boolean wasFinal(TransferId id) {
+        return database.number("SELECT COUNT(*) FROM transfer WHERE id = ? AND " + LostRows.WAS_FINAL, id.value()) > 0;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 
@@ -8,10 +9,10 @@ import java.sql.SQLException;
 final class RestoredRows {
 
     private static final String HELD =
-            "restored from a backup before it was signed. The original wallet may have paid it "
+            LostTransfer.RESTORED + " before it was signed. The original wallet may have paid it "
                     + "since, so it is held until it is found on the chain, released or cancelled";
 
-    private static final String OPEN = "restored from a backup: its state is being checked on the chain";
+    private static final String OPEN = LostTransfer.RESTORED + ": its state is being checked on the chain";
 
     private RestoredRows() {}
 

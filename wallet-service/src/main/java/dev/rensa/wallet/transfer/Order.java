@@ -48,6 +48,15 @@ public sealed interface Order {
     /** Whether a transaction pays this order. Its fee, deadline and lots may differ. */
     boolean isPaidBy(Transaction candidate);
 
+    /** Whether a transaction only uses up a nonce, as one that cancels this order does. */
+    default boolean isCancelledBy(Transaction candidate) {
+        return switch (this) {
+            case Coins coins -> coins.cancelling(candidate.sender(), fee()).isPaidBy(candidate);
+            case Assets _ ->
+                candidate instanceof AssetTransaction it && it.operations().isEmpty();
+        };
+    }
+
     /** The body of a transaction of either version. */
     interface Unsigned {
         Transaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness);
@@ -150,6 +159,10 @@ public sealed interface Order {
 
         public Assets withOperations(OperationList others) {
             return new Assets(others, fee, memo);
+        }
+
+        public Assets withDeadline(long validUntilMillis) {
+            return withOperations(operations.withDeadline(validUntilMillis));
         }
 
         /** The same request, paid with other lots or without some lines. */

@@ -344,11 +344,13 @@ public record Transfer(
         return order() instanceof Order.Assets assets ? assets.operations().plan() : List.of();
     }
 
-    /** Its order with the fee and the lots of its current transaction. */
+    /** Its order with the fee and the lots of its current transaction, and with the latest deadline that was signed. */
     public Order offeredOrder() {
         Transaction signed = signing.transaction();
-        Order offered = signed == null ? order() : order().withFee(signed.fee());
-        return offered instanceof Order.Assets assets ? assets.withPlan(paidOperations()) : offered;
+        return switch (signed == null ? order() : order().withFee(signed.fee())) {
+            case Order.Coins coins -> coins.withValidUntil(validUntil());
+            case Order.Assets assets -> assets.withPlan(paidOperations()).withDeadline(validUntilMillis());
+        };
     }
 
     /** The number of lines of a payout that its current transaction does not pay. */

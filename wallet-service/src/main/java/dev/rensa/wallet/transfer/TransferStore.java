@@ -96,6 +96,12 @@ public interface TransferStore {
     /** Final transfers whose block is above a height. */
     List<Transfer> finalAbove(BlockHash network, long height);
 
+    /** The lost transfers of all replicas that are under way, without their former transactions. */
+    List<LostTransfer> lost(BlockHash network);
+
+    /** Whether an open transfer was final before the chain lost its block. */
+    boolean wasFinal(TransferId id);
+
     /** The audit log of a transfer, oldest first. */
     List<TransferEvent> history(TransferId id);
 

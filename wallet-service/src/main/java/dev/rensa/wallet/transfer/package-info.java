@@ -29,7 +29,7 @@
 /// Nobody can test this without the key. BIP-340 is safe with any auxiliary value; fresh values would only add
 /// protection against side channels. Mined transactions of paying accounts that no transfer has are stored as unknown,
 /// together with their blocks. A transfer is compared with them before it gets a nonce and before it ends unpaid
-/// (`Recognition`).
+/// (`Recognition`). The transaction that uses up the nonce of an ended request has its mark too.
 ///
 /// **An account gets no nonce while a used nonce is unexplained** (`NonceMismatch`). It waits until these transactions
 /// are in stored blocks. The mempool is not searched instead, because its content differs between nodes and is not
@@ -37,7 +37,8 @@
 /// it on. Without unknown transactions all this costs one hash per transfer and one query per account.
 ///
 /// **A shorter chain frees no nonce.** If the chain has lost a final transfer, its bytes are submitted again. Neither
-/// a later transfer nor a gap filler takes its nonce meanwhile.
+/// a later transfer nor a gap filler takes its nonce meanwhile. After its deadline it is signed again with that nonce
+/// (`Repayments`).
 ///
 /// **One transfer can have several transactions with the same nonce.** Raising the fee or cancelling signs a
 /// replacement. The chain accepts only one of them. All are kept, also for completed transfers, because a block

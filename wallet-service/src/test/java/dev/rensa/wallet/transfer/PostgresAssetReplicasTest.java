@@ -3,10 +3,16 @@ package dev.rensa.wallet.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -16,8 +22,10 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +35,48 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresAssetReplicasTest {
 
     private static final PublicKey FROZEN = PublicKey.fromHex("22".repeat(32));
+
+    @Test
+    void shouldKeepTheOrderOfLostPaymentsThatTwoReplicasMade(@TempDir Path directory) {
+        FakeChain chain = FakeChain.quorum();
+        List<FakeNode> nodes = List.of(new FakeNode("a", chain));
+        TestDatabase database = TestDatabase.postgresql();
+        try (WalletBench office = new WalletBench(database, directory, chain, nodes);
+                WalletBench till = new WalletBench(database, directory, chain, nodes)) {
+            Account cafe = office.faucet();
+            Account holder = till.wallets().create("hanako").wallet().accounts().getFirst();
+            AssetDefinition points = OutsideIssuer.definition(cafe.key(), "BONUS");
+            Consumer<Transfer> finish = transfer -> office.runUntil(() -> {
+                till.round();
+                return office.isIn(transfer, TransferState.FINAL);
+            });
+            AssetClient issuer = new AssetClient(office, cafe);
+            chain.mine(2);
+            office.round();
+            finish.accept(issuer.request(
+                    "open", new Define(points, ""), new Issue(points.id(), holder.key(), Day.NEVER, 500, "")));
+            long backupHeight = chain.height();
+            Transfer spent = new AssetClient(till, holder)
+                    .request(
+                            "spend",
+                            chain.timeMillis() + 3_600_000,
+                            new Redeem(points.id(), cafe.key(), Day.NEVER, 120, ""));
+            finish.accept(spent);
+            Transfer frozen =
+                    issuer.request("freeze", new SetStanding(OperationKind.FREEZE, points.id(), holder.key(), ""));
+            finish.accept(frozen);
+
+            chain.restore(backupHeight, Duration.ofHours(2));
+            office.round();
+            office.round();
+            chain.mine();
+            finish.accept(frozen);
+
+            assertThat(issuer.lots(holder.key())).containsExactly(380L);
+            finish.accept(spent);
+            assertThat(office.lost()).isEmpty();
+        }
+    }
 
     @Test
     void shouldShareLotsAndRequestsBetweenReplicas(@TempDir Path directory) {

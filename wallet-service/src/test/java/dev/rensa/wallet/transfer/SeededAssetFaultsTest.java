@@ -11,16 +11,19 @@ import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.DependentPayments;
 import dev.rensa.wallet.fixture.DyingStore;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.OutsideIssuer;
+import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.problem.WalletProblem;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,6 +33,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +63,7 @@ class SeededAssetFaultsTest {
     private final List<Runnable> requests = new ArrayList<>();
     private final Map<String, Long> asked = new HashMap<>();
     private final List<TestDatabase> copies = new ArrayList<>();
+    private final TestClock clock = new TestClock();
     private TestDatabase present;
     private WalletBench wallet;
     private @Nullable DyingStore dying;
@@ -114,6 +119,50 @@ class SeededAssetFaultsTest {
                         .flatMap(id -> wallet.store().find(id).orElseThrow().paidOperations().stream())))
                 .as("with -Dseed=%d", seed)
                 .isEqualTo(paid);
+    }
+
+    /**
+     * A café and its customers make payments that depend on each other. The ledger then loses them, its clock moves on,
+     * and the wallet is killed while it pays them again. Only a last day that has passed may prevent a payment.
+     */
+    @ParameterizedTest(name = "-Dseed={0}")
+    @MethodSource("seeds")
+    void shouldPayEachFinalTransferOnceMoreOrListItAfterARestoreOfTheLedger(long seed) {
+        Random random = new Random(seed);
+        start(TestDatabase.sqlite(directory), 0, false);
+        DependentPayments trade = new DependentPayments(wallet, chain, random);
+        long backupHeight = chain.height();
+        List<Transfer> paid = trade.make(25);
+        boolean losesLots = random.nextBoolean();
+        wallet.close();
+
+        chain.restore(backupHeight, losesLots ? Duration.ofDays(5) : Duration.ofHours(2));
+        start(present, 1 + random.nextInt(6), random.nextBoolean());
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> {
+                    wallet.round();
+                    if (dying.isDead()) {
+                        restart(present, random.nextInt(30), random.nextBoolean());
+                        return false;
+                    }
+                    clock.pass(Duration.ofHours(1));
+                    chain.moveClockTo(Instant.ofEpochMilli(chain.timeMillis() + (losesLots ? 300_000 : 0)));
+                    chain.mine();
+                    return paid.stream()
+                            .noneMatch(each -> wallet.current(each).state().isOpen());
+                });
+
+        List<TransferId> listed = wallet.lost().stream().map(Transfer::id).toList();
+        assertThat(listed).as("with -Dseed=%d", seed).hasSizeLessThan(losesLots ? paid.size() : 1);
+        for (Transfer before : paid) {
+            Transfer now = wallet.current(before);
+            assertThat(trade.minedFor(before))
+                    .as("%s with -Dseed=%d", now.status(), seed)
+                    .isEqualTo(listed.contains(before.id()) ? List.of() : List.of(before.paidOperations()));
+            assertThat(now.state() == TransferState.FINAL).isNotEqualTo(listed.contains(before.id()));
+        }
     }
 
     private void play(Random random, String name) {
@@ -212,6 +261,7 @@ class SeededAssetFaultsTest {
                 directory,
                 chain,
                 List.of(node),
-                store -> dying = new DyingStore(store, fatalWrite, afterTheWrite));
+                store -> dying = new DyingStore(store, fatalWrite, afterTheWrite),
+                clock);
     }
 }

@@ -10,7 +10,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public final class BookInputs {
 
     public static final String TRANSFER_STATES =
-            "requested|reserved|signed|submitted|mined|final|failed|replaced|expired";
+            "requested|reserved|signed|submitted|mined|final|failed|replaced|expired|lost";
     public static final String RECEIVED_STATES = "mined|final|orphaned";
 
     private BookInputs() {}

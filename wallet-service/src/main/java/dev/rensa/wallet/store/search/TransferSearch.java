@@ -4,6 +4,7 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.listing.PaymentFilter;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import java.sql.SQLException;
@@ -94,6 +95,11 @@ public final class TransferSearch {
                     transfers("transfer_by_memo", new Conditions().and("memo <> '' AND memo = ?", memo)),
                     operations("operation_by_memo", new Conditions().and("op.memo <> '' AND op.memo = ?", memo)));
         }
+        if (isForLost()) {
+            return List.of(
+                    transfers("transfer_open", new Conditions().and(OPEN)),
+                    transfers("transfer_unpaid", new Conditions().and(UNPAID)));
+        }
         if (state != null && TransferState.ofCode(state) != TransferState.FINAL) {
             return List.of(
                     TransferState.ofCode(state).isOpen()
@@ -142,10 +148,17 @@ public final class TransferSearch {
                 where.and("transfer.id = op.transfer_id"));
     }
 
+    private boolean isForLost() {
+        return LostTransfer.FILTER.equals(filter.state());
+    }
+
     private Conditions withFilters(Conditions where) {
-        where.and("transfer.network = ?", filter.network().toHex())
-                .among("transfer.wallet_id", filter.wallets())
-                .ifGiven("state = ?", filter.state());
+        where.and("transfer.network = ?", filter.network().toHex()).among("transfer.wallet_id", filter.wallets());
+        if (isForLost()) {
+            where.and("(reason_code = ? OR (" + OPEN + " AND " + LostRows.WAS_FINAL + "))", LostTransfer.REASON);
+        } else {
+            where.ifGiven("state = ?", filter.state());
+        }
         AssetChoice assets = filter.assets();
         AssetId asset = assets.asset();
         PublicKey other = filter.counterparty();

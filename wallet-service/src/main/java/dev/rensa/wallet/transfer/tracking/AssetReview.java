@@ -26,13 +26,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
  * Replaces asset transactions that the ledger does not accept any more, for example after a freeze or the end of a day.
  * The replacement has the same nonce, so the first one can never be mined beside it. It has other lots or fewer lines
- * of a payout. If nothing can be paid it has no operations, and the transfer fails when it is mined.
+ * of a payout. If nothing can be paid it has no operations, and the transfer fails when it is mined. Lost
+ * transfers are left to {@link Repayments}.
  */
 final class AssetReview {
 
@@ -43,16 +45,18 @@ final class AssetReview {
 
     private final TransferWriter writer;
     private final Assets assets;
+    private final Predicate<Transfer> isLost;
     private final ProgressMonitor monitor;
 
-    AssetReview(TransferWriter writer, Assets assets, ProgressMonitor monitor) {
+    AssetReview(TransferWriter writer, Assets assets, Predicate<Transfer> isLost, ProgressMonitor monitor) {
+        this.isLost = isLost;
         this.writer = writer;
         this.assets = assets;
         this.monitor = monitor;
     }
 
     /** The transfers to review: if the node lacks the account's next transaction, that one and those behind it. */
-    private static List<Transfer> candidates(AccountQueue queue, AccountView view) {
+    private List<Transfer> candidates(AccountQueue queue, AccountView view) {
         boolean isBlocked = queue.holderOf(view.pendingNextNonce())
                 .filter(next -> !next.paidOperations().isEmpty())
                 .filter(next -> next.reasonCode() == null
@@ -64,6 +68,9 @@ final class AssetReview {
             long nonce = nonceOf(transfer);
             List<AssetOperation> operations = transfer.paidOperations();
             if (nonce >= view.pendingNextNonce() && !operations.isEmpty()) {
+                if (isLost.test(transfer)) {
+                    break;
+                }
                 candidates.add(transfer);
             }
             // A planning state lacks the effects of an operation that is not mined, such as the admission of a member.
@@ -110,7 +117,9 @@ final class AssetReview {
         state.open().queue(current.sender()).underWay().stream()
                 .filter(other -> nonceOf(other) >= planningState.nextNonce() && nonceOf(other) < nonceOf(current))
                 .forEach(other -> earlier.add(other.sender(), other.paidOperations()));
-        if (new OperationPlanner(planningState, earlier).accepts(current.paidOperations())) {
+        if (new OperationPlanner(planningState, earlier)
+                .refusal(current.paidOperations())
+                .isEmpty()) {
             return Optional.empty();
         }
         try {

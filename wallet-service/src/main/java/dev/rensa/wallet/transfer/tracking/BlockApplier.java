@@ -4,6 +4,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
@@ -47,7 +48,7 @@ final class BlockApplier {
         return journal.step(
                 transfer,
                 transfer.mined(transaction, height, block, journal.now()),
-                "mined at height " + height + " in block " + block);
+                LostTransfer.MINED_AT + height + " in block " + block);
     }
 
     /**
@@ -157,8 +158,8 @@ final class BlockApplier {
                                 block.height(),
                                 block.hash(),
                                 state.journal().now()),
-                        "mined at height " + block.height() + " in block " + block.hash() + " although it had ended as "
-                                + ended.state().code());
+                        LostTransfer.MINED_AT + block.height() + " in block " + block.hash()
+                                + " although it had ended as " + ended.state().code());
     }
 
     /** Other transfers with the nonce of a mined transfer can never be mined. */

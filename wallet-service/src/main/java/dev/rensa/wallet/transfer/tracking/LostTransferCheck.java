@@ -31,20 +31,25 @@ final class LostTransferCheck {
         this.monitor = monitor;
     }
 
-    /** Checks the senders that need it. A sender that cannot be decided yet is checked again in the next round. */
-    void compare(CanonicalChain chain, ChainFollower follower) {
+    /**
+     * Checks the senders that need it. A sender that cannot be decided yet is checked again in the next round.
+     *
+     * @return whether no lost transfer is known to be still stored as final
+     */
+    boolean compare(CanonicalChain chain, ChainFollower follower) {
         if (!writer.isShared() || follower.missingBlocks() > 0) {
-            return;
+            return follower.missingBlocks() == 0;
         }
         BlockHash network = follower.network();
         List<PublicKey> senders =
                 writer.call(network, state -> state.unchecked().senders());
+        boolean isComplete = true;
         for (PublicKey sender : senders) {
-            lostOf(sender, chain, follower)
-                    .ifPresent(lost -> writer.run(network, state -> {
-                        reopen(state, sender, lost);
-                    }));
+            isComplete &= lostOf(sender, chain, follower)
+                    .map(lost -> writer.call(network, state -> reopen(state, sender, lost)))
+                    .orElse(false);
         }
+        return isComplete;
     }
 
     /** Goes down from the highest nonce to the first transfer that the chain has. Absent if the node may just lag. */
@@ -88,11 +93,11 @@ final class LostTransferCheck {
                 && last.atMillis() >= transfer.status().updatedAtMillis();
     }
 
-    private void reopen(WriterState state, PublicKey sender, List<Transfer> lost) {
+    private boolean reopen(WriterState state, PublicKey sender, List<Transfer> lost) {
         if (!lost.isEmpty()) {
             state.loader().claim(List.of(sender));
             if (!state.leases().holds(sender) || !lost.stream().allMatch(this::isUnchanged)) {
-                return;
+                return false;
             }
             // Blocks that were read already may contain it again.
             lost.forEach(
@@ -100,6 +105,7 @@ final class LostTransferCheck {
             state.journal().commit();
         }
         state.unchecked().removeSender(sender);
+        return true;
     }
 
     private boolean isUnchanged(Transfer seen) {

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
@@ -9,6 +10,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fills nonce gaps with transactions that pay nobody, so that later transfers can be mined. It also raises the fees of
@@ -136,7 +139,7 @@ final class NonceGapFiller {
             return Optional.empty();
         }
         Amount fee = Amount.ofMon(Math.clamp(requiredFee, least, maxFee));
-        Order cancellation = transfer.order().cancelling(transfer.sender(), fee);
+        Order cancellation = transfer.offeredOrder().cancelling(transfer.sender(), fee);
         try {
             return Optional.of(state.sequencer()
                     .signReplacement(
@@ -169,8 +172,9 @@ final class NonceGapFiller {
             long maxFee = maxFee(fees, view, queue.reservedMon(view.nextNonce()));
             Amount fee = Amount.ofMon(Math.max(fees.minimumFee(), Math.min(requiredFee(fees), maxFee)));
             LOG.warnf("filling nonce gap %s of %s", gap, sender);
+            queue.free(gap);
             fillers.add(new Transition(
-                    filler(state.journal(), later.orElseThrow(), gap, fee),
+                    filler(state.journal(), later.orElseThrow(), null, fee),
                     Transition.WALLET,
                     "fills a nonce gap that blocks later transfers of this account",
                     null));
@@ -178,21 +182,42 @@ final class NonceGapFiller {
         return state.sequencer().commitRequested(fillers);
     }
 
-    /** A transfer that only uses up a nonce that later transfers wait for. */
-    private static Transfer filler(TransferJournal journal, Transfer later, long nonce, Amount fee) {
-        Account from = new Account(later.wallet(), later.payer().account(), later.sender(), journal.now(), null);
+    /**
+     * Uses up the nonces of expired transfers with fillers that have their marks, and commits. The chain then shows that
+     * these requests have ended. A database that has gone back would otherwise give a repeated one a new deadline.
+     */
+    static List<Transfer> recordEnds(WriterState state, List<Transfer> expired, Amount fee) {
+        List<Transition> fillers = new ArrayList<>();
+        for (Transfer ended : expired) {
+            fillers.add(new Transition(
+                    filler(state.journal(), ended, ended.request().mark(), fee),
+                    Transition.WALLET,
+                    "uses up the nonce of the expired transfer " + ended.id(),
+                    null));
+        }
+        return state.sequencer().commitRequested(fillers);
+    }
+
+    /**
+     * A transfer that only uses up a free nonce of another transfer's account.
+     *
+     * @param mark null for one of its own
+     */
+    private static Transfer filler(TransferJournal journal, Transfer other, @Nullable Hash mark, Amount fee) {
+        Account from = new Account(other.wallet(), other.payer().account(), other.sender(), journal.now(), null);
         // A holder of assets may have no mon to send.
-        Order order = switch (later.order()) {
-            case Order.Coins _ -> Order.Coins.selfPayment(later.sender(), fee, 0);
+        Order order = switch (other.order()) {
+            case Order.Coins _ -> Order.Coins.selfPayment(other.sender(), fee, 0);
             case Order.Assets _ -> Order.Assets.empty(fee);
         };
+        TransferId id = journal.nextId();
         Transfer transfer = Transfer.requested(
-                journal.nextId(),
+                id,
                 new TransferRequest(journal.network(), from, order, null, "", Transition.WALLET),
+                mark == null ? Marks.of(other.wallet(), null, id) : mark,
                 Transfer.GAP_FILLER,
                 journal.now());
         journal.open().add(transfer);
-        journal.open().queue(later.sender()).free(nonce);
         return transfer;
     }
 

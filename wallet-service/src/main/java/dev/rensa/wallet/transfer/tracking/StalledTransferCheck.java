@@ -12,6 +12,7 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -27,6 +28,7 @@ import dev.rensa.wallet.transfer.writer.WriterState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,15 +59,18 @@ final class StalledTransferCheck {
 
     private final AssetReview review;
     private final OverdueTransfers overdue;
+    private final Repayments repayments;
 
     StalledTransferCheck(
             TransferWriter writer,
             Assets assets,
             OverdueTransfers overdue,
+            Repayments repayments,
             Outbox outbox,
             int confirmations,
             ProgressMonitor monitor) {
-        this.review = new AssetReview(writer, assets, monitor);
+        this.review = new AssetReview(writer, assets, repayments::isOwed, monitor);
+        this.repayments = repayments;
         this.overdue = overdue;
         this.writer = writer;
         this.outbox = outbox;
@@ -96,6 +101,9 @@ final class StalledTransferCheck {
     }
 
     private void checkEach(Network network, CanonicalChain chain, ChainFollower follower, List<PublicKey> senders) {
+        if (!senders.isEmpty()) {
+            repayments.refresh(network.hash());
+        }
         int unanswered = 0;
         for (PublicKey sender : senders) {
             monitor.report();
@@ -129,7 +137,7 @@ final class StalledTransferCheck {
     private void check(
             Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender, AccountView view) {
         List<Transfer> displaced = new ArrayList<>();
-        outbox.add(writer.call(network.hash(), state -> checkQueue(state, sender, view, follower, displaced)));
+        outbox.add(writer.call(network.hash(), state -> checkQueue(state, network, sender, view, follower, displaced)));
         // On a shorter chain a gap may be the nonce of a final transfer, which must be paid again instead.
         if (follower.missingBlocks() == 0 && view.height() >= follower.height() && isChecked(network, sender)) {
             unblock(network, chain, sender, view);
@@ -137,6 +145,7 @@ final class StalledTransferCheck {
         displaced.forEach(transfer -> conclude(network, chain, transfer));
         if (view.height() >= follower.height()) {
             outbox.add(review.review(network.hash(), sender, view, chain::fees));
+            repayments.review(network.hash(), sender);
         }
     }
 
@@ -187,6 +196,8 @@ final class StalledTransferCheck {
         } else if (transfer.order() instanceof Order.Coins coins
                 && overdue.isExpiring(transfer, state.journal().now())) {
             OverdueTransfers.end(state, transfer, coins);
+        } else if (transfer.isBeingCancelled() && state.journal().hasEndedBefore(transfer)) {
+            state.journal().endAsBefore(transfer);
         } else if (transfer.isBeingCancelled()) {
             state.journal()
                     .end(
@@ -208,7 +219,12 @@ final class StalledTransferCheck {
 
     /** On the writer thread. */
     private List<Transfer> checkQueue(
-            WriterState state, PublicKey sender, AccountView view, ChainFollower follower, List<Transfer> displaced) {
+            WriterState state,
+            Network network,
+            PublicKey sender,
+            AccountView view,
+            ChainFollower follower,
+            List<Transfer> displaced) {
         AccountQueue queue = state.open().queue(sender);
         if (!state.leases().holds(sender)) {
             return List.of();
@@ -224,21 +240,34 @@ final class StalledTransferCheck {
         deliver.addAll(state.sequencer().advance(queue.waiting()));
         // Chain state is used only after the wallet has processed the block that it refers to.
         if (queue.isReconciled() && follower.hasFollowed(view.height(), view.block())) {
-            queue.underWay().forEach(transfer -> endIfUnminable(state, transfer, view, follower, displaced));
-            held.forEach(transfer -> endUnpaid(state, transfer, view, follower));
-            state.journal().commit();
-        }
-        Set<TransferId> deferred = overdue.cancel(state, queue, view);
-        for (Transfer transfer : queue.underWay()) {
-            Long nonce = transfer.nonce();
-            if (nonce != null
-                    && nonce >= view.nextNonce()
-                    && !deferred.contains(transfer.id())
-                    && (isSigned(transfer) || nonce >= view.pendingNextNonce() || isReplacement(transfer))) {
-                deliver.add(transfer);
+            List<Transfer> expired = new ArrayList<>();
+            for (Transfer transfer : queue.underWay()) {
+                endIfUnminable(state, transfer, view, follower, displaced)
+                        .filter(StalledTransferCheck::needsRecord)
+                        .ifPresent(expired::add);
             }
+            held.forEach(transfer -> endUnpaid(state, transfer, view, follower));
+            deliver.addAll(NonceGapFiller.recordEnds(state, expired, network.minimumFee()));
         }
+        Set<TransferId> deferred = new HashSet<>(repayments.renew(state, queue, view, follower.ledgerMillis()));
+        deferred.addAll(overdue.cancel(state, queue, view));
+        queue.underWay().stream()
+                .filter(transfer -> !deferred.contains(transfer.id()) && isMissing(transfer, view))
+                .forEach(deliver::add);
         return deliver.stream().distinct().toList();
+    }
+
+    /** Coins leave a cancellation on the chain when their time is over. A lost payment's account may be unknown there. */
+    private static boolean needsRecord(Transfer expired) {
+        return expired.order() instanceof Order.Assets && !LostTransfer.REASON.equals(expired.reasonCode());
+    }
+
+    /** Whether a node may lack its transaction. */
+    private static boolean isMissing(Transfer transfer, AccountView view) {
+        Long nonce = transfer.nonce();
+        return nonce != null
+                && nonce >= view.nextNonce()
+                && (isSigned(transfer) || nonce >= view.pendingNextNonce() || isReplacement(transfer));
     }
 
     private static boolean isSigned(Transfer transfer) {
@@ -258,35 +287,37 @@ final class StalledTransferCheck {
                                 || former.fee().mon() < transaction.fee().mon());
     }
 
-    /** Not mined, and the chain is so far past it that no usual reorganisation brings it back. */
-    private void endIfUnminable(
+    /**
+     * Not mined, and the chain is so far past it that no usual reorganisation brings it back.
+     *
+     * @return the transfer if it has expired now
+     */
+    private Optional<Transfer> endIfUnminable(
             WriterState state, Transfer transfer, AccountView view, ChainFollower follower, List<Transfer> displaced) {
         Long nonce = transfer.nonce();
         if (nonce == null) {
-            return;
+            return Optional.empty();
         }
         if (nonce >= view.nextNonce()) {
             displacedAt.remove(transfer.id());
-            if (isExpired(state, transfer, view, follower)) {
-                state.journal()
-                        .end(
-                                transfer,
-                                TransferState.EXPIRED,
-                                "expired",
-                                "it was valid up to " + deadline(transfer) + "; the chain is at height "
-                                        + view.height());
+            if (!isPastDeadline(state, transfer, view, follower)
+                    || repayments.isOwed(transfer)
+                    || !isUnpaid(state, transfer)) {
+                return Optional.empty();
             }
-            return;
+            String why = "it was valid up to " + deadline(transfer) + "; the chain is at height " + view.height();
+            return Optional.of(state.journal().end(transfer, TransferState.EXPIRED, "expired", why));
         }
         long since = displacedAt.computeIfAbsent(transfer.id(), id -> view.height());
         if (view.height() - since + 1 >= confirmations && state.recognition().covers(since)) {
             displaced.add(transfer);
         }
+        return Optional.empty();
     }
 
     /** Held, and the chain passed the last height at which anybody could have paid it. */
     private void endUnpaid(WriterState state, Transfer held, AccountView view, ChainFollower follower) {
-        if (isExpired(state, held, view, follower)) {
+        if (isPastDeadline(state, held, view, follower) && isUnpaid(state, held)) {
             state.journal()
                     .end(
                             held,
@@ -305,20 +336,18 @@ final class StalledTransferCheck {
         };
     }
 
-    private boolean isExpired(WriterState state, Transfer transfer, AccountView view, ChainFollower follower) {
+    private boolean isPastDeadline(WriterState state, Transfer transfer, AccountView view, ChainFollower follower) {
         if (transfer.validUntilMillis() != 0) {
             // Assets exist only where each block is final and dated after its parent.
             OptionalLong later = follower.heightAfter(transfer.validUntilMillis());
             return later.isPresent()
                     && view.height() >= later.getAsLong()
-                    && state.recognition().covers(later.getAsLong())
-                    && isUnpaid(state, transfer);
+                    && state.recognition().covers(later.getAsLong());
         }
         long validUntil = transfer.validUntil();
         return validUntil != 0
                 && view.height() - confirmations >= validUntil
-                && state.recognition().covers(validUntil)
-                && isUnpaid(state, transfer);
+                && state.recognition().covers(validUntil);
     }
 
     /** A transfer ends unpaid only if no unknown transaction was signed for it. Otherwise it gets that transaction. */

@@ -109,7 +109,8 @@ public final class Tracker {
     }
 
     /** The parts that keep state about one network. They are discarded together. */
-    private record Session(ChainFollower follower, StalledTransferCheck stalled, HistorySearch history) {}
+    private record Session(
+            ChainFollower follower, StalledTransferCheck stalled, Repayments repayments, HistorySearch history) {}
 
     /** Does something between two rounds; the next one starts again from the store. */
     public <T> T between(ExclusiveWork<T> work) throws IOException {
@@ -153,7 +154,7 @@ public final class Tracker {
         boolean onChain = current.follow(chain, allNodesAnswer);
         height = current.height();
         if (onChain) {
-            checkTransfers(network, chain, current, parts.stalled());
+            checkTransfers(network, chain, parts);
             height = current.height();
         }
         long missing = current.missingBlocks();
@@ -168,9 +169,10 @@ public final class Tracker {
         }
     }
 
-    private void checkTransfers(
-            Network network, CanonicalChain chain, ChainFollower current, StalledTransferCheck stalled) {
-        new LostTransferCheck(store, writer, monitor).compare(chain, current);
+    private void checkTransfers(Network network, CanonicalChain chain, Session parts) {
+        ChainFollower current = parts.follower();
+        StalledTransferCheck stalled = parts.stalled();
+        parts.repayments().setComplete(new LostTransferCheck(store, writer, monitor).compare(chain, current));
         new TakeoverCheck(writer, monitor).compare(network, chain, current);
         long now = clock.millis();
         if (now - checkedAtMillis >= settings.resubmitInterval().toMillis()) {
@@ -208,15 +210,12 @@ public final class Tracker {
             // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
             // tracked on.
             writer.run(network.hash(), state -> state.loader().markAllUnchecked());
+            Repayments repayments = new Repayments(store, writer, assets, clock);
+            OverdueTransfers overdue = new OverdueTransfers(store, network.minimumFee());
             session = new Session(
                     follower,
-                    new StalledTransferCheck(
-                            writer,
-                            assets,
-                            new OverdueTransfers(store, network.minimumFee()),
-                            outbox,
-                            confirmations,
-                            monitor),
+                    new StalledTransferCheck(writer, assets, overdue, repayments, outbox, confirmations, monitor),
+                    repayments,
                     new HistorySearch(network, store, received, assets, writer, confirmations, monitor));
         }
         return session;

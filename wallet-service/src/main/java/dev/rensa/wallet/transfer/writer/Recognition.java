@@ -24,16 +24,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises requests in the unknown transactions of their accounts. It costs nothing for an account without such
- * transactions. Owned by the writer thread.
+ * Recognises requests in the unknown transactions of their accounts: in those that paid them, and in those that ended
+ * them unpaid. It costs nothing for an account without such transactions. Owned by the writer thread.
  */
 public final class Recognition {
 
     private static final Logger LOG = Logger.getLogger(Recognition.class);
+
+    /**
+     * Signatures that one search spends on cancellations, about a second. A cancellation shows nothing of its request, so
+     * each must be tried for each transfer. The remaining transfers wait for the next search.
+     */
+    private static final int MAX_TRIALS = 20_000;
 
     private final TransferJournal journal;
     private final BlockHash network;
@@ -97,7 +104,7 @@ public final class Recognition {
      * The result of a search.
      *
      * @param found the transactions that were signed for transfers
-     * @param undecided transfers that cannot be compared while the vault is locked
+     * @param undecided transfers that were not compared, because the vault is locked or the search took too long
      */
     record Matches(Map<TransferId, Transaction> found, Set<TransferId> undecided) {
 
@@ -117,24 +124,33 @@ public final class Recognition {
     }
 
     private void search(PublicKey sender, List<Transfer> transfers, Matches matches) {
-        Set<PublicKey> parties = transfers.stream()
-                .flatMap(each -> Counterparties.of(each).stream())
+        Set<PublicKey> parties = Stream.concat(
+                        Stream.of(sender), transfers.stream().flatMap(each -> Counterparties.of(each).stream()))
                 .collect(Collectors.toSet());
         // Transfers got their nonces in order, so the first of several equal payments is usually the right one.
         Map<PublicKey, List<Transaction>> unknown = store.unknown(network, sender, parties).stream()
                 .sorted(Comparator.comparingLong(Transaction::nonce))
                 .collect(Collectors.groupingBy(Counterparties::first, Collectors.toCollection(ArrayList::new)));
+        int trials = 0;
         for (Transfer transfer : transfers) {
             try {
-                Counterparties.of(transfer).stream()
+                Optional<Transaction> found = Counterparties.of(transfer).stream()
                         .flatMap(party -> unknown.getOrDefault(party, List.of()).stream())
                         .filter(each -> pays(each, transfer))
-                        .findFirst()
-                        .ifPresent(paid -> {
-                            Objects.requireNonNull(unknown.get(Counterparties.first(paid)))
-                                    .remove(paid);
-                            matches.found().put(transfer.id(), paid);
-                        });
+                        .findFirst();
+                List<Transaction> own = found.isPresent() ? List.of() : unknown.getOrDefault(sender, List.of());
+                if (!own.isEmpty() && trials >= MAX_TRIALS) {
+                    matches.undecided().add(transfer.id());
+                    continue;
+                }
+                for (int i = 0; i < own.size() && found.isEmpty(); i++, trials++) {
+                    found = Optional.of(own.get(i)).filter(each -> ends(each, transfer));
+                }
+                found.ifPresent(signed -> {
+                    Objects.requireNonNull(unknown.get(Counterparties.first(signed)))
+                            .remove(signed);
+                    matches.found().put(transfer.id(), signed);
+                });
             } catch (VaultLockedException | VaultException e) {
                 matches.undecided().add(transfer.id());
             }
@@ -144,6 +160,14 @@ public final class Recognition {
     private boolean pays(Transaction transaction, Transfer transfer) {
         return transfer.isPaidBy(transaction)
                 && (signer.isSignedFor(transfer, transaction) || paysUnmarked(transaction, transfer));
+    }
+
+    /** A signed transfer can still be paid if another nonce than its own was used up. */
+    private boolean ends(Transaction transaction, Transfer transfer) {
+        Transaction signed = transfer.transaction();
+        return (signed == null || signed.nonce() == transaction.nonce())
+                && transfer.order().isCancelledBy(transaction)
+                && signer.isSignedFor(transfer, transaction);
     }
 
     /**
@@ -163,7 +187,7 @@ public final class Recognition {
     /**
      * Gives transfers the unknown transactions that were signed for them, without committing.
      *
-     * @return the transfers that no unknown transaction pays
+     * @return the transfers that no unknown transaction pays or ends
      */
     public List<Transfer> adopt(List<Transfer> transfers) {
         Matches matches = search(transfers);

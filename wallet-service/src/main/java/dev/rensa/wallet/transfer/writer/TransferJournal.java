@@ -7,10 +7,12 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -31,6 +33,11 @@ import java.util.Set;
  * {@link WriterState} is discarded and reloaded from the store.
  */
 public final class TransferJournal {
+    /** Reason of a repeated request that had ended unpaid before the database lost it. */
+    public static final String ENDED_BEFORE = "ended-before";
+
+    /** How the cause of the step begins that finds the transaction which ended such a request. */
+    private static final String FOUND_ENDED = "found ended by ";
 
     private final BlockHash network;
     private final TransferStore store;
@@ -128,7 +135,8 @@ public final class TransferJournal {
 
     /** Gives a transfer an unknown transaction that was signed for it, uncommitted. The next round finds its block. */
     void adopt(Transfer transfer, Transaction found) {
-        String cause = "recognised as " + found.id() + ", which the database did not know";
+        String cause = (transfer.isPaidBy(found) ? LostTransfer.RECOGNISED : FOUND_ENDED) + found.id()
+                + ", which the database did not know";
         unchecked.add(step(transfer, transfer.signed(found, now()), Transition.WALLET, cause, true));
     }
 
@@ -160,11 +168,43 @@ public final class TransferJournal {
         close(transfer, TransferState.EXPIRED, Transition.WALLET, "expired", detail);
     }
 
+    /** Whether the transaction that cancels a transfer is one that the database had forgotten. */
+    public boolean hasEndedBefore(Transfer transfer) {
+        return lastCause(transfer, FOUND_ENDED).isPresent();
+    }
+
+    /** Ends such a transfer. Its nonce is used up. */
+    public void endAsBefore(Transfer transfer) {
+        close(
+                transfer,
+                TransferState.FAILED,
+                Transition.WALLET,
+                ENDED_BEFORE,
+                "this request had ended unpaid before the wallet's database went back: use a new key to pay it");
+    }
+
     private Transfer close(Transfer transfer, TransferState end, String actor, String code, String detail) {
         if (transfer.transaction() != null) {
             endedSenders.add(transfer.sender());
         }
-        return step(transfer, transfer.ended(end, code, detail, now()), actor, code + ": " + detail);
+        boolean isLost = !code.equals(Transfer.NETWORK_RESET)
+                && !transfer.isGapFiller()
+                && (transfer.state() == TransferState.FINAL || store.wasFinal(transfer.id()));
+        String reason = isLost ? LostTransfer.REASON : code;
+        String why = isLost
+                ? "the chain lost this payment, and it was not paid again: "
+                        + lastCause(transfer, TransferReplacements.GIVEN_UP).orElse(detail)
+                : detail;
+        return step(transfer, transfer.ended(end, reason, why, now()), actor, reason + ": " + why);
+    }
+
+    /** The rest of the last cause with a beginning, without the transaction that the step signed. */
+    private Optional<String> lastCause(Transfer transfer, String beginning) {
+        return store.history(transfer.id()).reversed().stream()
+                .map(TransferEvent::cause)
+                .filter(cause -> cause.startsWith(beginning))
+                .findFirst()
+                .map(cause -> cause.substring(beginning.length()).replaceFirst(", signed as \\w+$", ""));
     }
 
     /** Makes all steps durable at once. */

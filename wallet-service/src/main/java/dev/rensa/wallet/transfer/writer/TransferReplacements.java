@@ -30,6 +30,9 @@ public final class TransferReplacements {
     /** The cause of the step that cancels a transfer whose time is over. */
     public static final String OVERDUE = "its time is over, so a payment of 1 mon to its own account is to end it";
 
+    /** How the cause begins with which the wallet cancels a lost transfer. The obstacle follows. */
+    public static final String GIVEN_UP = "it cannot be paid again, because ";
+
     /** How the cause of a client's cancellation begins. */
     public static final String CANCELLED_BY_CLIENT = "to be cancelled by ";
 
@@ -87,7 +90,7 @@ public final class TransferReplacements {
             return state.sequencer()
                     .signReplacement(
                             current.withObstacles(List.of()),
-                            current.order().cancelling(current.sender(), Amount.ofMon(fee)),
+                            current.offeredOrder().cancelling(current.sender(), Amount.ofMon(fee)),
                             actor,
                             CANCELLED_BY_CLIENT + cancellation(current));
         });

@@ -1,0 +1,215 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.wallet.asset.OpenOperations;
+import dev.rensa.wallet.asset.OperationPlanner;
+import dev.rensa.wallet.asset.PlanningState;
+import dev.rensa.wallet.key.VaultException;
+import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.writer.AccountQueue;
+import dev.rensa.wallet.transfer.writer.TransferReplacements;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import dev.rensa.wallet.transfer.writer.WriterState;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jboss.logging.Logger;
+
+/**
+ * Pays transfers again that were final before the chain lost them. Their clients were told that they are paid, so they
+ * keep their amounts and lots, and no deadline ends them. Each new signature has the old nonce, so at most one
+ * transaction is mined. Used by the tracker thread, or by the writer thread while the tracker waits for it.
+ */
+final class Repayments {
+    private static final Logger LOG = Logger.getLogger(Repayments.class);
+
+    /** How long a refused transfer waits for the lost payments of other programs. Its account waits with it. */
+    static final Duration PATIENCE = Duration.ofHours(1);
+
+    /** A new signature is valid for so long, and is then renewed again. */
+    private static final Duration VALID_FOR = Duration.ofHours(1);
+
+    private static final int VALID_BLOCKS = 10_000;
+
+    /** Refusals that no later transaction can remove. */
+    private static final Set<String> LASTING =
+            Set.of(RejectionReason.WRONG_TOTALS.code(), RejectionReason.SYMBOL_TAKEN.code());
+
+    private final TransferStore store;
+    private final TransferWriter writer;
+    private final Assets assets;
+    private final Clock clock;
+
+    /** When each was first seen lost. A restart only makes the wallet wait longer. */
+    private final Map<TransferId, Long> sinceMillis = new HashMap<>();
+
+    private ReplayOrder order = new ReplayOrder(List.of());
+    private boolean isComplete;
+
+    Repayments(TransferStore store, TransferWriter writer, Assets assets, Clock clock) {
+        this.store = store;
+        this.writer = writer;
+        this.assets = assets;
+        this.clock = clock;
+    }
+
+    /** Says whether all replicas have reopened their lost transfers. The order of assets is unknown before that. */
+    void setComplete(boolean complete) {
+        isComplete = complete;
+    }
+
+    /** Reads the lost transfers. Call it before asking a node, so that its answers include what is paid again. */
+    void refresh(BlockHash network) {
+        order = new ReplayOrder(store.lost(network));
+        sinceMillis.keySet().retainAll(order.ids());
+        order.ids().forEach(id -> sinceMillis.putIfAbsent(id, clock.millis()));
+    }
+
+    /** Whether a transfer is to be paid again. It also asks the store, because another replica may just have lost it. */
+    boolean isOwed(Transfer transfer) {
+        return isListed(transfer) || (!transfer.isBeingCancelled() && store.wasFinal(transfer.id()));
+    }
+
+    private boolean isListed(Transfer transfer) {
+        return order.ids().contains(transfer.id()) && !transfer.isBeingCancelled();
+    }
+
+    /**
+     * Signs the lost transfers of an account again whose deadlines have passed, cancels those that cannot be paid any
+     * more, and commits.
+     *
+     * @param ledgerMillis the end of time if it is unknown
+     * @return the transfers that must not be submitted yet
+     */
+    Set<TransferId> renew(WriterState state, AccountQueue queue, AccountView view, long ledgerMillis) {
+        Set<TransferId> deferred = new HashSet<>();
+        int signed = 0;
+        for (Transfer transfer : order.ids().isEmpty() ? List.<Transfer>of() : queue.underWay()) {
+            Transaction transaction = Objects.requireNonNull(transfer.transaction());
+            if (!isListed(transfer) || transaction.nonce() < view.nextNonce()) {
+                continue;
+            }
+            if (!deferred.isEmpty() || signed == OverdueTransfers.MAX_PER_CHECK || waits(transfer, ledgerMillis)) {
+                deferred.add(transfer.id());
+                continue;
+            }
+            Optional<String> obstacle = obstacle(transfer, view, ledgerMillis);
+            if (obstacle.isPresent()) {
+                giveUp(state, transfer, obstacle.get());
+                signed++;
+            } else if (transaction.isExpiredAt(view.height() + 1, ledgerMillis)) {
+                sign(
+                        state,
+                        transfer,
+                        renewed(transfer, view, ledgerMillis),
+                        "its deadline has passed since it was lost");
+                signed++;
+            }
+        }
+        state.journal().commit();
+        return deferred;
+    }
+
+    private boolean waits(Transfer transfer, long ledgerMillis) {
+        return transfer.order() instanceof Order.Assets
+                && (!isComplete || ledgerMillis == Long.MAX_VALUE || order.mustWait(transfer));
+    }
+
+    private static Order renewed(Transfer transfer, AccountView view, long ledgerMillis) {
+        return switch (transfer.offeredOrder()) {
+            case Order.Coins coins -> coins.withValidUntil(view.height() + VALID_BLOCKS);
+            case Order.Assets it -> it.withDeadline(ledgerMillis + VALID_FOR.toMillis());
+        };
+    }
+
+    /** Coins wait while their transaction is valid, because their account cannot pay anything else meanwhile. */
+    private Optional<String> obstacle(Transfer transfer, AccountView view, long ledgerMillis) {
+        Transaction transaction = Objects.requireNonNull(transfer.transaction());
+        return switch (transfer.order()) {
+            case Order.Coins _ ->
+                Optional.of("the account lacks the coins")
+                        .filter(_ -> transaction.cost().mon() > view.balance()
+                                && transaction.isExpiredAt(view.height() + 1, ledgerMillis)
+                                && hasWaitedEnough(transfer));
+            case Order.Assets it ->
+                transfer.paidOperations().stream()
+                        .filter(Movement.class::isInstance)
+                        .map(Movement.class::cast)
+                        .filter(each -> each.lastDay()
+                                .isBefore(
+                                        it.operations().definition(each.asset()).dayAt(ledgerMillis)))
+                        .findFirst()
+                        .map(each -> "its last day " + each.lastDay() + " has passed");
+        };
+    }
+
+    private boolean hasWaitedEnough(Transfer transfer) {
+        long now = clock.millis();
+        return isComplete
+                && order.isFirst(transfer)
+                && now - sinceMillis.getOrDefault(transfer.id(), now) >= PATIENCE.toMillis();
+    }
+
+    /** Cancels the first lost transfer of an account if the ledger will not accept its operations any more. */
+    void review(BlockHash network, PublicKey sender) {
+        if (order.ids().isEmpty()) {
+            return;
+        }
+        Transfer seen = writer.call(
+                        network,
+                        state -> state.open().queue(sender).underWay().stream()
+                                .filter(this::isListed)
+                                .findFirst())
+                .filter(next -> hasWaitedEnough(next) || LASTING.contains(String.valueOf(next.reasonCode())))
+                .orElse(null);
+        if (seen == null || !(seen.order() instanceof Order.Assets it)) {
+            return;
+        }
+        PlanningState now = assets.planningState(sender, it.operations().requested(), true);
+        new OperationPlanner(now, new OpenOperations())
+                .refusal(seen.paidOperations())
+                .filter(_ -> now.nextNonce() <= Objects.requireNonNull(seen.nonce()))
+                .ifPresent(refusal -> writer.run(network, state -> {
+                    Transfer current = state.open().current(seen.id());
+                    if (current != null && current.state().isUnderWay() && isListed(current)) {
+                        giveUp(state, current, refusal.detail());
+                        state.journal().commit();
+                    }
+                }));
+    }
+
+    /** The transfer ends when its nonce is used, or when all its transactions have expired. */
+    private static void giveUp(WriterState state, Transfer transfer, String why) {
+        Order offered = transfer.offeredOrder();
+        sign(
+                state,
+                transfer.withObstacles(List.of()),
+                offered.cancelling(transfer.sender(), offered.fee()),
+                TransferReplacements.GIVEN_UP + why);
+    }
+
+    private static void sign(WriterState state, Transfer transfer, Order next, String cause) {
+        try {
+            state.sequencer().signReplacement(transfer, next, Transition.WALLET, cause);
+        } catch (VaultLockedException | VaultException e) {
+            LOG.debugf("the lost transfer %s waits for its key: %s", transfer.id(), e.getMessage());
+        }
+    }
+}
