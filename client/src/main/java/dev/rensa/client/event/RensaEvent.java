@@ -50,6 +50,14 @@ public record RensaEvent(String id, JsonObject json) {
         return json.findText("transferId").orElseGet(() -> json.text("id"));
     }
 
+    /**
+     * Names the request behind a received payment, if the same wallet service sent it. Unlike {@link #paymentId}, it stays
+     * the same when the request is paid again after a restore of the ledger.
+     */
+    public Optional<String> requestId() {
+        return json.findText("requestId");
+    }
+
     /** The state that the payment came to; {@code UNKNOWN} for a gap. */
     public PaymentState state() {
         return PaymentState.of(json.findText("state").orElse(""));

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Something that a wallet received: coins, a mining reward, or operations on assets. Deliver goods when it is final,
- * and once for each id.
+ * and once for each id and each {@link #requestId}.
  *
  * @param json the wallet's whole answer
  */
@@ -22,6 +22,11 @@ public record Received(JsonObject json) {
     /** The id of its transaction; empty for a reward. */
     public Optional<String> transactionId() {
         return json.findText("transactionId").or(() -> sender().map(sender -> id()));
+    }
+
+    /** Names its request, if the same wallet service sent it. It stays the same after a restore of the ledger. */
+    public Optional<String> requestId() {
+        return json.findText("requestId");
     }
 
     /** The wallet that received it. */

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param version steps so far; 1 for one that was seen mined and no more
  * @param chain 0 for the current chain of the network; -1 for the one that it had before it was reset, and so on
  * @param assets null for coins. Otherwise the amount is 0, and the id is {@link ReceivedAssets#idOf}
+ * @param requestId names the request and the recipient, if this service knew the request when it first saw the payment
  */
 public record ReceivedPayment(
         BlockHash network,
@@ -42,7 +43,8 @@ public record ReceivedPayment(
         ReceivedState state,
         int version,
         int chain,
-        @Nullable ReceivedAssets assets) {
+        @Nullable ReceivedAssets assets,
+        @Nullable String requestId) {
 
     /** A reward is listed below the transactions of its block. */
     public static final int REWARD_POSITION = -1;
@@ -69,12 +71,17 @@ public record ReceivedPayment(
 
     /** Returns a copy that is mined in a block, with the given version. */
     public ReceivedPayment minedAs(int step) {
-        return with(ReceivedState.MINED, step);
+        return with(ReceivedState.MINED, step, requestId);
     }
 
     /** Returns a copy in the final state. */
     public ReceivedPayment settled() {
-        return with(ReceivedState.FINAL, version);
+        return with(ReceivedState.FINAL, version, requestId);
+    }
+
+    /** Returns a copy of a new payment with the name of its request. */
+    public ReceivedPayment requestedAs(String request) {
+        return with(state, version, request);
     }
 
     /** Whether it was paid on a chain that is gone, because the network was reset. */
@@ -82,7 +89,7 @@ public record ReceivedPayment(
         return chain < 0;
     }
 
-    private ReceivedPayment with(ReceivedState other, int step) {
+    private ReceivedPayment with(ReceivedState other, int step, @Nullable String request) {
         return new ReceivedPayment(
                 network,
                 id,
@@ -100,7 +107,8 @@ public record ReceivedPayment(
                 other,
                 step,
                 0,
-                assets);
+                assets,
+                request);
     }
 
     static ReceivedPayment payment(BlockHash network, Account account, CoinTransaction paid, Place place) {
@@ -159,7 +167,8 @@ public record ReceivedPayment(
                 ReceivedState.MINED,
                 1,
                 0,
-                assets);
+                assets,
+                null);
     }
 
     /** A position in the chain. */

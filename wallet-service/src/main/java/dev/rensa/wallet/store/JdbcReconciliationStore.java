@@ -2,6 +2,7 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
@@ -12,13 +13,16 @@ import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -100,6 +104,20 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
         return transactions.isEmpty()
                 ? List.of()
                 : database.inSnapshot(_ -> notYetNoted(network, sent.withoutTransfer(network, ofPayers(transactions))));
+    }
+
+    @Override
+    public Map<TransactionId, Transfer.Request> requestsOf(BlockHash network, List<Transaction> transactions) {
+        Map<TransactionId, Transfer.Request> requests = new HashMap<>();
+        for (Transfer transfer : sent.withNoncesOf(network, ofPayers(transactions))) {
+            transfer.transactions().forEach(each -> requests.put(each.id(), transfer.request()));
+        }
+        return requests;
+    }
+
+    @Override
+    public long resets(BlockHash network) {
+        return database.number("SELECT resets FROM network WHERE hash = ?", network.toHex());
     }
 
     private List<Transaction> ofPayers(List<Transaction> transactions) {

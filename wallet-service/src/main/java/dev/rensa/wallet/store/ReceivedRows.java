@@ -21,7 +21,7 @@ final class ReceivedRows {
 
     /** The immutable columns that the table of events does not have. */
     static final String PAYMENT_COLUMNS =
-            "id, kind, wallet_id, account_index, recipient, sender, amount, memo, operations";
+            "id, kind, wallet_id, account_index, recipient, sender, amount, memo, operations, request_id";
 
     /** The immutable columns, followed by the mutable ones. */
     static final String COLUMNS = "network, " + PAYMENT_COLUMNS + ", height, position, block, block_at, state, version";
@@ -52,6 +52,7 @@ final class ReceivedRows {
                 payment.amount().mon(),
                 payment.memo(),
                 Sql.typed(assets == null ? null : AssetColumns.encode(assets), JDBCType.VARCHAR),
+                Sql.typed(payment.requestId(), JDBCType.VARCHAR),
                 mutable(payment),
                 atMillis);
     }
@@ -100,6 +101,7 @@ final class ReceivedRows {
                 ReceivedState.ofCode(row.text("state")),
                 row.integer("version"),
                 row.integer("chain"),
-                operations == null ? null : AssetColumns.received(operations));
+                operations == null ? null : AssetColumns.received(operations),
+                row.optionalText("request_id"));
     }
 }

@@ -28,7 +28,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,14 +55,6 @@ final class SentPayments {
             WHERE (network, wallet_id, idempotency_key) >= (of_network, of_wallet, key) AND idempotency_key IS NOT NULL
             ORDER BY network, wallet_id, idempotency_key LIMIT 1) AS nearest
         WHERE network = of_network AND wallet_id = of_wallet AND idempotency_key = key
-        """;
-
-    /** One statement, so that a transfer is found also while it becomes final. */
-    private static final String BY_NONCES = """
-        SELECT transaction_id FROM transfer WHERE network = ? AND sender = ?
-            AND nonce BETWEEN ? AND ? AND state IN ('reserved', 'signed', 'submitted', 'mined')
-        UNION ALL SELECT transaction_id FROM transfer WHERE network = ? AND sender = ?
-            AND nonce BETWEEN ? AND ? AND state = 'final'
         """;
 
     /** Each with the network and a list of transaction ids as its parameters. */
@@ -259,10 +250,8 @@ final class SentPayments {
     /** The transactions that belong to no transfer. */
     List<Transaction> withoutTransfer(BlockHash network, List<Transaction> transactions) {
         return database.inSnapshot(sql -> {
-            Set<String> recorded = new HashSet<>();
-            transactions.stream()
-                    .collect(Collectors.groupingBy(Transaction::sender, Collectors.summarizingLong(Transaction::nonce)))
-                    .forEach((sender, nonces) -> recorded.addAll(withNonces(network, sender, nonces)));
+            Set<String> recorded = new HashSet<>(
+                    byNonces(network, transactions, "transaction_id", row -> String.valueOf(row.getString(1))));
             List<String> others = transactions.stream()
                     .map(each -> each.id().toHex())
                     .filter(id -> !recorded.contains(id))
@@ -278,9 +267,29 @@ final class SentPayments {
         });
     }
 
-    private List<String> withNonces(BlockHash network, PublicKey sender, LongSummaryStatistics nonces) {
-        List<Object> range = List.of(network.toHex(), sender.toHex(), nonces.getMin(), nonces.getMax());
-        return database.query(BY_NONCES, row -> String.valueOf(row.getString(1)), range, range);
+    /** The open and the unpacked final transfers whose nonces lie among those of some transactions. */
+    List<Transfer> withNoncesOf(BlockHash network, List<Transaction> transactions) {
+        return FormerTransactions.read(
+                database, byNonces(network, transactions, TransferRows.SELECTED, TransferRows::read));
+    }
+
+    private <T> List<T> byNonces(
+            BlockHash network, List<Transaction> transactions, String columns, Sql.RowMapper<T> mapper) {
+        // One statement, so that a transfer is found also while it becomes final.
+        String query = """
+            SELECT %1$s FROM transfer WHERE network = ? AND sender = ?
+                AND nonce BETWEEN ? AND ? AND state IN ('reserved', 'signed', 'submitted', 'mined')
+            UNION ALL SELECT %1$s FROM transfer WHERE network = ? AND sender = ?
+                AND nonce BETWEEN ? AND ? AND state = 'final'
+            """.formatted(columns);
+        List<T> rows = new ArrayList<>();
+        transactions.stream()
+                .collect(Collectors.groupingBy(Transaction::sender, Collectors.summarizingLong(Transaction::nonce)))
+                .forEach((sender, nonces) -> {
+                    List<Object> range = List.of(network.toHex(), sender.toHex(), nonces.getMin(), nonces.getMax());
+                    rows.addAll(database.query(query, mapper, range, range));
+                });
+        return rows;
     }
 
     /** The highest block up to a height that has a final transfer. */

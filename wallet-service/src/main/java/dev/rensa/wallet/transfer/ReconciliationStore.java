@@ -2,9 +2,11 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.DatabaseException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -13,6 +15,12 @@ import java.util.Set;
  * method throws {@link DatabaseException} when the storage fails.
  */
 public interface ReconciliationStore {
+
+    /** Finds the requests behind transactions, also behind replaced ones. Ended and packed transfers are left out. */
+    Map<TransactionId, Transfer.Request> requestsOf(BlockHash network, List<Transaction> transactions);
+
+    /** How often a network was reset. A reset frees the idempotency keys. */
+    long resets(BlockHash network);
 
     /** The nonce after that of a sender's last final transfer on the current chain; 0 without one. */
     long nonceAfterFinal(BlockHash network, PublicKey sender);

@@ -12,12 +12,17 @@ import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.FakeReceiver;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
+import java.io.IOException;
+import java.time.Duration;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
@@ -43,17 +48,54 @@ class AssetsApiTest {
 
     /** One test, because each wait for the wallet's next round takes a second. */
     @Test
-    void shouldRunThePointsOfACafe() {
+    void shouldRunThePointsOfACafe() throws IOException {
         open();
         showsHoldingsAndAssets();
         refusesBadInput();
         String payout = paysOutFromATable();
-        String redemption = redeemsTwoAssetsOnce();
+        try (FakeReceiver shops = new FakeReceiver()) {
+            String webhook = given().contentType(ContentType.JSON)
+                    .body(Map.of(
+                            "label",
+                            "shops",
+                            "url",
+                            shops.url().toString(),
+                            "walletId",
+                            cafe,
+                            "types",
+                            List.of("asset-received.final")))
+                    .post("/webhooks")
+                    .path("id");
+            try {
+                String redemption = redeemsTwoAssetsOnce();
 
-        AssetSteps.mineUntil(chain, "/transfers/" + redemption, "state", "final");
-        AssetSteps.mineUntil(chain, payout, "payout.states.final", 2);
+                AssetSteps.mineUntil(chain, "/transfers/" + redemption, "state", "final");
+                AssetSteps.mineUntil(chain, payout, "payout.states.final", 2);
 
-        showsWhatWasPaid(redemption, payout);
+                showsWhatWasPaid(redemption, payout);
+                tellsTheShop(shops);
+            } finally {
+                given().delete("/webhooks/" + webhook);
+            }
+        }
+    }
+
+    private void tellsTheShop(FakeReceiver shops) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(45))
+                .until(() -> !shops.messages().isEmpty());
+        JsonPath message = JsonPath.from(shops.messages().getFirst().body());
+        String id = message.getString("data.id");
+
+        assertThat(shops.messages()).extracting(FakeReceiver.Message::id).containsOnly(id + "-final-0");
+        assertThat(message.getString("type")).isEqualTo("asset-received.final");
+        assertThat(message.getList("data.operations.kind")).containsExactly("redeem", "redeem");
+        assertThat(message.getList("data.operations.quantity")).containsExactly("120", "10.5");
+        assertThat(message.getString("data.requestId"))
+                .hasSize(32)
+                .isEqualTo(get("/wallets/" + cafe + "/received/" + id).getString("requestId"));
+        assertThat(get("/transfers?asset=all&state=lost").getList("transfers.walletId"))
+                .doesNotContain(hanako);
     }
 
     private void open() {

@@ -68,7 +68,8 @@ class SchemaTest {
                         Map.entry("V57__filters.sql", 1246234956),
                         Map.entry("V60__key_wallets.sql", 2127537797),
                         Map.entry("V61__asset_policies.sql", -1186531309),
-                        Map.entry("V69__expiry.sql", 1018316704));
+                        Map.entry("V69__expiry.sql", 1018316704),
+                        Map.entry("V71__received_request.sql", 509237263));
     }
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,6 +76,14 @@ class PostgresAssetReplicasTest {
             assertThat(issuer.lots(holder.key())).containsExactly(380L);
             finish.accept(spent);
             assertThat(office.lost()).isEmpty();
+            // The office stores the received payments, and the till has sent the redemption.
+            assertThat(office.events(NoticeType.ASSET_RECEIVED_MINED))
+                    .extracting(each -> ((ReceivedNotice) each).payment())
+                    .filteredOn(each -> each.recipient().equals(cafe.key()))
+                    .extracting(ReceivedPayment::requestId)
+                    .hasSize(2)
+                    .doesNotContainNull()
+                    .satisfies(ids -> assertThat(ids.getFirst()).isEqualTo(ids.getLast()));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
@@ -21,6 +22,8 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
@@ -28,8 +31,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -91,10 +96,17 @@ class RestoredLedgerTest {
         awaitRepaid(given, spent);
 
         assertThat(held(means)).isEqualTo(380);
+        assertThat(receivedFinal().stream().map(ReceivedPayment::requestId).distinct())
+                .hasSize(2)
+                .doesNotContainNull();
         assertThat(wallet.current(spent).paidOperations()).isEqualTo(spent.paidOperations());
         assertThat(wallet.current(spent).transactions())
                 .extracting(each -> each.nonce())
                 .containsExactly(0L, 0L);
+        assertThat(new JdbcReconciliationStore(wallet.database())
+                        .requestsOf(chain.network(), List.of(spent.transaction())))
+                .as("the request of a replaced transaction, which another replica looks up")
+                .containsKey(spent.transaction().id());
         assertThat(wallet.lost()).isEmpty();
     }
 
@@ -229,6 +241,60 @@ class RestoredLedgerTest {
             node.setRefusing(false);
             return first;
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldNameTheSameRequestInAPaymentThatIsRepeatedAfterBothWentBack(Means means) {
+        TestDatabase snapshot = database.copyTo(directory.resolve("snapshot"));
+        paid(sell(means, "sale"));
+        ReceivedPayment first = receivedFinal().getFirst();
+        wallet.close();
+
+        chain.restore(backupHeight, TWO_HOURS);
+        restart(snapshot);
+        paid(sell(means, "an equal sale"));
+        paid(sell(means, "sale"));
+
+        List<ReceivedPayment> again = receivedFinal();
+        assertThat(again.getLast().id()).isNotEqualTo(first.id());
+        assertThat(again.getLast().requestId())
+                .isEqualTo(first.requestId())
+                .isNotEqualTo(again.getFirst().requestId());
+    }
+
+    /** The same request at every height. */
+    private Transfer sell(Means means, String key) {
+        return means == Means.COINS
+                ? wallet.pay(cafe, customer.key(), 500, key).join().transfer()
+                : give(means, key);
+    }
+
+    @Test
+    void shouldPayOnlyCoveredPayoutsOfAnAccountWithForgottenCancellations() {
+        chain.fund(customer.key(), 1_050);
+        TestDatabase snapshot = database.copyTo(directory.resolve("snapshot"));
+        IntStream.range(0, 20)
+                .mapToObj(_ ->
+                        wallet.pay(customer, customer.key(), 1, null).join().transfer())
+                .toList()
+                .forEach(this::paid);
+        restart(snapshot);
+        paid(pay(customer, cafe, 1, "reconciled"));
+
+        // Comparing each line with each cancellation takes more signatures than one search may spend.
+        List<Order> lines = Collections.nCopies(1_100, Order.of(cafe.key(), Amount.ofMon(1)));
+
+        assertThatThrownBy(() -> WriterReplies.await(wallet.payAll(customer, lines, "wages")))
+                .hasMessageContaining("only 1049 mon available");
+        WriterReplies.await(wallet.payAll(customer, lines.subList(0, 260), "fewer wages"));
+        wallet.runUntil(() -> held(Means.COINS) == 1_049 - 260);
+    }
+
+    private List<ReceivedPayment> receivedFinal() {
+        return wallet.events(NoticeType.RECEIVED_FINAL, NoticeType.ASSET_RECEIVED_FINAL).stream()
+                .map(each -> ((ReceivedNotice) each).payment())
+                .toList();
     }
 
     /** The request with the key {@code first} ends unpaid, is forgotten, and is repeated. */

@@ -57,7 +57,8 @@ public final class EventPresenter {
                 payment.block().toHex(),
                 payment.blockAtMillis(),
                 ReceivedPresenter.transactionId(payment),
-                received.operations(payment));
+                received.operations(payment),
+                payment.requestId());
     }
 
     private EventViews.TransferStepView step(TransferNotice notice) {

@@ -40,6 +40,8 @@ public final class EventViews {
      * @param blockAtMillis the block's own time
      * @param transactionId of assets, whose {@code id} differs from it
      * @param operations of assets: those that pay the account, reclaim from it, or name it as the shop
+     * @param requestId if this service sent it too: the same for each payment of one request to one account, also after a
+     *     restore of the ledger
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReceivedStepView(
@@ -62,7 +64,8 @@ public final class EventViews {
             String block,
             long blockAtMillis,
             @Nullable String transactionId,
-            @Nullable List<AssetViews.WalletOperationView> operations)
+            @Nullable List<AssetViews.WalletOperationView> operations,
+            @Nullable String requestId)
             implements WalletEvent {}
 
     /**

@@ -45,7 +45,8 @@ public final class ReceivedPresenter {
                         : presenter.confirmations(payment.network(), payment.height()),
                 payment.blockAtMillis(),
                 transactionId(payment),
-                operations(payment));
+                operations(payment),
+                payment.requestId());
     }
 
     public @Nullable List<AssetViews.WalletOperationView> operations(ReceivedPayment payment) {

@@ -26,6 +26,7 @@ public final class ReceivedViews {
      * @param atMillis the block's own time
      * @param transactionId of assets, whose {@code id} differs from it
      * @param operations of assets: those that pay the account, reclaim from it, or name it as the shop
+     * @param requestId if this service sent it too. It stays the same if the request is paid again after a restore
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReceivedView(
@@ -60,7 +61,8 @@ public final class ReceivedViews {
 
             @Schema(examples = "1767225600000") long atMillis,
             @Nullable String transactionId,
-            @Nullable List<AssetViews.WalletOperationView> operations) {}
+            @Nullable List<AssetViews.WalletOperationView> operations,
+            @Nullable String requestId) {}
 
     /**
      * The search through older blocks.

@@ -114,8 +114,11 @@ final class FollowedChain {
     boolean commit(FollowedBlock fork, List<FollowedBlock> connected, List<Block> blocks, BigInteger work) {
         List<FollowedBlock> applied = List.copyOf(connected);
         List<Block> bodies = List.copyOf(blocks);
-        List<ReceivedPayment> received = incomes.read(bodies);
-        Optional<List<Transaction>> unknown = unknownIn(bodies);
+        List<ReceivedPayment> payments = incomes.read(bodies);
+        Optional<List<Transaction>> notOpenHere = notOpenHere(bodies);
+        // A transfer is stored before its transaction is sent, so these answers stay true until the commit.
+        Optional<List<Transaction>> unknown = notOpenHere.map(each -> reconciliation.unrecorded(network, each));
+        RequestIds income = new RequestIds(network, bodies, payments, notOpenHere.orElse(List.of()), reconciliation);
         boolean isApplied = writer.call(network, state -> {
             if (takesOver(state) || (state.leases().holdsChain() && unknown.isEmpty())) {
                 return false;
@@ -123,6 +126,7 @@ final class FollowedChain {
             if (!followed.isEmpty() && fork.height() < followed.lastKey()) {
                 disconnect(state, fork.height());
             }
+            List<ReceivedPayment> received = income.named(state.open());
             bodies.forEach(block -> BlockApplier.mine(state, block));
             if (!applied.isEmpty()) {
                 BlockApplier.settle(state.journal(), applied, confirmations);
@@ -151,12 +155,9 @@ final class FollowedChain {
         }
     }
 
-    /**
-     * Transactions of paying accounts that no transfer has; absent if another process keeps the chain. A transfer is
-     * stored before its transaction is sent, so the answer stays true until the commit.
-     */
-    private Optional<List<Transaction>> unknownIn(List<Block> blocks) {
-        Optional<List<Transaction>> notOpenHere = writer.call(
+    /** The transactions that no open transfer of this process has; absent if another process keeps the chain. */
+    private Optional<List<Transaction>> notOpenHere(List<Block> blocks) {
+        return writer.call(
                 network,
                 state -> !state.leases().holdsChain()
                         ? Optional.empty()
@@ -165,7 +166,6 @@ final class FollowedChain {
                                 .filter(transaction ->
                                         state.open().find(transaction.id()).isEmpty())
                                 .toList()));
-        return notOpenHere.map(transactions -> reconciliation.unrecorded(network, transactions));
     }
 
     private Findings findings(long fork, List<Block> blocks, List<Transaction> unknown, long now) {

@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ public final class Recognition {
      * Signatures that one search spends on cancellations, about a second. A cancellation shows nothing of its request, so
      * each must be tried for each transfer. The remaining transfers wait for the next search.
      */
-    private static final int MAX_TRIALS = 20_000;
+    private static final int MAX_TRIALS = 5_000;
 
     private final TransferJournal journal;
     private final BlockHash network;
@@ -111,46 +110,75 @@ public final class Recognition {
         boolean mayBePaid(Transfer transfer) {
             return found.containsKey(transfer.id()) || undecided.contains(transfer.id());
         }
+
+        /** The transfers that are neither found nor undecided. */
+        List<Transfer> unmatched(List<Transfer> transfers) {
+            return transfers.stream().filter(each -> !mayBePaid(each)).toList();
+        }
     }
 
-    /** Searches for the transactions of transfers, and changes nothing. */
+    /** Searches for the transactions that pay transfers, and changes nothing. */
     Matches search(List<Transfer> transfers) {
         Matches matches = new Matches(new HashMap<>(), new HashSet<>());
-        transfers.stream()
-                .filter(transfer -> senders.contains(transfer.sender()))
-                .collect(Collectors.groupingBy(Transfer::sender))
-                .forEach((sender, own) -> search(sender, own, matches));
+        bySenderOfUnknown(transfers).forEach((sender, own) -> search(sender, own, matches));
         return matches;
     }
 
+    private Map<PublicKey, List<Transfer>> bySenderOfUnknown(List<Transfer> transfers) {
+        return transfers.stream()
+                .filter(transfer -> senders.contains(transfer.sender()))
+                .collect(Collectors.groupingBy(Transfer::sender));
+    }
+
     private void search(PublicKey sender, List<Transfer> transfers, Matches matches) {
-        Set<PublicKey> parties = Stream.concat(
-                        Stream.of(sender), transfers.stream().flatMap(each -> Counterparties.of(each).stream()))
+        Set<PublicKey> parties = transfers.stream()
+                .flatMap(each -> Counterparties.of(each).stream())
                 .collect(Collectors.toSet());
         // Transfers got their nonces in order, so the first of several equal payments is usually the right one.
         Map<PublicKey, List<Transaction>> unknown = store.unknown(network, sender, parties).stream()
                 .sorted(Comparator.comparingLong(Transaction::nonce))
                 .collect(Collectors.groupingBy(Counterparties::first, Collectors.toCollection(ArrayList::new)));
-        int trials = 0;
         for (Transfer transfer : transfers) {
             try {
-                Optional<Transaction> found = Counterparties.of(transfer).stream()
+                Counterparties.of(transfer).stream()
                         .flatMap(party -> unknown.getOrDefault(party, List.of()).stream())
                         .filter(each -> pays(each, transfer))
-                        .findFirst();
-                List<Transaction> own = found.isPresent() ? List.of() : unknown.getOrDefault(sender, List.of());
-                if (!own.isEmpty() && trials >= MAX_TRIALS) {
-                    matches.undecided().add(transfer.id());
-                    continue;
-                }
-                for (int i = 0; i < own.size() && found.isEmpty(); i++, trials++) {
-                    found = Optional.of(own.get(i)).filter(each -> ends(each, transfer));
-                }
-                found.ifPresent(signed -> {
-                    Objects.requireNonNull(unknown.get(Counterparties.first(signed)))
-                            .remove(signed);
-                    matches.found().put(transfer.id(), signed);
-                });
+                        .findFirst()
+                        .ifPresent(paid -> {
+                            Objects.requireNonNull(unknown.get(Counterparties.first(paid)))
+                                    .remove(paid);
+                            matches.found().put(transfer.id(), paid);
+                        });
+            } catch (VaultLockedException | VaultException e) {
+                matches.undecided().add(transfer.id());
+            }
+        }
+    }
+
+    /**
+     * Adds the transactions that ended unpaid transfers. The admission of requests must not use this search, because it
+     * does not check the funds of a transfer that is undecided.
+     */
+    private void searchEnds(PublicKey sender, List<Transfer> unpaid, Matches matches) {
+        List<Transaction> own = new ArrayList<>(store.unknown(network, sender, Set.of(sender)));
+        own.removeAll(Set.copyOf(matches.found().values()));
+        int trials = 0;
+        for (Transfer transfer : unpaid) {
+            List<Transaction> candidates =
+                    own.stream().filter(each -> mayEnd(each, transfer)).toList();
+            if (!candidates.isEmpty() && trials >= MAX_TRIALS) {
+                matches.undecided().add(transfer.id());
+                continue;
+            }
+            trials += candidates.size();
+            try {
+                candidates.stream()
+                        .filter(each -> signer.isSignedFor(transfer, each))
+                        .findFirst()
+                        .ifPresent(end -> {
+                            own.remove(end);
+                            matches.found().put(transfer.id(), end);
+                        });
             } catch (VaultLockedException | VaultException e) {
                 matches.undecided().add(transfer.id());
             }
@@ -163,11 +191,10 @@ public final class Recognition {
     }
 
     /** A signed transfer can still be paid if another nonce than its own was used up. */
-    private boolean ends(Transaction transaction, Transfer transfer) {
+    private static boolean mayEnd(Transaction transaction, Transfer transfer) {
         Transaction signed = transfer.transaction();
         return (signed == null || signed.nonce() == transaction.nonce())
-                && transfer.order().isCancelledBy(transaction)
-                && signer.isSignedFor(transfer, transaction);
+                && transfer.order().isCancelledBy(transaction);
     }
 
     /**
@@ -191,13 +218,15 @@ public final class Recognition {
      */
     public List<Transfer> adopt(List<Transfer> transfers) {
         Matches matches = search(transfers);
+        bySenderOfUnknown(matches.unmatched(transfers))
+                .forEach((sender, unpaid) -> searchEnds(sender, unpaid, matches));
         for (Transfer transfer : transfers) {
             Transaction found = matches.found().get(transfer.id());
             if (found != null) {
                 adopt(transfer, found);
             }
         }
-        return transfers.stream().filter(each -> !matches.mayBePaid(each)).toList();
+        return matches.unmatched(transfers);
     }
 
     private void adopt(Transfer transfer, Transaction found) {
