@@ -1,4 +1,4 @@
-# A network of permitted nodes with encrypted connections.
+# A network of permitted nodes with a certificate authority.
 production: true
 genesis:
   existingConfigMap: company-genesis

@@ -26,6 +26,7 @@ final class NodeKeyTls {
         }
         // No dialer resumes a session, and strangers must not fill the memory with theirs. 0 would mean no limit.
         context.getServerSessionContext().setSessionCacheSize(1);
+        context.getClientSessionContext().setSessionCacheSize(1);
     }
 
     SSLEngine engine(boolean dialed) {

@@ -117,7 +117,7 @@ public final class TlsSessions {
             bound.fail(new ClosedChannelException());
             return bound.future();
         }
-        SslHandler handler = new SslHandler(engines.create(dialed));
+        BoundedTls handler = new BoundedTls(engines.create(dialed));
         handler.setHandshakeTimeoutMillis(timeoutMillis);
         handler.handshakeFuture().addListener(ended -> {
             if (ended.isSuccess()) {
@@ -126,7 +126,7 @@ public final class TlsSessions {
                 bound.tryFail(ended.cause());
             }
         });
-        pipeline.addFirst(handler);
+        handler.addTo(pipeline);
         if (!dialed) {
             pipeline.addFirst(new PlaintextDetector(() -> withoutTls(pipeline, handler, bound)));
         }

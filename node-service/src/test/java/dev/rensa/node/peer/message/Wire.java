@@ -38,7 +38,10 @@ public final class Wire implements AutoCloseable {
     }
 
     public void shakeHands(int key) throws IOException {
-        Handshake handshake = handshake(key);
+        shakeHands(handshake(key));
+    }
+
+    public void shakeHands(Handshake handshake) throws IOException {
         send(handshake.greeting());
         handshake.receive(payload());
         send(handshake.receive(payload()).replies().getFirst());
@@ -106,15 +109,14 @@ public final class Wire implements AutoCloseable {
 
     /** The handshake of a dialer that knows no TLS. */
     public static Handshake handshake(int key) {
-        return handshake(key, true);
+        return handshake(key, true, ChannelBinding.NONE);
     }
 
-    public static Handshake handshake(int key, boolean dialed) {
+    public static Handshake handshake(int key, boolean dialed, byte[] binding) {
         NodeIdentity identity = PeerNode.identity(key);
         LocalTip tip = new LocalTip(0, PeerNode.NETWORK, Work.ZERO);
         Hello hello =
                 new Hello(PeerNode.NETWORK, identity.nodeKey(), Hash.ZERO, 0, Optional.empty(), "wire", "wire/1", tip);
-        return new Handshake(
-                identity, dialed, hello, ChannelBinding.NONE, _ -> Optional.empty(), _ -> Optional.empty());
+        return new Handshake(identity, dialed, hello, binding, _ -> Optional.empty(), _ -> Optional.empty());
     }
 }

@@ -2,6 +2,7 @@ package dev.rensa.node.peer.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.Handshake;
@@ -9,12 +10,14 @@ import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.PeerStatus;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.FrameType;
+import dev.rensa.node.peer.message.Frames;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.peer.message.Wire;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,6 +29,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -141,7 +147,7 @@ class DefaultTlsTest {
         between.refuseTls();
 
         try (Wire older = between.accept()) {
-            Handshake handshake = Wire.handshake(3, false);
+            Handshake handshake = Wire.handshake(3, false, ChannelBinding.NONE);
             for (byte[] reply : handshake.receive(older.payload()).replies()) {
                 older.send(reply);
             }
@@ -170,6 +176,45 @@ class DefaultTlsTest {
             assertThat(strict.dial(a)).isEqualTo(new DialOutcome.Connected(a.key()));
             assertThat(b.dial(strict)).isEqualTo(new DialOutcome.Connected(strict.key()));
         }
+    }
+
+    @Test
+    void shouldKeepALinkThroughAFewKeyUpdatesAndManyRecordsButNotThroughManyUpdates() throws Exception {
+        SSLSocket socket = tlsTo(a, "x25519");
+        try (Wire peer = new Wire(socket)) {
+            peer.shakeHands(Wire.handshake(3, true, ChannelBinding.of(socket.getSession())));
+            a.nextConnected();
+            // On an established session, this sends a key update and asks for one.
+            socket.startHandshake();
+            for (byte next : Frames.of(LONG)) {
+                peer.write(new byte[] {next});
+            }
+            assertThat(a.nextMessage()).isEqualTo(LONG);
+
+            for (int updates = 1; updates <= 16; updates++) {
+                socket.startHandshake();
+            }
+
+            assertThat(a.nextDisconnected().detail()).contains("records without data");
+        }
+    }
+
+    @Test
+    void shouldRefuseAnExpensiveKeyExchange() throws Exception {
+        try (SSLSocket socket = tlsTo(a, "ffdhe8192")) {
+            assertThatIOException().isThrownBy(socket::startHandshake);
+        }
+    }
+
+    private static SSLSocket tlsTo(PeerNode node, String group) throws Exception {
+        SSLContext context = SSLContext.getInstance(TlsSessions.VERSION);
+        context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        SSLSocket socket = (SSLSocket) context.getSocketFactory()
+                .createSocket(node.address().host(), node.address().port());
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setNamedGroups(new String[] {group});
+        socket.setSSLParameters(parameters);
+        return socket;
     }
 
     /** Another client's TLS library may check more of the certificate than the JDK does here. */
