@@ -11,6 +11,7 @@ import dev.rensa.node.peer.message.Wire;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -47,12 +48,19 @@ class SendBudgetTest {
             PeerLink toFast = link(sender, fast);
 
             List<Long> most = new ArrayList<>();
-            while (sluggish.stream().filter(link -> link.send(LONG)).count() > 0) {
-                most.add(sender.transport.sendingBytes());
+            // TLS may still be filling the sockets' buffers when the budget is first full, which makes room again.
+            int passed = 0;
+            while (true) {
+                while (sluggish.stream().filter(link -> link.send(LONG)).count() > 0) {
+                    most.add(sender.transport.sendingBytes());
+                }
+                if (!toFast.send(LONG)) {
+                    break;
+                }
+                assertThat(fast.nextMessage()).isEqualTo(LONG);
+                assertThat(++passed).as("long messages beyond the budget").isLessThan(1_000);
             }
-            assertThat(sender.transport.sendingBytes()).isBetween(BUDGET - (1 << 20), BUDGET + (1 << 20));
-            assertThat(most).allMatch(bytes -> bytes < BUDGET + (1 << 20));
-            assertThat(toFast.send(LONG)).isFalse();
+            assertThat(Collections.max(most)).isBetween(BUDGET - (1 << 20), BUDGET + (1 << 20));
             assertThat(toFast.send(SHORT)).isTrue();
             assertThat(fast.nextMessage()).isEqualTo(SHORT);
 
