@@ -47,7 +47,7 @@ enum ChecklistPoint {
     SIZES("volumes fit", "this depends on the number of payments that you expect"),
     EXPANSION("enlarge volumes", "this depends on your storage. The volumes here are folders without a size"),
     IDEMPOTENCY("Idempotency-Key", "the tills repeat orders through all faults, and each is paid once", "audit"),
-    WEBHOOKS("verify the signature", "each redemption arrives with a valid signature under one id", "audit"),
+    WEBHOOKS("verify the signature", "each redemption is booked once, also after the restore", "audit", "final-audit"),
     ALERTS("reach a person", "a program cannot tell who reads them. The steps show which alerts fired"),
     UPGRADE(
             "named by digest",

@@ -85,10 +85,9 @@ public final class Rehearsal {
                 new Step("power-cut", Kind.SELLING, this::cutPower),
                 new Step("failover", Kind.SELLING, () -> database.failOver(business::awaitSales)),
                 new Step("power-back", Kind.SELLING, this::restorePower, Set.of(POD_DOWN)),
-                new Step("audit", Kind.AUDIT, () -> audit("audit", true)),
+                new Step("audit", Kind.AUDIT, () -> audit("audit")),
                 new Step("restore", Kind.SELLING, this::loseEverythingAndRestore, Set.of(GONE, DIVERGED)),
-                // The shops' server has booked sales that the restore lost, and books their repetitions too.
-                new Step("final-audit", Kind.AUDIT, () -> audit("final-audit", false), Set.of(DIVERGED)));
+                new Step("final-audit", Kind.AUDIT, () -> audit("final-audit"), Set.of(DIVERGED)));
     }
 
     private boolean run(List<String> names) throws IOException {
@@ -236,13 +235,11 @@ public final class Rehearsal {
         alerts.awaitFiring(DIVERGED);
     }
 
-    private void audit(String step, boolean withWebhooks) {
+    private void audit(String step) {
         business.closeTills();
         Auditor auditor = new Auditor(business, proxy);
         List<Auditor.Comparison> comparisons = new ArrayList<>(auditor.compareSales());
-        if (withWebhooks) {
-            report.check(step, () -> comparisons.add(auditor.compareWebhooks()));
-        }
+        report.check(step, () -> comparisons.add(auditor.compareWebhooks()));
         comparisons.forEach(comparison -> report.addAudit(step, comparison));
         assertThat(comparisons.stream()
                         .filter(comparison -> !comparison.agrees())

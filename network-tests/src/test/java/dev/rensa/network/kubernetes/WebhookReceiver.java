@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The shops' server. It books the redemptions of points that signed webhooks report. */
 final class WebhookReceiver {
@@ -51,13 +54,19 @@ final class WebhookReceiver {
         }
     }
 
-    /** One for each {@code webhook-id}. */
+    /** It skips a known {@code webhook-id}, and a known {@code requestId}, which a sale keeps when a restore repeats it. */
     List<Sale> booked() {
-        return folder.lines(BOOKED).stream()
-                .distinct()
-                .map(line -> line.split(" ", 3))
-                .map(parts -> new Sale(parts[1], "redeem", Long.parseLong(parts[2])))
-                .toList();
+        Set<String> seen = new HashSet<>();
+        List<Sale> sales = new ArrayList<>();
+        for (String line : folder.lines(BOOKED)) {
+            String[] parts = line.split(" ", 4);
+            boolean isNewEvent = seen.add("event " + parts[0]);
+            boolean isNewRequest = seen.add("request " + parts[1]);
+            if (isNewEvent && isNewRequest) {
+                sales.add(new Sale(parts[2], "redeem", Long.parseLong(parts[3])));
+            }
+        }
+        return sales;
     }
 
     private void receive(HttpExchange exchange) throws IOException {
@@ -82,7 +91,8 @@ final class WebhookReceiver {
                         operation -> operation.quantity().orElseThrow().value().longValueExact())
                 .sum();
         if (points > 0) {
-            folder.append(BOOKED, event.id() + " " + event.memo() + " " + points);
+            String request = event.requestId().orElse(event.id());
+            folder.append(BOOKED, event.id() + " " + request + " " + event.memo() + " " + points);
         }
     }
 }
