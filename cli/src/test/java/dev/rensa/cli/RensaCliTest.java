@@ -46,7 +46,7 @@ class RensaCliTest {
     @BeforeEach
     void withACafeAndItsPoints() throws IOException {
         String point = "{'id':'a','issuer':'rns1pcafe','issuerWalletId':'c','issuerAccount':2,'today':'2026-12-26',"
-                + "'definition':{'symbol':'POINT','decimals':0}}";
+                + "'definition':{'symbol':'POINT','decimals':0,'utcOffsetMinutes':540}}";
         wallet = new ScriptedWallet()
                 .on("GET /status", "{'network':{'coinSymbol':'RNS'},'rules':2}")
                 .on("GET /contacts", "{'contacts':[]}")
@@ -89,6 +89,18 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldShowTheSumOfOneShopAndSayWhenItMayBeTooLow() {
+        wallet.on(
+                "GET /assets/POINT/shops?from=2026-11-01&to=2026-11-30&shop=rns1pcafe",
+                "{'definition':{'symbol':'POINT','decimals':0},'closed':true,'complete':false,"
+                        + "'shops':[{'shop':'rns1pcafe','redeemed':1200}]}");
+
+        assertThat(run("statement POINT --month 2026-11 --shop cafe").out())
+                .contains("Redeemed at cafe", "1,200 POINT", "may be too low")
+                .doesNotContain("not over");
+    }
+
+    @Test
     void shouldSayHowMuchAReclaimOfEverythingHasMoved() {
         String lots =
                 "[{'kind':'reclaim','symbol':'POINT','quantity':'300'},{'kind':'reclaim','symbol':'POINT','quantity':'80'}]";
@@ -124,6 +136,7 @@ class RensaCliTest {
         issue 5 PONT --to hanako                 | 2 | no asset 'PONT'. The network has POINT.
         statement POINT --month 2026-13          | 2 | not a month such as 2026-11
         statement --month this --proof proof.txt | 1 | Only past days can be proven
+        statement POINT --shop cafe --csv a.csv  | 2 | --shop shows one sum
         wallet create taro --coins 10            | 1 | no faucet, so nothing was done
         asset hand-over POINT --to hanako        | 1 | Nothing was done
         clock +1day                              | 2 | Name its node with --node-url

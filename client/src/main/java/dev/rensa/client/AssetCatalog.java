@@ -8,12 +8,15 @@ import dev.rensa.client.request.DefaultValidity;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.AssetReport;
 import dev.rensa.client.view.Page;
+import dev.rensa.client.view.ShopSum;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.Optional;
 
 /** The assets of the network, each named by its symbol or id. A {@link RensaWallet} defines and moves them. */
 public final class AssetCatalog {
+
+    private static final int SHOPS_PAGE = 1_000;
 
     private final WalletCalls calls;
 
@@ -65,6 +68,22 @@ public final class AssetCatalog {
     /** The statement as the bytes of a CSV file for spreadsheets. */
     public byte[] statementCsv(String asset, LocalDate first, LocalDate last) {
         return calls.http.bytes(period(asset, "statement.csv", first, last).header("Accept", "*/*"));
+    }
+
+    /** What was redeemed at each shop in a period. A statement lists only the largest shops; these pages have all. */
+    public Page<ShopSum> shops(String asset, LocalDate first, LocalDate last) {
+        return calls.page(
+                period(asset, "shops", first, last),
+                JsonObject.EMPTY.with("limit", SHOPS_PAGE),
+                "after",
+                ShopSum::listOf);
+    }
+
+    /** What was redeemed at the shop with this address in a period, however many other shops there are. */
+    public ShopSum shop(String asset, String address, LocalDate first, LocalDate last) {
+        return ShopSum.listOf(
+                        calls.http.json(period(asset, "shops", first, last).query("shop", address)))
+                .get(0);
     }
 
     private static HttpCall period(String asset, String route, LocalDate first, LocalDate last) {

@@ -13,9 +13,11 @@ import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.PaymentOrder;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.AssetReport;
+import dev.rensa.client.view.ShopSum;
 import dev.rensa.client.view.Totals;
 import dev.rensa.client.view.WalletReport;
 import java.nio.file.Path;
@@ -34,6 +36,8 @@ public final class StatementCommand {
 
     /** More rows belong into a spreadsheet. */
     private static final int MAX_ROWS = 10_000;
+
+    private static final String NOT_OVER = "The period is not over, so the figures can still change.";
 
     @Option(names = "--csv", paramLabel = "FILE", description = "also write it as a table for spreadsheets")
     @Nullable
@@ -56,6 +60,10 @@ public final class StatementCommand {
             description = "the statement of this wallet, with every change of its balance")
     @Nullable
     String walletName;
+
+    @Option(names = "--shop", paramLabel = "SHOP", description = "only what was redeemed at this shop")
+    @Nullable
+    String shop;
 
     @Option(names = "--zone", paramLabel = "ZONE", description = "with --wallet: " + BalanceCommand.ZONE)
     @Nullable
@@ -84,6 +92,9 @@ public final class StatementCommand {
             @Mixin PeriodOptions period,
             @Mixin StatementCommand options,
             @Mixin Sending sending) {
+        if (options.shop != null && (options.walletName != null || options.csv != null || options.proof != null)) {
+            throw CommandFailure.usage("--shop shows one sum. Leave --wallet, --csv and --proof out.");
+        }
         options.checkFiles(sending.session().terminal());
         if (options.walletName == null) {
             options.ofAsset(
@@ -131,29 +142,60 @@ public final class StatementCommand {
         WalletSession session = sending.session();
         Terminal terminal = session.terminal();
         PeriodOptions.Days days = period.days(asset.today());
+        if (shop != null) {
+            ofShop(asset, session.names().address(shop), days, session);
+            return;
+        }
         String receipt = proof == null ? "" : certify(asset, days, sending);
         AssetReport report = session.rensa().assets().statement(asset.symbol(), days.first(), days.last());
         terminal.say(asset.symbol() + " from " + days + " (" + Display.zone(asset.offset()) + ")");
         terminal.say(figures(report.opening(), report.closing()));
         if (report.redeemed().value().signum() > 0) {
-            TextTable shops = new TextTable(1);
-            report.shops()
-                    .forEach((shop, redeemed) ->
-                            shops.row(session.names().nameOf(shop), Display.number(redeemed.value())));
-            if (report.unlisted().value().signum() > 0) {
-                shops.row("other shops", Display.number(report.unlisted().value()));
-            }
-            terminal.say("Redeemed at");
-            terminal.say(shops);
+            showShops(report, session);
         }
         if (!report.isClosed()) {
-            terminal.say("The period is not over, so the figures can still change.");
+            terminal.say(NOT_OVER);
         }
         writeCsv(() -> session.rensa().assets().statementCsv(asset.symbol(), days.first(), days.last()), terminal);
         if (proof != null) {
             ReceiptCommands.save(receipt, proof, "proof", session);
         }
         terminal.result(report.json());
+    }
+
+    private static void showShops(AssetReport report, WalletSession session) {
+        TextTable shops = new TextTable(1);
+        report.shops()
+                .forEach((address, redeemed) ->
+                        shops.row(session.names().nameOf(address), Display.number(redeemed.value())));
+        boolean isCut = report.unlisted().value().signum() > 0;
+        if (isCut) {
+            shops.row("other shops", Display.number(report.unlisted().value()));
+        }
+        session.terminal().say("Redeemed at");
+        session.terminal().say(shops);
+        if (isCut) {
+            session.terminal().say("The list lacks some redemptions. Ask for the sum of one shop with --shop.");
+        }
+    }
+
+    private static void ofShop(Asset asset, String address, PeriodOptions.Days days, WalletSession session) {
+        Terminal terminal = session.terminal();
+        ShopSum sum = session.rensa().assets().shop(asset.symbol(), address, days.first(), days.last());
+        terminal.say(
+                "Redeemed at " + session.names().nameOf(address) + " from " + days + " (" + Display.zone(asset.offset())
+                        + "): " + Display.number(sum.redeemed().value()) + " " + asset.symbol());
+        if (!sum.isComplete()) {
+            terminal.say("The node lacks earlier redemptions of this period, so the sum may be too low.");
+        }
+        if (!sum.isClosed()) {
+            terminal.say(NOT_OVER);
+        }
+        terminal.result(JsonObject.EMPTY
+                .with("shop", sum.shop())
+                .with("quantity", sum.redeemed().value().toPlainString())
+                .with("closed", sum.isClosed())
+                .with("complete", sum.isComplete()));
     }
 
     static TextTable figures(Totals opening, Totals closing) {
@@ -226,7 +268,7 @@ public final class StatementCommand {
                 + Display.zone(place) + ")");
         terminal.say(table(report, rows, place, session.names()));
         if (!report.isSettled()) {
-            terminal.say("The period is not over, so the figures can still change.");
+            terminal.say(NOT_OVER);
         }
         writeCsv(() -> wallet.statementCsv(what), terminal);
         terminal.result(report.json()

@@ -3,8 +3,11 @@ package dev.rensa.explorer.api;
 import dev.rensa.explorer.api.query.AccountReader;
 import dev.rensa.explorer.api.query.AssetReader;
 import dev.rensa.explorer.api.view.AssetInfo;
+import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.api.asset.AssetDaysView;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.service.books.CsvTable;
 import dev.rensa.service.books.StatementCsv;
@@ -101,6 +104,19 @@ public class IssuedAssetsResource {
             @PathParam("asset") @SymbolOrId String asset,
             @QueryParam("after") @Schema(pattern = "^[0-9]{1,18}$") @Nullable String after) {
         return assets.history(asset, after, AccountReader.PAGE);
+    }
+
+    /** A page of the redemptions per shop in a period, or those of one shop; by default of this month. */
+    @GET
+    @Path("asset/{asset}/shops")
+    public ShopsPage listAssetShops(
+            @PathParam("asset") @SymbolOrId String asset,
+            @QueryParam("from") @AssetDay @Nullable String from,
+            @QueryParam("to") @AssetDay @Nullable String to,
+            @QueryParam("shop") @NodeParameters.OneShop @Nullable String shop,
+            @QueryParam("after") @NodeParameters.AfterShop @Nullable String after,
+            @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(AssetApi.MAX_SHOPS) int limit) {
+        return assets.shops(asset, from, to, shop, after, limit);
     }
 
     /** The statement of a period with the redemptions per shop; by default of this month. */

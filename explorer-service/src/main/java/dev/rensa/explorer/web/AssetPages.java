@@ -2,6 +2,7 @@ package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.query.AssetReader;
 import dev.rensa.explorer.api.view.AssetInfo;
+import dev.rensa.protocol.api.asset.StatementView;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -49,17 +50,22 @@ public class AssetPages {
             @QueryParam("month") @Nullable String month,
             @QueryParam("from") @Nullable String from,
             @QueryParam("to") @Nullable String to,
+            @QueryParam("shop") @Nullable String shop,
             @QueryParam("after") @Nullable String after) {
         return desk.page(request, "assets", reader -> {
             AssetInfo asset = assets.asset(name);
             boolean indexed = asset.holders() != null;
             String chartStart =
                     LocalDate.parse(asset.today()).minusYears(CHART_YEARS).toString();
+            StatementView statement =
+                    assets.statement(asset.id(), month, PageQueryFilter.filled(from), PageQueryFilter.filled(to));
+            String only = PageQueryFilter.filled(shop);
             return Pages.asset(
                     asset,
                     AssetSheet.of(assets.days(asset.id(), chartStart, null)),
                     indexed ? assets.holders(asset.id(), HOLDERS).largest() : List.of(),
-                    assets.statement(asset.id(), month, PageQueryFilter.filled(from), PageQueryFilter.filled(to)),
+                    statement,
+                    only == null ? null : assets.shops(asset.id(), statement.from(), statement.to(), only, null, 1),
                     indexed
                             ? assets.history(asset.id(), after, TRANSACTIONS)
                             : new AssetInfo.AssetHistoryInfo(List.of(), null),

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class PageQueryFilter {
 
     /** Browsers also send the empty fields of a form. */
-    private static final Set<String> FORM_FIELDS = Set.of("asset", "memo", "counterparty", "from", "to", "zone");
+    private static final Set<String> FORM_FIELDS =
+            Set.of("asset", "memo", "counterparty", "from", "to", "zone", "shop");
 
     private final PageRenderer desk;
     private final Routes routes;

@@ -23,6 +23,7 @@ import dev.rensa.explorer.lab.StoryView;
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -93,6 +94,7 @@ final class Pages {
             AssetSheet sheet,
             List<AssetInfo.HolderInfo> holders,
             StatementView statement,
+            @Nullable ShopsPage asked,
             AssetInfo.AssetHistoryInfo history,
             boolean paged,
             Ages age);

@@ -174,6 +174,18 @@ class QuorumPagesTest {
     }
 
     @Test
+    void shouldShowTheSumOfOneShop() {
+        String shop = "shop=" + address(TestNetwork.CAROL);
+
+        assertThat(words("/asset/POINT?month=2026-01&" + shop, "en")).contains("may be too low 77.7");
+        get("/asset/POINT?from=2026-01-01&to=2026-01-31&shop=").then().statusCode(200);
+        get("/api/asset/POINT/shops?from=2026-01-01&to=2026-01-31&" + shop)
+                .then()
+                .body("shops.redeemed", contains(777));
+        get("/api/asset/POINT/shops?shop=nobody").then().statusCode(400);
+    }
+
+    @Test
     void shouldShowAnAssetAndFindIt() {
         assertThat(words("/asset/point?month=2026-01", "en"))
                 .contains(

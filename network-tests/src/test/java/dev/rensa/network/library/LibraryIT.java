@@ -36,6 +36,7 @@ import dev.rensa.client.view.PaymentApproval;
 import dev.rensa.client.view.PaymentState;
 import dev.rensa.client.view.PayoutSummary;
 import dev.rensa.client.view.Received;
+import dev.rensa.client.view.ShopSum;
 import dev.rensa.client.view.WalletReport;
 import dev.rensa.client.view.WebhookEndpoint;
 import dev.rensa.junit.RensaNetwork;
@@ -223,6 +224,10 @@ class LibraryIT {
         AssetReport statement = rensa.assets().statement(bonus, first, first.plusDays(3));
         assertThat(statement.expired()).isEqualTo(Quantity.of(180, bonus));
         assertThat(statement.shops()).containsExactly(entry(cafe.address(), Quantity.of(120, bonus)));
+        ShopSum sum = new ShopSum(cafe.address(), Quantity.of(120, bonus), true, true);
+        assertThat(rensa.assets().shops(bonus, first, first.plusDays(3)).all()).containsExactly(sum);
+        assertThat(rensa.assets().shop(bonus, cafe.address(), first, first.plusDays(3)))
+                .isEqualTo(sum);
         assertThat(verifier.verify(proof).statements())
                 .extracting(ProvenPayment.Period::first, ProvenPayment.Period::closing)
                 .containsExactly(tuple(first, statement.closing()));

@@ -7,6 +7,7 @@ import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.proof.LotProofView;
 import dev.rensa.protocol.api.route.AssetApi;
@@ -53,6 +54,22 @@ public class AssetResource implements AssetApi {
     @Override
     public Response assetStatementCsv(String asset, @Nullable String from, @Nullable String to) {
         return StatementCsv.response(read(views -> views.statement(asset, from, to)));
+    }
+
+    @Override
+    public ShopsPage assetShops(
+            String asset,
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable String shop,
+            @Nullable String after,
+            int limit) {
+        AssetAnswers.ShopChoice choice = new AssetAnswers.ShopChoice(account(shop), account(after), limit);
+        return read(views -> views.shops(asset, from, to, choice, chain.genesis()));
+    }
+
+    private @Nullable PublicKey account(@Nullable String address) {
+        return address == null ? null : RequestChecks.account(address, addressPrefix);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rensa.node.chain.asset.AssetIndex;
 import dev.rensa.node.chain.asset.Redemptions;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.state.StoredEntries;
+import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.asset.AssetId;
@@ -16,6 +17,8 @@ import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.state.StateReader;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The head, its state and the indexes of its assets, all from one moment. Valid during {@link ChainView#atHead}. */
@@ -55,8 +58,26 @@ public final class HeadState implements StateReader {
         return AssetIndex.holdings(storage, holder, asset, after, limit);
     }
 
+    /** The time of the block whose state this node imported; empty if it began with block 0. */
+    public OptionalLong snapshotMillis() {
+        HeaderRecord base = AuditBase.record(storage);
+        return base == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(base.header().timestampMillis());
+    }
+
     /** See {@link Redemptions#byShop}. */
     public Map<PublicKey, Long> redemptions(AssetId asset, Day from, Day to) {
         return Redemptions.byShop(storage, asset, from, to);
+    }
+
+    /** See {@link Redemptions#at}. */
+    public long redeemedAt(AssetId asset, Day from, Day to, PublicKey shop) {
+        return Redemptions.at(storage, asset, from, to, shop);
+    }
+
+    /** See {@link Redemptions#page}. */
+    public SequencedMap<PublicKey, Long> shops(AssetId asset, Day from, Day to, @Nullable PublicKey after, int limit) {
+        return Redemptions.page(storage, asset, from, to, after, limit);
     }
 }

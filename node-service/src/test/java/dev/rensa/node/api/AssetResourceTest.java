@@ -23,6 +23,7 @@ import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.LotsView.LotView;
 import dev.rensa.protocol.api.asset.LotsView.StandingView;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.asset.StatementView.ShopView;
 import dev.rensa.protocol.api.asset.TotalsView;
@@ -31,6 +32,7 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
@@ -43,11 +45,15 @@ import dev.rensa.service.http.ProblemException;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The answers about the assets of {@link CafeChain#story}. */
@@ -124,8 +130,101 @@ class AssetResourceTest {
                         api.assetStatement("POINT", new Day(begin).toString(), new Day(end).toString());
 
                 assertThat(List.of(statement.redeemed(), statement.unlisted())).containsExactly(expected, 0L);
+                assertThat(api.assetShops("POINT", statement.from(), statement.to(), address(KIOSK), null, 1)
+                                .shops())
+                        .containsExactly(new ShopView(address(KIOSK), expected));
             }
         }
+    }
+
+    @Test
+    void shouldPageShopsWhoseRedemptionsLieInSeveralRunsOfDays() {
+        Random random = new Random(Seed.print("AssetResourceTest"));
+        cafe.send(ISSUER, CafeChain.issue(POINT, HANAKO, Day.NEVER, 1L << 50));
+        List<PublicKey> shops = IntStream.range(100, 112)
+                .mapToObj(AssetResourceTest::madeUpShop)
+                .toList();
+        TreeMap<PublicKey, Long> sums = new TreeMap<>();
+        for (int number = day("2026-03-01").number(), bit = 0; bit < 40; bit++, number += random.nextInt(9)) {
+            PublicKey shop = shops.get(random.nextInt(shops.size()));
+            cafe.at(POINT.startMillis(new Day(number)) + bit * 1_000L)
+                    .send(HANAKO, CafeChain.redeem(shop, Day.NEVER, 1L << bit));
+            sums.merge(shop, 1L << bit, Long::sum);
+        }
+        List<ShopView> expected = new ArrayList<>();
+        sums.forEach((shop, sum) -> expected.add(new ShopView(address(shop), sum)));
+
+        for (int limit = 1; limit <= expected.size(); limit++) {
+            List<ShopView> listed = new ArrayList<>();
+            String after = null;
+            do {
+                ShopsPage page = api.assetShops("POINT", "2026-03-01", "9999-12-31", null, after, limit);
+                assertThat(page.shops())
+                        .hasSize(Math.min(limit, expected.size() - listed.size()))
+                        .isNotEmpty();
+                listed.addAll(page.shops());
+                after = page.next();
+            } while (after != null);
+
+            assertThat(listed).as("pages of %d", limit).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldFindARealShopAmongAHundredThousandMadeUpOnes() {
+        cafe.send(ISSUER, CafeChain.issue(POINT, HANAKO, Day.NEVER, 100_000));
+        for (int block = 0; block < 1_000; block++) {
+            cafe.send(
+                    HANAKO,
+                    IntStream.range(100 * block, 100 * block + 100)
+                            .mapToObj(AssetResourceTest::madeUpShop)
+                            .map(shop -> CafeChain.redeem(shop, Day.NEVER, 1))
+                            .toArray(AssetOperation[]::new));
+        }
+
+        ShopsPage one = api.assetShops("POINT", null, null, address(SHOP), null, 1);
+        List<ShopView> listed = new ArrayList<>();
+        String after = null;
+        do {
+            ShopsPage page = api.assetShops("POINT", null, null, null, after, 1_000);
+            listed.addAll(page.shops());
+            after = page.next();
+        } while (after != null);
+
+        assertThat(api.assetStatement("POINT", null, null).shops()).isEmpty();
+        assertThat(one.shops()).containsExactly(new ShopView(address(SHOP), 5));
+        assertThat(one.complete()).isTrue();
+        assertThat(listed).hasSize(100_002).contains(one.shops().getFirst());
+    }
+
+    private static PublicKey madeUpShop(int number) {
+        return PublicKey.of(Sha256.hash(Integer.toString(number).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void shouldSayWhichSumsANodeLacksAfterASnapshot() {
+        CafeChain joined = new CafeChain(new InMemoryStorage())
+                .takeHeaders(cafe.growTo(13))
+                .download(cafe.chain().committedStates().getFirst().state());
+        assertThat(joined.chain().installer().install()).isTrue();
+        joined.follow(cafe);
+        AssetResource late = new AssetResource(joined.chain(), () -> new BlockContext(RulesVersion.ASSETS, 0, "RNS"));
+        Set<Boolean> seen = new HashSet<>();
+
+        for (DayFigures day : api.assetDays("POINT", null, null).days()) {
+            for (String to : List.of(day.day(), "2026-12-31")) {
+                ShopsPage page = late.assetShops("POINT", day.day(), to, null, null, 10);
+                ShopsPage whole = api.assetShops("POINT", day.day(), to, null, null, 10);
+
+                assertThat(page.complete())
+                        .as("%s to %s", day.day(), to)
+                        .isEqualTo(page.shops().equals(whole.shops()));
+                seen.add(page.complete());
+            }
+        }
+
+        assertThat(seen).hasSize(2);
     }
 
     @Test

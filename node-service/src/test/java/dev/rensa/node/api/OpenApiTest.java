@@ -50,10 +50,12 @@ class OpenApiTest {
                 .forEach((name, operation) -> operation.path("parameters").forEach(parameter -> {
                     if (parameter.path("name").asText().equals("limit")) {
                         String path = name.substring("get ".length());
-                        String url = path.replace("{address}", TestNetwork.address(0));
+                        String url = path.replace("{address}", TestNetwork.address(0))
+                                .replace("{asset}", "POINT");
                         long most = parameter.path("schema").path("maximum").longValue();
 
-                        get(url + "?limit=" + most).statusCode(200);
+                        // This network has no assets.
+                        get(url + "?limit=" + most).statusCode(path.contains("{asset}") ? 404 : 200);
                         get(url + "?limit=" + (most + 1)).statusCode(400);
                         pages.add(path);
                     }
@@ -67,6 +69,7 @@ class OpenApiTest {
                         "/mempool",
                         "/peers",
                         "/assets",
+                        "/assets/{asset}/shops",
                         "/accounts/{address}/lots");
     }
 

@@ -34,6 +34,20 @@ public final class NodeParameters {
 
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(
+            description = "The address of the only shop to list; `after` is then ignored",
+            pattern = TextFormats.ADDRESS,
+            examples = TextFormats.EXAMPLE_ADDRESS)
+    public @interface OneShop {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description = "`next` of the page before",
+            pattern = TextFormats.ADDRESS,
+            examples = TextFormats.EXAMPLE_ADDRESS)
+    public @interface AfterShop {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
             description = "An asset's symbol or id",
             pattern = "^([A-Z][A-Z0-9]{0,11}|[0-9a-fA-F]{64})$",
             examples = "POINT")

@@ -112,12 +112,28 @@ public final class NodeCalls {
         try {
             return command(call);
         } catch (NodeRefusalException e) {
-            Problem problem = e.problem();
-            if (problem.status() == BAD_REQUEST || problem.code().equals(RejectionReason.UNKNOWN_ASSET.code())) {
-                throw e;
-            }
-            throw new NodeUnavailableException("the node at " + url + " cannot answer: " + problem.detail(), e);
+            throw ofParameters(e);
         }
+    }
+
+    /** As {@link #query}, for a path that older nodes lack. The result is empty then, because the node has not failed. */
+    <T> Optional<T> queryIfServed(Supplier<@Nullable T> call) throws NodeRefusalException {
+        try {
+            return Optional.of(command(call));
+        } catch (NodeRefusalException e) {
+            if (e.problem().code().equals(RejectionReason.NOT_FOUND.code())) {
+                return Optional.empty();
+            }
+            throw ofParameters(e);
+        }
+    }
+
+    private NodeRefusalException ofParameters(NodeRefusalException refusal) {
+        Problem problem = refusal.problem();
+        if (problem.status() == BAD_REQUEST || problem.code().equals(RejectionReason.UNKNOWN_ASSET.code())) {
+            return refusal;
+        }
+        throw new NodeUnavailableException("the node at " + url + " cannot answer: " + problem.detail(), refusal);
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,16 @@ public interface RemoteAssets {
 
     /** The statement of a period; by default of this month until today. */
     StatementView assetStatement(String asset, @Nullable String from, @Nullable String to) throws NodeRefusalException;
+
+    /** A page of the sums per shop in the period of a statement, or only the sum of {@code shop}. */
+    ShopsPage assetShops(
+            String asset,
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable String shop,
+            @Nullable String after,
+            int limit)
+            throws NodeRefusalException;
 
     /** A page of an account's lots and standings, of one asset or of all. */
     LotsView lots(String address, @Nullable String asset, @Nullable String after, int limit)

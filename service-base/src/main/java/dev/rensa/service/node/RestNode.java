@@ -10,6 +10,7 @@ import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -85,6 +86,22 @@ public class RestNode implements RemoteNode, RemoteAssets {
             throws NodeRefusalException {
         String name = requireName(asset);
         return calls.query(() -> api.assetStatement(name, from, to));
+    }
+
+    @Override
+    public ShopsPage assetShops(
+            String asset,
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable String shop,
+            @Nullable String after,
+            int limit)
+            throws NodeRefusalException {
+        String name = requireName(asset);
+        Optional<ShopsPage> page = calls.queryIfServed(() -> api.assetShops(name, from, to, shop, after, limit));
+        return page.isPresent()
+                ? page.get()
+                : new StatementShops(assetStatement(name, from, to), status().addressPrefix()).page(shop, after, limit);
     }
 
     @Override

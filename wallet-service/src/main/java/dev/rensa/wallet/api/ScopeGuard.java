@@ -37,6 +37,7 @@ class ScopeGuard {
             "GET /approvals",
             "GET /assets",
             "GET /assets/{asset}",
+            "GET /assets/{asset}/shops",
             "GET /assets/{asset}/statement",
             "GET /assets/{asset}/statement.csv",
             "GET /contacts",

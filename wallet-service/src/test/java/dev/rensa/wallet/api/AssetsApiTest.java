@@ -222,6 +222,9 @@ class AssetsApiTest {
                 .isEqualTo(chain.network().toHex());
         assertThat(get("/assets/" + points + "/statement").getInt("closing.outstanding"))
                 .isEqualTo(380);
+        assertThat(get("/assets/" + points + "/shops").getList("shops.redeemed"))
+                .isEqualTo(get("/assets/" + points + "/statement").getList("shops.redeemed"))
+                .hasSize(1);
         assertThat(given().get("/assets/" + points + "/statement.csv").asString())
                 .contains("380", "shop,quantity,shop_name\r\n", ",120,\"cafe\"\r\n");
     }

@@ -168,6 +168,7 @@ final class GoodRequests {
         good("GET /assets", Map.of(), null);
         good("GET /assets/{asset}", asset, null);
         good("PUT /assets/{asset}/validity", asset, "{\"months\":6}");
+        good("GET /assets/{asset}/shops", asset, null);
         good("GET /assets/{asset}/statement", asset, null);
         good("GET /assets/{asset}/statement.csv", asset, null);
         good("GET /genesis", Map.of(), null);

@@ -15,6 +15,7 @@ import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -89,6 +90,20 @@ public class AssetReader {
         YearMonth whole = YearMonth.parse(month);
         return statement(
                 name, null, whole.atDay(1).toString(), whole.atEndOfMonth().toString());
+    }
+
+    /** A page of the sums per shop in a period of days, or only the sum of {@code shop}. */
+    public ShopsPage shops(
+            String name,
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable String shop,
+            @Nullable String after,
+            int limit) {
+        String checked = checked(name);
+        String only = shop == null ? null : chain.requireAddress(shop);
+        String last = after == null ? null : chain.requireAddress(after);
+        return nodes.ask(node -> node.assetShops(checked, from, to, only, last, limit));
     }
 
     public AssetInfo.HoldersInfo holders(String name, int limit) {

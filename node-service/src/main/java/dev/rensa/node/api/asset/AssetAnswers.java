@@ -10,6 +10,7 @@ import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.DefinitionView;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.asset.TotalsView;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -19,6 +20,7 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.AssetCalendar;
+import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.CalendarKey;
 import dev.rensa.protocol.state.CalendarSum;
@@ -35,6 +37,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the answers about assets from one state and one ledger time. */
@@ -136,14 +139,13 @@ public final class AssetAnswers {
         AssetTotals closing = range.to().isBefore(today) ? AssetCalendar.atEndOf(range.to(), asset.id(), state) : now;
         long redeemed = closing.redeemed() - opening.redeemed();
         List<StatementView.ShopView> shops =
-                shops(asset.id(), range.from(), range.to().isBefore(today) ? range.to() : today);
+                largestShops(asset.id(), range.from(), range.to().isBefore(today) ? range.to() : today);
         return new StatementView(
                 asset.id().toHex(),
                 DefinitionView.of(asset.definition(), addressPrefix),
                 range.from().toString(),
                 range.to().toString(),
-                range.to()
-                        .isBefore(asset.definition().dayAt(state.head().header().timestampMillis())),
+                isClosed(asset, range),
                 TotalsView.of(opening),
                 TotalsView.of(closing),
                 closing.issued() - opening.issued(),
@@ -158,7 +160,7 @@ public final class AssetAnswers {
                 timeMillis);
     }
 
-    private List<StatementView.ShopView> shops(AssetId asset, Day from, Day to) {
+    private List<StatementView.ShopView> largestShops(AssetId asset, Day from, Day to) {
         return state.redemptions(asset, from, to).entrySet().stream()
                 .sorted(Map.Entry.<PublicKey, Long>comparingByValue()
                         .reversed()
@@ -166,6 +168,68 @@ public final class AssetAnswers {
                 .limit(MAX_SHOPS)
                 .map(shop -> new StatementView.ShopView(address(shop.getKey()), shop.getValue()))
                 .toList();
+    }
+
+    /**
+     * What a request asks of the sums per shop.
+     *
+     * @param only the one shop; then the other two are unused
+     */
+    public record ShopChoice(
+            @Nullable PublicKey only, @Nullable PublicKey after, int limit) {}
+
+    /** A page of the sums per shop. */
+    public ShopsPage shops(
+            String name, @Nullable String from, @Nullable String to, ShopChoice choice, Genesis genesis) {
+        AssetState asset = require(name);
+        Day today = today(asset);
+        DayRange range = DayRange.ofStatement(from, to, today);
+        Day last = range.to().isBefore(today) ? range.to() : today;
+        PublicKey only = choice.only();
+        Map<PublicKey, Long> found = only == null
+                ? state.shops(asset.id(), range.from(), last, choice.after(), choice.limit() + 1)
+                : Map.of(only, state.redeemedAt(asset.id(), range.from(), last, only));
+        List<StatementView.ShopView> shops = found.entrySet().stream()
+                .limit(choice.limit())
+                .map(shop -> new StatementView.ShopView(address(shop.getKey()), shop.getValue()))
+                .toList();
+        return new ShopsPage(
+                asset.id().toHex(),
+                DefinitionView.of(asset.definition(), addressPrefix),
+                range.from().toString(),
+                range.to().toString(),
+                isClosed(asset, range),
+                hasAll(asset, range.from(), last, genesis),
+                shops,
+                found.size() > shops.size() ? shops.getLast().shop() : null,
+                height);
+    }
+
+    /**
+     * Neither a snapshot nor an asset that the genesis has copied says where earlier redemptions took place. So the sums
+     * per shop are compared with the totals, but only for the days up to that beginning.
+     */
+    private boolean hasAll(AssetState asset, Day from, Day to, Genesis genesis) {
+        OptionalLong snapshotMillis = state.snapshotMillis();
+        if (snapshotMillis.isEmpty() && genesis.assetEntries().isEmpty()) {
+            return true;
+        }
+        Day lacked = asset.definition().dayAt(snapshotMillis.orElse(genesis.timestampMillis()));
+        if (lacked.isBefore(from) || to.isBefore(from)) {
+            return true;
+        }
+        Day last = to.isBefore(lacked) ? to : lacked;
+        long total = AssetCalendar.atEndOf(last, asset.id(), state).redeemed()
+                - AssetCalendar.atStartOf(from, asset.id(), state).redeemed();
+        return total
+                == state.redemptions(asset.id(), from, last).values().stream()
+                        .mapToLong(it -> it)
+                        .sum();
+    }
+
+    private boolean isClosed(AssetState asset, DayRange range) {
+        return range.to()
+                .isBefore(asset.definition().dayAt(state.head().header().timestampMillis()));
     }
 
     /**

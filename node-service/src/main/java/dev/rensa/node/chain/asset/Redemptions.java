@@ -15,10 +15,14 @@ import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What was redeemed at each shop: asset ‖ level ‖ index ‖ shop → amount. Like an asset's calendar it has sums over 1, 32
@@ -34,6 +38,7 @@ public final class Redemptions {
     private static final int MAX_SHOPS = 100_000;
 
     private static final int PREFIX_BYTES = 1 + AssetId.LENGTH + 1 + Integer.BYTES;
+    private static final int KEY_BYTES = PREFIX_BYTES + PublicKey.LENGTH;
 
     private Redemptions() {}
 
@@ -103,13 +108,7 @@ public final class Redemptions {
     public static Map<PublicKey, Long> byShop(StorageReader storage, AssetId asset, Day from, Day to) {
         Map<PublicKey, Long> shops = new HashMap<>();
         int[] rows = {0};
-        for (int day = from.number(); day <= to.number(); ) {
-            int level = CalendarKey.LEVELS - 1;
-            while (day % daysOf(level) != 0 || day + daysOf(level) - 1 > to.number()) {
-                level--;
-            }
-            byte[] first =
-                    prefix(CalendarKey.covering(asset, level, new Day(day))).toBytes();
+        for (byte[] first : prefixes(asset, from, to)) {
             storage.scanWhile(AssetIndex.COLUMN, first, AssetIndex.endOf(first), (key, value) -> {
                 shops.merge(PublicKey.of(key, PREFIX_BYTES), Records.decode(value, ByteReader::readU63), Long::sum);
                 return ++rows[0] <= MAX_ROWS && shops.size() <= MAX_SHOPS;
@@ -117,9 +116,56 @@ public final class Redemptions {
             if (rows[0] > MAX_ROWS || shops.size() > MAX_SHOPS) {
                 return Map.of();
             }
-            day += daysOf(level);
         }
         return shops;
+    }
+
+    /** The amount of one shop in a period. */
+    public static long at(StorageReader storage, AssetId asset, Day from, Day to, PublicKey shop) {
+        long sum = 0;
+        for (byte[] prefix : prefixes(asset, from, to)) {
+            byte[] stored = storage.get(AssetIndex.COLUMN, keyOf(prefix, shop));
+            sum += stored == null ? 0 : Records.decode(stored, ByteReader::readU63);
+        }
+        return sum;
+    }
+
+    /**
+     * The amounts of the first shops after a key, in the order of their keys. It reads about {@code limit} rows of each
+     * run of days, because a shop among the first of the period is also among the first of each run that has it.
+     */
+    public static SequencedMap<PublicKey, Long> page(
+            StorageReader storage, AssetId asset, Day from, Day to, @Nullable PublicKey after, int limit) {
+        TreeMap<PublicKey, Long> shops = new TreeMap<>();
+        for (byte[] prefix : prefixes(asset, from, to)) {
+            // With one more byte, the key is the first that follows the row of that shop.
+            byte[] first = after == null ? prefix : Arrays.copyOf(keyOf(prefix, after), KEY_BYTES + 1);
+            storage.scanWhile(AssetIndex.COLUMN, first, AssetIndex.endOf(prefix), (key, value) -> {
+                PublicKey shop = PublicKey.of(key, PREFIX_BYTES);
+                shops.merge(shop, Records.decode(value, ByteReader::readU63), Long::sum);
+                return shops.size() <= limit || !shops.pollLastEntry().getKey().equals(shop);
+            });
+        }
+        return shops;
+    }
+
+    /** The prefixes of the fewest runs of days that make up a period. */
+    private static List<byte[]> prefixes(AssetId asset, Day from, Day to) {
+        List<byte[]> prefixes = new ArrayList<>();
+        for (int day = from.number(); day <= to.number(); ) {
+            int level = CalendarKey.LEVELS - 1;
+            while (day % daysOf(level) != 0 || day + daysOf(level) - 1 > to.number()) {
+                level--;
+            }
+            prefixes.add(
+                    prefix(CalendarKey.covering(asset, level, new Day(day))).toBytes());
+            day += daysOf(level);
+        }
+        return prefixes;
+    }
+
+    private static byte[] keyOf(byte[] prefix, PublicKey shop) {
+        return new ByteWriter(KEY_BYTES).writeBytes(prefix).writeFixed(shop).toBytes();
     }
 
     private static int daysOf(int level) {
@@ -127,7 +173,7 @@ public final class Redemptions {
     }
 
     private static ByteWriter prefix(CalendarKey days) {
-        ByteWriter writer = new ByteWriter(PREFIX_BYTES + PublicKey.LENGTH).writeU8(AssetIndex.REDEMPTIONS);
+        ByteWriter writer = new ByteWriter(KEY_BYTES).writeU8(AssetIndex.REDEMPTIONS);
         days.writeName(writer);
         return writer;
     }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param issued during the period, like {@code redeemed} and {@code expired}
  * @param shops the redemptions of the period per shop, the largest first
  * @param unlisted the part of {@code redeemed} that {@code shops} lacks, because the list is limited or the node started
- *     from a snapshot
+ *     from a snapshot. A {@link ShopsPage} has the shops beyond the limit
  * @param height of the block that this was read at
  * @param timeMillis the ledger time that this was read at
  */

@@ -1,14 +1,17 @@
 package dev.rensa.protocol.api.route;
 
 import dev.rensa.protocol.api.NodeParameters.AccountAddress;
+import dev.rensa.protocol.api.NodeParameters.AfterShop;
 import dev.rensa.protocol.api.NodeParameters.AssetName;
 import dev.rensa.protocol.api.NodeParameters.FromDay;
+import dev.rensa.protocol.api.NodeParameters.OneShop;
 import dev.rensa.protocol.api.NodeParameters.PageSize;
 import dev.rensa.protocol.api.NodeParameters.ToDay;
 import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.proof.LotProofView;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -43,6 +46,9 @@ public interface AssetApi {
 
     /** The largest page of an account's lots and standings together. */
     int MAX_LOTS = 1_000;
+
+    /** The largest page of sums per shop. */
+    int MAX_SHOPS = 1_000;
 
     @GET
     @Path("assets")
@@ -95,6 +101,20 @@ public interface AssetApi {
             @PathParam("asset") @AssetName String asset,
             @QueryParam("from") @FromDay @Nullable String from,
             @QueryParam("to") @ToDay @Nullable String to);
+
+    /** The period is that of a statement. */
+    @GET
+    @Path("assets/{asset}/shops")
+    @Operation(summary = "A page of the redemptions per shop in a period, or those of one shop")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    ShopsPage assetShops(
+            @PathParam("asset") @AssetName String asset,
+            @QueryParam("from") @FromDay @Nullable String from,
+            @QueryParam("to") @ToDay @Nullable String to,
+            @QueryParam("shop") @OneShop @Nullable String shop,
+            @QueryParam("after") @AfterShop @Nullable String after,
+            @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(MAX_SHOPS) @PageSize int limit);
 
     /** The standing for an asset comes on the page of its first lot, or on an earlier one. */
     @GET

@@ -4,6 +4,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
+import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -168,6 +169,26 @@ public class AssetResource {
             @QueryParam("to") @NodeParameters.ToDay @Nullable String to) {
         StatementView statement = getAssetStatement(asset, from, to);
         return StatementCsv.response(statement, shops.of(statement));
+    }
+
+    @GET
+    @Compressed
+    @Path("{asset}/shops")
+    @RolesAllowed("reader")
+    @Operation(summary = "Lists an asset's redemptions per shop in a period, or those of one shop")
+    @APIResponse(responseCode = "200", description = "A page of the sums")
+    @APIResponse(responseCode = "404", description = "unknown-asset")
+    @APIResponse(responseCode = "409", description = "no-assets or node-too-old")
+    public ShopsPage listAssetShops(
+            @PathParam("asset") @NodeParameters.AssetName String asset,
+            @QueryParam("from") @NodeParameters.FromDay @Nullable String from,
+            @QueryParam("to") @NodeParameters.ToDay @Nullable String to,
+            @QueryParam("shop") @NodeParameters.OneShop @Nullable String shop,
+            @QueryParam("after") @NodeParameters.AfterShop @Nullable String after,
+            @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(AssetApi.MAX_SHOPS) @NodeParameters.PageSize
+                    int limit) {
+        lookup.requireAssets();
+        return assets.ask(node -> node.assetShops(asset, from, to, shop, after, limit));
     }
 
     private AssetViews.WalletAssetView view(AssetView asset) {

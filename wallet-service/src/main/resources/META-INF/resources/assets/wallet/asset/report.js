@@ -32,6 +32,7 @@ export async function reportView(symbol) {
     showStatement(parts, statement);
   };
   submits(parts.form, parts.error, load);
+  submits(parts.shopForm, parts.shopError, () => showShop(parts, statement));
   clicks(parts.csv, parts.error, () => saveAnswer(`${path}/statement.csv${period()}`));
   const keys = new Map();
   clicks(parts.certify, parts.proofError, () => {
@@ -65,10 +66,25 @@ function showStatement(parts, statement) {
   });
   parts.shops.hidden = shops.length === 0;
   parts.noShops.hidden = shops.length > 0;
+  parts.shopForm.hidden = amount(statement.unlisted) === 0n;
+  setText(parts.shopSum, "");
   parts.proof.hidden = !closed;
   parts.notOver.hidden = closed;
   parts.command.hidden = true;
   parts.result.hidden = false;
+}
+
+/** A statement lists only the largest shops, so holders who make shops up can push a real one out of it. */
+async function showShop(parts, { asset, definition, from, to }) {
+  setText(parts.shopSum, "");
+  const shop = parts.shop.value.trim();
+  if (!shop) {
+    parts.shop.focus();
+    return;
+  }
+  const { shops: [found], complete } = await getNamed(`${pathOf(asset)}/shops${query({ from, to, shop })}`);
+  const sum = sentence(unitsToExact(found.redeemed, definition.decimals), definition.symbol);
+  setText(parts.shopSum, `${say("shopSum", partyOf(found.shop), sum)} ${complete ? "" : say("shopSumIncomplete")}`);
 }
 
 /**
