@@ -97,7 +97,7 @@ class BooksApiTest {
                     .body("transfers.walletId", contains(id));
             when().get(list + "?to=2020-01").then().body("transfers.size()", equalTo(0));
             when().get(list + "?time=block&to=2020-01").then().body("transfers.size()", equalTo(0));
-            when().get(list + "?state=lost").then().statusCode(400);
+            when().get(list + "?state=nonsense").then().statusCode(400);
         }
         long mined = when().get(wallet + "/transfers").jsonPath().getLong("transfers[0].height");
         when().get(wallet + "/transfers?time=block&from=2020-01")
