@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
@@ -89,12 +90,15 @@ class OnlineMigrationTest {
     @Test
     void shouldLetOthersWriteDuringAnIndexBuildAndLeaveAnInterruptedOneToTheNextReplica() throws Exception {
         write("V2__index.sql", "ALTER TABLE transfer ADD COLUMN a TEXT;\nCREATE INDEX transfer_by_a ON transfer (a);");
-        CompletableFuture<Void> second;
+        FutureTask<Void> second = new FutureTask<>(this::migrate, null);
         try (Connection backup = snapshot("SELECT 1 FROM replica")) {
             CompletableFuture<Void> first = start();
             await(BUILDER);
-            second = start();
-            await(SESSIONS + "pid <> pg_backend_pid() AND query LIKE '%pg_try_advisory_xact_lock%'");
+            Thread replica = Thread.ofPlatform().daemon().start(second);
+            // The server shows its attempts for only a moment, so this waits for the pause between two of them.
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(replica::getState, Thread.State.TIMED_WAITING::equals);
 
             sql.execute(PAY);
 
