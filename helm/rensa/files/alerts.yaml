@@ -185,7 +185,7 @@ groups:
           runbook: docs/operations.md, RensaWalletFailures
       - alert: RensaWalletDiverged
         expr: >-
-          time() - max by (namespace, rensa) (rensa_wallet_chain_diverged_seconds) < 3600
+          time() - max by (namespace, rensa) (max_over_time(rensa_wallet_chain_diverged_seconds[1h])) < 3600
           or max by (namespace, rensa) (min_over_time(rensa_wallet_chain_missing_blocks[5m])) > 0
           or max by (namespace, rensa) (min_over_time(rensa_wallet_transfers_held_transfers[5m])) > 0
         for: 1m

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -122,17 +121,31 @@ final class ProductionRelease {
                 """).indent(10)));
     }
 
-    /** Waits until both schedules have made a new backup, and returns the end of the older one. */
-    Instant awaitScheduledBackups(Instant after) {
-        return Stream.of("cronjob/rensa-backup", "cronjob/wallet-backup")
-                .map(schedule -> {
-                    NETWORK.await(
-                            schedule + " has succeeded",
-                            () -> lastSuccess(schedule).isAfter(after));
-                    return lastSuccess(schedule);
-                })
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
+    void awaitScheduledBackups(Instant after) {
+        for (String schedule : List.of("cronjob/rensa-backup", "cronjob/wallet-backup")) {
+            NETWORK.await(
+                    schedule + " has succeeded", () -> lastSuccess(schedule).isAfter(after));
+        }
+    }
+
+    /** Returns the end of the wallet's last backup. */
+    Instant suspendWalletBackup() {
+        String schedule = "cronjob/wallet-backup";
+        NAMESPACE.kubectl("patch", schedule, "--patch={\"spec\":{\"suspend\":true}}");
+        NETWORK.await(
+                "no backup of the wallet runs",
+                () -> NAMESPACE.field(schedule, ".status.active").isEmpty());
+        return lastSuccess(schedule);
+    }
+
+    /** Waits for a scheduled backup of the chain that begins after this call. */
+    void awaitNewChainBackup() {
+        String schedule = "cronjob/rensa-backup";
+        Instant now = Instant.now();
+        NETWORK.await(schedule + " has begun and succeeded", () -> {
+            Instant begin = Instant.parse(NAMESPACE.field(schedule, ".status.lastScheduleTime"));
+            return begin.isAfter(now) && lastSuccess(schedule).isAfter(begin);
+        });
     }
 
     /** Only the claim with the backups stays. */

@@ -209,7 +209,10 @@ public final class Rehearsal {
     }
 
     private void loseEverythingAndRestore() {
-        Instant backups = release.awaitScheduledBackups(Instant.now().minus(Duration.ofMinutes(2)));
+        // The wallet's backup is the older one, so that the restored chain has sales that the database lacks.
+        Instant backups = release.suspendWalletBackup();
+        business.awaitSales();
+        release.awaitNewChainBackup();
         business.awaitSales();
         database.destroy();
         release.destroy();
