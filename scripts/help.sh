@@ -45,7 +45,7 @@ Starts nodes, a wallet and an explorer. It builds first if the sources have chan
   --quorum N                  a network in which N validators (1 to 9) make blocks final by votes, instead of mining.
                               Further nodes only follow them. The smallest network is --quorum 1 --nodes 1
   --nodes N                   number of nodes, 1 to 9 (default 3); you can add nodes to a running network
-  --rules N                   with --quorum: 2 has assets (default); 1 lets nodes of older releases join
+  --rules N                   with --quorum: 3 has refunds (default), 2 assets; lower ones let older releases join
   --genesis FILE              a network of your own, created with ./rensa genesis
   --node-port PORT            HTTP port of node-1; the next nodes use the following ports (default 8081)
   --peer-port PORT            peer port of node-1 (default 7401)

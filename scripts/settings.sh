@@ -103,7 +103,7 @@ settings_parse() {
                 ;;
             --rules)
                 rules=$2
-                [ "$rules" = 1 ] || [ "$rules" = 2 ] || fail "--rules takes 1 or 2, not $rules."
+                [ "$rules" = 1 ] || [ "$rules" = 2 ] || [ "$rules" = 3 ] || fail "--rules takes 1, 2 or 3, not $rules."
                 ;;
             --port-offset) settings_default_ports "$2" ;;
             *) settings_set "${1#--}" "$2" ;;

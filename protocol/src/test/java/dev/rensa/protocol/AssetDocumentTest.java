@@ -6,6 +6,7 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetTotals;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.execution.AssetCalendar;
 import dev.rensa.protocol.execution.BlockContext;
@@ -16,6 +17,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.state.CalendarSum;
+import dev.rensa.protocol.state.GuardianKey;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.AssetBody;
@@ -36,6 +38,7 @@ class AssetDocumentTest {
     private static final Genesis GENESIS = AssetVectors.genesis("genesis");
     private static final PrivateKey CAFE = PrivateKey.of(HexFormat.of().parseHex("01".repeat(32)));
     private static final PrivateKey CUSTOMER = PrivateKey.of(HexFormat.of().parseHex("02".repeat(32)));
+    private static final PrivateKey GUARDIAN = PrivateKey.of(HexFormat.of().parseHex("04".repeat(32)));
     private static final AssetDefinition POINT =
             new AssetDefinition(CAFE.publicKey(), "POINT", "Café points", 0, 540, 0, Set.of(AssetFlag.CONTROLLABLE));
 
@@ -68,13 +71,40 @@ class AssetDocumentTest {
                                         sum.redeemed(),
                                         sum.due())))
                 .containsExactlyInAnyOrderElementsOf(rows("calendar"));
-        assertThat(Stream.of("2026-01-31", "2026-02-28").map(date -> {
-                    AssetTotals totals = AssetCalendar.atEndOf(day(date), POINT.id(), state);
-                    return "%s %d %d %d %d"
-                            .formatted(
-                                    date, totals.issued(), totals.redeemed(), totals.expired(), totals.outstanding());
-                }))
+        assertThat(Stream.of("2026-01-31", "2026-02-28").map(this::totalsRow))
                 .containsExactlyElementsOf(rows("totals"));
+    }
+
+    @Test
+    void shouldShowTheReversalsOfRules3() throws IOException, InvalidReceiptException {
+        Transaction reversals = playReversals(playExample());
+
+        assertThat(DOCUMENT.bytes("reversals")).isEqualTo(reversals.toBytes());
+        assertThat(AssetVectors.receipt("reversals").transaction()).isEqualTo(reversals);
+        assertThat(DOCUMENT.bytes("reversal-sum"))
+                .isEqualTo(state.reversed(POINT.id()).toBytes());
+        assertThat(DOCUMENT.bytes("guardian"))
+                .isEqualTo(state.entry(new GuardianKey(POINT.id())).toBytes());
+        assertThat(Stream.of("2026-02-28", "2026-03-31").map(this::totalsRow))
+                .containsExactlyElementsOf(rows("later-totals"));
+    }
+
+    private Transaction playReversals(Transaction sale) {
+        return play(
+                "2026-03-05",
+                CAFE,
+                0,
+                new AssetOperation.Refund(
+                        POINT.id(), CUSTOMER.publicKey(), CAFE.publicKey(), sale.id(), day("2026-03-05"), 120, ""),
+                new AssetOperation.Revoke(
+                        POINT.id(), CUSTOMER.publicKey(), AssetOperation.Reversal.NO_SALE, day("2026-08-31"), 50, ""),
+                new AssetOperation.Appoint(POINT.id(), GUARDIAN.publicKey(), ""));
+    }
+
+    private String totalsRow(String date) {
+        AssetTotals totals = AssetCalendar.atEndOf(day(date), POINT.id(), state);
+        return "%s %d %d %d %d"
+                .formatted(date, totals.issued(), totals.redeemed(), totals.expired(), totals.outstanding());
     }
 
     /** Returns the redemption. */
@@ -99,16 +129,16 @@ class AssetDocumentTest {
         return redemption;
     }
 
-    private Transaction play(String date, PrivateKey sender, long feeCoins, AssetOperation operation) {
+    private Transaction play(String date, PrivateKey sender, long feeCoins, AssetOperation... operations) {
         long noonMillis = Instant.parse(date + "T03:00:00Z").toEpochMilli();
         long nonce = state.account(sender.publicKey()).nextNonce();
         Transaction transaction = AssetBody.of(
-                        Genesis.networkId(GENESIS.networkHash()), sender.publicKey(), nonce, List.of(operation))
+                        Genesis.networkId(GENESIS.networkHash()), sender.publicKey(), nonce, List.of(operations))
                 .withFee(Amount.ofCoins(feeCoins))
                 .withValidUntilMillis(noonMillis + 600_000)
                 .sign(sender, GENESIS.networkHash(), new byte[32]);
-        assertThat(StateTransition.apply(transaction, new BlockContext(2, noonMillis, GENESIS.coinSymbol()), state))
-                .isInstanceOf(ExecutionResult.Applied.class);
+        BlockContext context = new BlockContext(RulesVersion.of(transaction), noonMillis, GENESIS.coinSymbol());
+        assertThat(StateTransition.apply(transaction, context, state)).isInstanceOf(ExecutionResult.Applied.class);
         return transaction;
     }
 

@@ -26,9 +26,11 @@ public final class AssetVectors {
         return GenesisDocument.parse(text(name));
     }
 
-    /** The example network with another start. */
-    public static Genesis genesisAt(long timeMillis) {
-        return GenesisDocument.parse(text("genesis").replace("1767225600000", Long.toString(timeMillis)));
+    /** The example network with another start and other rules. */
+    public static Genesis genesisAt(long timeMillis, int rules) {
+        return GenesisDocument.parse(text("genesis")
+                .replace("1767225600000", Long.toString(timeMillis))
+                .replaceAll("(\"rules\" ?: ?)2", "$1" + rules));
     }
 
     public static Receipt receipt(String name) throws InvalidReceiptException {

@@ -36,6 +36,6 @@ record DocumentExamples(String file) {
 
     /** The values of a block, one after the other. */
     byte[] bytes(String name) throws IOException {
-        return HexFormat.of().parseHex(String.join("", fields(name).values()).replace(" ", ""));
+        return HexFormat.of().parseHex(block(name).replaceAll("(?m)^\\S+|\\s", ""));
     }
 }

@@ -45,7 +45,7 @@ public final class TestGenesis {
     }
 
     /**
-     * A network of validators under rules 2, like a new one.
+     * A network of validators under the newest rules, like a new one.
      *
      * @param validators how many, with the keys of {@link ValidatorKeys}
      * @param spacingMillis least time between blocks
@@ -68,7 +68,7 @@ public final class TestGenesis {
                 maxBlockBytes,
                 Amount.ZERO,
                 allocations(accounts),
-                Optional.of(new QuorumRules(ValidatorKeys.first(validators), 60_000, RulesVersion.ASSETS)));
+                Optional.of(new QuorumRules(ValidatorKeys.first(validators), 60_000, RulesVersion.NEWEST)));
     }
 
     private static List<Allocation> allocations(List<FundedAccount> accounts) {

@@ -7,11 +7,13 @@ import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.proof.LotProofView;
 import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.service.books.StatementCsv;
 import jakarta.ws.rs.core.Response;
@@ -66,6 +68,11 @@ public class AssetResource implements AssetApi {
             int limit) {
         AssetAnswers.ShopChoice choice = new AssetAnswers.ShopChoice(account(shop), account(after), limit);
         return read(views -> views.shops(asset, from, to, choice, chain.genesis()));
+    }
+
+    @Override
+    public ReversalsView assetReversals(String asset, String sale) {
+        return read(views -> views.reversals(asset, TransactionId.fromHex(sale)));
     }
 
     private @Nullable PublicKey account(@Nullable String address) {

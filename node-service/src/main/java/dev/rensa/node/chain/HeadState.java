@@ -2,14 +2,20 @@ package dev.rensa.node.chain;
 
 import dev.rensa.node.chain.asset.AssetIndex;
 import dev.rensa.node.chain.asset.Redemptions;
+import dev.rensa.node.chain.asset.SaleReversals;
+import dev.rensa.node.chain.asset.ShopFigures;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.state.StoredEntries;
+import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.HeaderRecord;
+import dev.rensa.node.chain.storage.Records;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.StateEntry;
@@ -66,18 +72,34 @@ public final class HeadState implements StateReader {
                 : OptionalLong.of(base.header().timestampMillis());
     }
 
+    /** See {@link SaleReversals#of}. */
+    public List<SaleReversals.Row> reversals(AssetId asset, TransactionId sale, int limit) {
+        return SaleReversals.of(storage, asset, sale, limit);
+    }
+
+    /** Whether this node has applied every block that can have undone a transaction. */
+    public boolean hasAllReversalsOf(TransactionId sale) {
+        HeaderRecord base = AuditBase.record(storage);
+        if (base == null || base.header().version() < RulesVersion.REFUNDS) {
+            return true;
+        }
+        byte[] place = storage.get(Column.POSITIONS, sale.toBytes());
+        return place != null && Records.decodePlace(place).height() > base.height();
+    }
+
     /** See {@link Redemptions#byShop}. */
-    public Map<PublicKey, Long> redemptions(AssetId asset, Day from, Day to) {
+    public Map<PublicKey, ShopFigures> redemptions(AssetId asset, Day from, Day to) {
         return Redemptions.byShop(storage, asset, from, to);
     }
 
     /** See {@link Redemptions#at}. */
-    public long redeemedAt(AssetId asset, Day from, Day to, PublicKey shop) {
+    public ShopFigures redeemedAt(AssetId asset, Day from, Day to, PublicKey shop) {
         return Redemptions.at(storage, asset, from, to, shop);
     }
 
     /** See {@link Redemptions#page}. */
-    public SequencedMap<PublicKey, Long> shops(AssetId asset, Day from, Day to, @Nullable PublicKey after, int limit) {
+    public SequencedMap<PublicKey, ShopFigures> shops(
+            AssetId asset, Day from, Day to, @Nullable PublicKey after, int limit) {
         return Redemptions.page(storage, asset, from, to, after, limit);
     }
 }

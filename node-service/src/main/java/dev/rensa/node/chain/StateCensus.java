@@ -77,14 +77,15 @@ public final class StateCensus {
 
     private void check(AssetState asset) {
         AssetDefinition definition = asset.definition();
-        long outstanding = AssetCalendar.at(timeMillis, asset, state).outstanding();
+        AssetTotals totals = AssetCalendar.at(timeMillis, asset, state);
+        long outstanding = totals.outstanding();
         long inLots = unexpired.getOrDefault(asset.id(), 0L);
         if (outstanding != inLots) {
             throw new StorageException(definition.format(outstanding) + " are outstanding, but the unexpired lots hold "
                     + definition.format(inLots));
         }
         AssetTotals byDays = AssetCalendar.atEndOf(definition.dayAt(timeMillis), asset.id(), state);
-        if (byDays.issued() != asset.issued() || byDays.redeemed() != asset.redeemed()) {
+        if (byDays.issued() != totals.issued() || byDays.redeemed() != totals.redeemed()) {
             throw new StorageException("the days of " + definition.symbol() + " do not add up to its totals");
         }
     }

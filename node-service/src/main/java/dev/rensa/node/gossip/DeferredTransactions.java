@@ -59,6 +59,8 @@ final class DeferredTransactions {
             case UNKNOWN_SENDER,
                     UNKNOWN_ASSET,
                     NOT_ISSUER,
+                    NOT_GUARDIAN,
+                    REFUND_TOO_LARGE,
                     NOT_MEMBER,
                     ACCOUNT_FROZEN,
                     LAST_DAY_TOO_FAR,

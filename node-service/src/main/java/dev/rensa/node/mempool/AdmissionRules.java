@@ -2,13 +2,16 @@ package dev.rensa.node.mempool;
 
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.LedgerClock;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.execution.BlockContext;
+import dev.rensa.protocol.execution.OperationRules;
 import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -80,6 +83,13 @@ final class AdmissionRules {
                             + blockBytes + ": send fewer operations together");
         }
         BlockContext next = ledger.nextBlock();
+        // R-A16: also behind a nonce gap. A node of an earlier release would ban whoever relays such an operation.
+        for (int i = 0; i < transaction.operations().size(); i++) {
+            OperationKind kind = transaction.operations().get(i).kind();
+            if (RulesVersion.of(kind) > next.rules()) {
+                return Optional.of(OperationRules.needsLaterRules(kind, next).inOperation(i, kind.code()));
+            }
+        }
         if (transaction.isExpiredAt(0, next.timeMillis())) {
             return Optional.of(expired(transaction, next));
         }

@@ -16,7 +16,7 @@ final class Workload {
     /** The most that a leader spends on the transactions of one block: about 25,000 issues. */
     static final int OF_A_BLOCK = 50_000;
 
-    /** Under a cap an issue sums the calendar too, but all issues of an asset read the same entries. */
+    /** Under a cap an issue or a refund sums the calendar too, but those of one asset read the same entries. */
     private static final int ISSUE = 2;
 
     private static final int CERTIFY = 20;
@@ -41,7 +41,7 @@ final class Workload {
             for (int i = 0; i < Math.min(operations.size(), maxOperations); i++) {
                 units += switch (operations.get(i)) {
                     case AssetOperation.Certify _ -> CERTIFY;
-                    case AssetOperation.Issue _ -> ISSUE;
+                    case AssetOperation.Issue _, AssetOperation.Refund _ -> ISSUE;
                     default -> 1;
                 };
             }

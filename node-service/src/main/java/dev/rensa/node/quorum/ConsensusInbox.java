@@ -7,10 +7,10 @@ import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.quorum.rules.RulesSwitch;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Vote;
-import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
@@ -88,10 +88,11 @@ final class ConsensusInbox {
      * that exceed its limits, so a malicious leader could otherwise cut the links between honest validators.
      */
     private boolean canRead(PeerLink link, Block block) {
-        return block.header().version() <= link.info().knownRules()
+        int known = link.info().knownRules();
+        return block.header().version() <= known
                 && block.transactionBytes() <= chain.genesis().maxBlockBytes()
-                && (QuorumPeers.isUpgraded(link)
-                        || block.transactions().stream().allMatch(CoinTransaction.class::isInstance));
+                && (known >= RulesVersion.NEWEST
+                        || block.transactions().stream().allMatch(it -> RulesVersion.of(it) <= known));
     }
 
     private static void requireSigned(PeerLink link, boolean isSigned) {

@@ -117,7 +117,7 @@ final class GenesisCommand implements Callable<Integer> {
     @Option(
             names = "--rules",
             description =
-                    "version of the rules: 2 has assets; 1 lets nodes of older releases join (default: ${DEFAULT-VALUE})")
+                    "version of the rules: 3 has refunds, 2 assets; lower ones let older releases join (default: ${DEFAULT-VALUE})")
     private int rules = RulesVersion.NEWEST;
 
     @Option(

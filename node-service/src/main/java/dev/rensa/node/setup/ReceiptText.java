@@ -9,6 +9,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.receipt.CertifiedPeriod;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
@@ -17,6 +18,9 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Reversal;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.AssetTransaction;
@@ -82,6 +86,9 @@ record ReceiptText(Receipt receipt, Genesis genesis) {
         }
         for (AssetOperation operation : transaction.operations()) {
             lines.add(row(operation.kind().code(), describe(operation, receipt.definition(operation.asset()))));
+            if (operation instanceof Reversal it && !it.sale().equals(Reversal.NO_SALE)) {
+                lines.add(row("  sale", it.sale().toHex()));
+            }
             if (!operation.memo().isEmpty()) {
                 lines.add(row("  memo", Printable.quoted(operation.memo())));
             }
@@ -96,6 +103,11 @@ record ReceiptText(Receipt receipt, Genesis genesis) {
             case Send it -> movement(it, asset, " to " + address(it.recipient()));
             case Redeem it -> movement(it, asset, " at " + address(it.shop()));
             case Reclaim it -> movement(it, asset, " from " + address(it.holder()) + " to " + address(it.recipient()));
+            case Refund it ->
+                movement(it, asset, " to " + address(it.recipient()) + ", redeemed at " + address(it.shop()));
+            case Revoke it -> movement(it, asset, " from " + address(it.holder()));
+            case Appoint it ->
+                (it.guardian().isZero() ? "nobody" : address(it.guardian())) + " as the guardian of " + asset.symbol();
             case SetStanding it -> address(it.account()) + " for " + asset.symbol();
             case HandOver it -> asset.symbol() + " to " + address(it.issuer());
             case Clear it -> "expired " + asset.symbol() + " of " + address(it.holder()) + ", last day " + it.lastDay();

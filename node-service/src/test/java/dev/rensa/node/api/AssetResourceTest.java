@@ -84,7 +84,7 @@ class AssetResourceTest {
         assertThat(january.opening()).isEqualTo(new TotalsView(0, 0, 0, 0));
         assertThat(january.closing()).isEqualTo(new TotalsView(870, 270, 250, 350));
         assertThat(january.shops())
-                .containsExactly(new ShopView(address(SHOP), 140), new ShopView(address(KIOSK), 130));
+                .containsExactly(new ShopView(address(SHOP), 140, 0), new ShopView(address(KIOSK), 130, 0));
         assertThat(january.unlisted()).isZero();
     }
 
@@ -132,7 +132,7 @@ class AssetResourceTest {
                 assertThat(List.of(statement.redeemed(), statement.unlisted())).containsExactly(expected, 0L);
                 assertThat(api.assetShops("POINT", statement.from(), statement.to(), address(KIOSK), null, 1)
                                 .shops())
-                        .containsExactly(new ShopView(address(KIOSK), expected));
+                        .containsExactly(new ShopView(address(KIOSK), expected, 0));
             }
         }
     }
@@ -152,7 +152,7 @@ class AssetResourceTest {
             sums.merge(shop, 1L << bit, Long::sum);
         }
         List<ShopView> expected = new ArrayList<>();
-        sums.forEach((shop, sum) -> expected.add(new ShopView(address(shop), sum)));
+        sums.forEach((shop, sum) -> expected.add(new ShopView(address(shop), sum, 0)));
 
         for (int limit = 1; limit <= expected.size(); limit++) {
             List<ShopView> listed = new ArrayList<>();
@@ -193,7 +193,7 @@ class AssetResourceTest {
         } while (after != null);
 
         assertThat(api.assetStatement("POINT", null, null).shops()).isEmpty();
-        assertThat(one.shops()).containsExactly(new ShopView(address(SHOP), 5));
+        assertThat(one.shops()).containsExactly(new ShopView(address(SHOP), 5, 0));
         assertThat(one.complete()).isTrue();
         assertThat(listed).hasSize(100_002).contains(one.shops().getFirst());
     }
@@ -231,13 +231,13 @@ class AssetResourceTest {
     void shouldListTheDaysThatHaveFigures() {
         assertThat(api.assetDays("POINT", null, null).days())
                 .containsExactly(
-                        new DayFigures("2026-01-10", 870, 0, 0),
-                        new DayFigures("2026-01-31", 0, 270, 250),
-                        new DayFigures("2026-02-01", 0, 5, 0),
-                        new DayFigures("2026-02-02", 0, 70, 0),
-                        new DayFigures("2026-06-30", 0, 0, 275));
+                        new DayFigures("2026-01-10", 870, 0, 0, 0, 0),
+                        new DayFigures("2026-01-31", 0, 270, 250, 0, 0),
+                        new DayFigures("2026-02-01", 0, 5, 0, 0, 0),
+                        new DayFigures("2026-02-02", 0, 70, 0, 0, 0),
+                        new DayFigures("2026-06-30", 0, 0, 275, 0, 0));
         AssetDaysView one = api.assetDays("POINT", "2026-02-01", "2026-02-01");
-        assertThat(one.days()).containsExactly(new DayFigures("2026-02-01", 0, 5, 0));
+        assertThat(one.days()).containsExactly(new DayFigures("2026-02-01", 0, 5, 0, 0, 0));
         assertThat(one.opening().outstanding()).isEqualTo(350);
     }
 

@@ -126,7 +126,7 @@ class LabValidatorApiTest {
                 .statusCode(200)
                 .body("rules.current", is(1))
                 .body("rules.armed.size()", is(0));
-        expectProblem(given().put("/validators/rules/3").then(), 400, "unknown-version");
+        expectProblem(given().put("/validators/rules/4").then(), 400, "unknown-version");
 
         given().put("/validators/rules/2").then().statusCode(200);
         await(

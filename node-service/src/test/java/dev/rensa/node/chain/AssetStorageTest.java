@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.node.chain.asset.AssetIndex;
+import dev.rensa.node.chain.asset.ShopFigures;
 import dev.rensa.node.chain.state.CheckpointState;
 import dev.rensa.node.chain.state.CommittedState;
 import dev.rensa.node.chain.state.IndexRebuild;
@@ -56,8 +57,11 @@ class AssetStorageTest {
 
     @Test
     void shouldHaveTheIndexesOfItsHeadWhenBlocksAreUndoneAndAfterACrash() {
+        assertThat(audit(storage).lots()).isEqualTo(3);
+        cafe.undoSales();
+        assertThat(audit(storage).lots()).isEqualTo(4);
         Map<Long, Map<String, String>> afterCrash = new TreeMap<>();
-        for (int commits = 0; !afterCrash.containsKey(6L); commits++) {
+        for (int commits = 0; !afterCrash.containsKey(8L); commits++) {
             InMemoryStorage disk = new InMemoryStorage();
             FaultyStorage faulty = new FaultyStorage(disk);
             CafeChain dying = new CafeChain(faulty);
@@ -69,7 +73,7 @@ class AssetStorageTest {
                     .isEqualTo(CafeChain.indexes(disk));
         }
 
-        for (long height = 6; height > 0; height--) {
+        for (long height = 8; height > 0; height--) {
             assertThat(CafeChain.indexes(storage))
                     .as("after block %d", height)
                     .isNotEmpty()
@@ -99,7 +103,7 @@ class AssetStorageTest {
         assertThat(joining.chain().baseHeight()).isEqualTo(8);
         assertThat(listed(joining)).isEqualTo(listed(cafe));
         assertThat(joining.chain().atHead(state -> state.redemptions(POINT.id(), day("2026-01-01"), day("2026-12-31"))))
-                .contains(Map.of(SHOP, 5L));
+                .contains(Map.of(SHOP, new ShopFigures(5, 0)));
         assertThat(audit(disk).lots()).isEqualTo(3);
     }
 

@@ -19,6 +19,7 @@ import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.QuorumRules;
@@ -67,6 +68,7 @@ public final class CafeChain {
     private final VotingConsensus consensus;
     private final Map<BlockHash, Certificate> certificates = new HashMap<>();
     private long nowMillis;
+    private int rules = RulesVersion.ASSETS;
 
     public CafeChain(ChainStorage storage) {
         this(GENESIS, storage, 100);
@@ -141,6 +143,33 @@ public final class CafeChain {
         return send(ISSUER, new AssetOperation.SetStanding(OperationKind.FREEZE, POINT.id(), TARO.publicKey(), ""));
     }
 
+    /** Switches to rules 3, and adds two blocks in March. They undo parts of blocks 2 and 3 of the story. */
+    public CafeChain undoSales() {
+        rules = RulesVersion.REFUNDS;
+        Day june = day("2026-06-30");
+        at("2026-03-05T03:00:00Z")
+                .send(
+                        ISSUER,
+                        refund(SHOP, day("2026-03-05"), 100),
+                        refund(SHOP, june, 20),
+                        new AssetOperation.Revoke(POINT.id(), HANAKO.publicKey(), transactionIn(2), june, 30, ""));
+        return at("2026-03-06T03:00:00Z")
+                .send(ISSUER, refund(KIOSK, june, 7), new AssetOperation.Appoint(POINT.id(), KIOSK, ""));
+    }
+
+    private AssetOperation refund(PublicKey shop, Day lastDay, long amount) {
+        return new AssetOperation.Refund(POINT.id(), HANAKO.publicKey(), shop, transactionIn(3), lastDay, amount, "");
+    }
+
+    public TransactionId transactionIn(long height) {
+        return chain.canonicalHash(height)
+                .flatMap(chain::block)
+                .orElseThrow()
+                .transactions()
+                .getFirst()
+                .id();
+    }
+
     public CafeChain at(String time) {
         return at(Instant.parse(time).toEpochMilli());
     }
@@ -171,7 +200,7 @@ public final class CafeChain {
                         .sign(sender, network, new byte[32]));
         HeaderTemplate template = chain.template(nowMillis);
         BlockHeader header = new BlockHeader(
-                RulesVersion.ASSETS,
+                rules,
                 template.height(),
                 template.parent(),
                 Block.transactionsRoot(body),

@@ -29,12 +29,12 @@ public final class AssetFuzz {
 
     static List<byte[]> seeds() {
         List<byte[]> seeds = new ArrayList<>();
-        for (String name : List.of("payment", "statement", "all-operations")) {
+        for (String name : List.of("payment", "statement", "all-operations", "reversals")) {
             Receipt receipt = AssetSamples.receipt(name);
             seeds.add(receipt.transaction().toBytes());
             receipt.definitions().forEach(definition -> seeds.add(definition.toBytes()));
         }
-        for (StateEntry entry : AssetSamples.genesis("copy-genesis").entries()) {
+        for (StateEntry entry : AssetSamples.genesis("reversal-genesis").entries()) {
             seeds.add(entry.toBytes());
             seeds.add(entry.stateKey().absent().toBytes());
         }

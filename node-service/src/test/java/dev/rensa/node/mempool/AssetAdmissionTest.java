@@ -123,6 +123,20 @@ class AssetAdmissionTest {
     }
 
     @Test
+    void shouldKeepNoOperationOfLaterRulesNotEvenBehindAGap() {
+        AssetOperation appoint = new AssetOperation.Appoint(PointsPool.POINT.id(), HANAKO, "");
+        Transaction queued = pool.free(CAFE, 5, PointsPool.issue(HANAKO, 1), appoint);
+
+        assertThat(refusal(queued).reason()).isEqualTo(RejectionReason.UNKNOWN_VERSION);
+        assertThat(refusal(queued).operation()).isEqualTo(1);
+        assertThat(refusal(queued).detail()).contains("needs rules 3", "validators arm");
+
+        pool.rules = RulesVersion.REFUNDS;
+        assertThat(pool.admit(queued)).isInstanceOf(Admission.Queued.class);
+        pool.pending(pool.free(CAFE, 1, appoint));
+    }
+
+    @Test
     void shouldLetAnEmptyTransactionReplaceForFreeOnlyOnce() {
         Transaction payment = pool.pending(pool.free(HANAKO, 0, redeem(1)));
         assertThat(refusal(pool.free(HANAKO, 0, redeem(2))).reason())

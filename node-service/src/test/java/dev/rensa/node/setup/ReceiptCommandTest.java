@@ -171,6 +171,20 @@ class ReceiptCommandTest {
             """, "It does not prove that money backs them.");
     }
 
+    @Test
+    void shouldShowReversalsAndTheNegativeFiguresOfTheirMonth() throws IOException {
+        byte[] march = AssetSamples.text("reversal-statement").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(verifySample("reversals")).isZero();
+        assertThat(verify(AssetSamples.genesis("reversal-genesis"), march)).isZero();
+
+        assertThat(text())
+                .contains("refund       120 POINT to ex1", ", redeemed at ex1prwzv", "revoke       50 POINT from ex1")
+                .containsOnlyOnce("sale       "
+                        + AssetSamples.receipt("payment").transaction().id())
+                .contains(" as the guardian of POINT", "issued     -1.5 GIFT", "redeemed   -0.05 GIFT");
+    }
+
     private int verifySample(String name) throws IOException {
         return verify(AssetSamples.genesis("genesis"), AssetSamples.text(name).getBytes(StandardCharsets.UTF_8));
     }

@@ -136,12 +136,12 @@ final class MaliciousValidator {
 
     /** Tells all nodes that it is armed. */
     void arm() {
-        Message armed = ConsensusMessages.armed(script.signal(RulesVersion.ASSETS, 0));
+        Message armed = ConsensusMessages.armed(script.signal(RulesVersion.NEWEST, 0));
         world.nodes().forEach(node -> script.tell(node, armed));
     }
 
     private void waver(List<SimulatedNode> nodes) {
-        Message armed = ConsensusMessages.armed(script.signal(RulesVersion.ASSETS, 0));
+        Message armed = ConsensusMessages.armed(script.signal(RulesVersion.NEWEST, 0));
         Message withdrawn = ConsensusMessages.armed(script.signal(0, 0));
         for (SimulatedNode node : nodes) {
             boolean leads = node.epoch()
@@ -176,9 +176,9 @@ final class MaliciousValidator {
             return;
         }
         Block block = anyBlock(on, slot);
-        if (on.rules() == RulesVersion.COIN && random.nextInt(4) == 0) {
+        if (on.rules() < RulesVersion.NEWEST && random.nextInt(4) == 0) {
             arm();
-            block = ScriptedValidator.under(RulesVersion.ASSETS, block);
+            block = ScriptedValidator.under(on.rules() + 1, block);
         }
         Block twin = script.block(on, new Proposal(slot, false), 1, List.of());
         for (SimulatedNode node : nodes) {

@@ -12,12 +12,14 @@ import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.execution.AssetCalendar;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AssetKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.ReversalKey;
 import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
@@ -53,6 +55,8 @@ final class PointsTraffic {
     private static final AssetId ID = POINT.id();
     private static final Day FIRST_DAY = POINT.dayAt(Money.START_MILLIS);
     private static final List<Day> LAST_DAYS = List.of(FIRST_DAY, new Day(FIRST_DAY.number() + 1), Day.NEVER);
+
+    private static final TransactionId SALE = TransactionId.fromHex("5a".repeat(32));
 
     private final World world;
     private final Random random;
@@ -93,9 +97,11 @@ final class PointsTraffic {
         if (node.chain().standing(payer, ID).frozen()) {
             return new AssetOperation.SetStanding(OperationKind.UNFREEZE, ID, payer, "");
         }
-        return switch (random.nextInt(4)) {
+        return switch (random.nextInt(node.rules() < RulesVersion.REFUNDS ? 4 : 6)) {
             case 0 -> new AssetOperation.SetStanding(OperationKind.FREEZE, ID, payer, "");
             case 1 -> new AssetOperation.Reclaim(ID, payer, any(HOLDERS).publicKey(), any(LAST_DAYS), 50, "");
+            case 4 -> new AssetOperation.Refund(ID, payer, ISSUER.publicKey(), SALE, any(LAST_DAYS), 10, "");
+            case 5 -> new AssetOperation.Revoke(ID, payer, SALE, any(LAST_DAYS), 20, "");
             default -> new AssetOperation.Issue(ID, payer, any(LAST_DAYS), 40, "");
         };
     }
@@ -123,8 +129,8 @@ final class PointsTraffic {
             assertThat(totals(chain))
                     .as("the totals of %s", node)
                     .isEqualTo(new AssetTotals(
-                            asset.issued(),
-                            asset.redeemed(),
+                            asset.issued() - chain.reversed(ID).revoked(),
+                            asset.redeemed() - chain.reversed(ID).refunded(),
                             byExpiry.getOrDefault(true, 0L),
                             byExpiry.getOrDefault(false, 0L)));
         });
@@ -137,7 +143,7 @@ final class PointsTraffic {
 
     /** The entries that this traffic can change, apart from the calendar. */
     static List<StateEntry> entries(Chain chain) {
-        List<StateKey> keys = new ArrayList<>(List.of(new AssetKey(ID)));
+        List<StateKey> keys = new ArrayList<>(List.of(new AssetKey(ID), ReversalKey.total(ID)));
         lots().forEach(keys::add);
         HOLDERS.forEach(holder -> keys.add(new StandingKey(holder.publicKey(), ID)));
         return chain.entries(keys);

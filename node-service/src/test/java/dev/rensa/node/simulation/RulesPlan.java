@@ -7,9 +7,9 @@ import java.util.Random;
 enum RulesPlan {
     /** All validators are armed but an honest one, so the rules must stay. */
     ONE_UNARMED,
-    /** The validators are armed during the faults. */
+    /** The validators are armed during the faults, and pass through all versions. */
     SWITCH,
-    /** The genesis has assets. */
+    /** The genesis has assets, and the validators are armed for the rules after them. */
     ASSETS_FROM_GENESIS;
 
     static RulesPlan of(long seed) {
@@ -31,14 +31,14 @@ enum RulesPlan {
                 world.schedule()
                         .after(
                                 random.nextLong(withinMillis),
-                                () -> world.order(node, () -> node.rulesSwitch().arm(RulesVersion.ASSETS, false)));
+                                () -> world.order(node, () -> node.rulesSwitch().arm(RulesVersion.NEWEST, false)));
             }
         }
     }
 
     /** Checks the rules of the honest nodes, after the faults have ended. */
     void check(World world) {
-        int expected = this == ONE_UNARMED ? RulesVersion.COIN : RulesVersion.ASSETS;
+        int expected = this == ONE_UNARMED ? RulesVersion.COIN : RulesVersion.NEWEST;
         world.await(
                 "all have rules " + expected, () -> world.honest().stream().allMatch(node -> node.rules() == expected));
     }

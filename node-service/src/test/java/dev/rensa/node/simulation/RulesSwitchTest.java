@@ -9,13 +9,17 @@ import dev.rensa.node.chain.block.HeaderTemplate;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.node.quorum.rules.ArmingSignal;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -200,6 +204,27 @@ class RulesSwitchTest {
 
         assertThat(scene.ask(request)).anyMatch(Message.CompactBlock.class::isInstance);
         assertThat(old.takeHeard()).allMatch(ConsensusMessages::isOfRules1);
+    }
+
+    @Test
+    void shouldPassAnOperationOfLaterRulesOnlyToValidatorsThatCanReadIt() {
+        ScriptedValidator old = scene.others.stream()
+                .filter(other -> other != scene.leader() && other != scene.peer)
+                .findFirst()
+                .orElseThrow()
+                .asReleasedWithAssets();
+        scene.restartAfterPowerFailure();
+        scene.answerAll();
+        Transaction early = AssetBody.of(
+                        1, last.key(), 0, List.of(new AssetOperation.Appoint(AssetId.ZERO, last.key(), "")))
+                .withSignature(Signature.of(new byte[Signature.LENGTH], 0));
+        Message request = ConsensusMessages.getProposal(
+                scene.propose(under(ASSETS, scene.block(0, List.of(early)))).hash());
+
+        old.tell(node, request);
+
+        assertThat(scene.ask(request)).anyMatch(Message.CompactBlock.class::isInstance);
+        assertThat(old.takeHeard()).noneMatch(Message.CompactBlock.class::isInstance);
     }
 
     @Test

@@ -97,6 +97,12 @@ final class ScriptedValidator {
         return this;
     }
 
+    /** The same for a program that knows rules 2. */
+    ScriptedValidator asReleasedWithAssets() {
+        agent = "rensa/0.3.0 rules/2";
+        return this;
+    }
+
     /** A signal that is dated ahead of the true time. */
     ArmingSignal signal(int rules, long aheadMillis) {
         return ArmingSignal.sign(

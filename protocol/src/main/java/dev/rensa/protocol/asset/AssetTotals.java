@@ -6,6 +6,8 @@ import dev.rensa.protocol.codec.ByteWriter;
 /**
  * The totals of an asset up to some time, in units. What is neither redeemed nor expired is outstanding.
  *
+ * @param issued less what was revoked
+ * @param redeemed less what was refunded
  * @param expired what was left in lots at the end of their last days
  */
 public record AssetTotals(long issued, long redeemed, long expired, long outstanding) {

@@ -1,5 +1,9 @@
 package dev.rensa.protocol.block;
 
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.transaction.Transaction;
+
 /** The versions of the rules. A header's {@code version} names the rules of its block. */
 public final class RulesVersion {
 
@@ -9,12 +13,33 @@ public final class RulesVersion {
     /** Adds ledger time, assets and transactions of version 2. */
     public static final int ASSETS = 2;
 
+    /** Adds refunds, revocations and guardians. */
+    public static final int REFUNDS = 3;
+
     /** The newest rules that this program knows. */
-    public static final int NEWEST = ASSETS;
+    public static final int NEWEST = REFUNDS;
 
     private RulesVersion() {}
 
     public static boolean isKnown(int version) {
         return version >= COIN && version <= NEWEST;
+    }
+
+    /** The first version that has a kind of operation. */
+    public static int of(OperationKind kind) {
+        return switch (kind) {
+            case DEFINE, ISSUE, TRANSFER, REDEEM, ADMIT, FREEZE, UNFREEZE, RECLAIM, HAND_OVER, CLEAR, CERTIFY -> ASSETS;
+            case REFUND, REVOKE, APPOINT -> REFUNDS;
+        };
+    }
+
+    /** The first version whose blocks can hold a transaction. Programs that know only earlier ones cannot decode it. */
+    public static int of(Transaction transaction) {
+        return transaction instanceof AssetTransaction assets
+                ? assets.operations().stream()
+                        .mapToInt(it -> of(it.kind()))
+                        .max()
+                        .orElse(ASSETS)
+                : COIN;
     }
 }

@@ -22,6 +22,8 @@ public record LotChange(LotKey lot, long change) {
             case AssetOperation.Send it -> List.of(debit(sender, it), credit(it.recipient(), it));
             case AssetOperation.Redeem it -> List.of(debit(sender, it));
             case AssetOperation.Reclaim it -> List.of(debit(it.holder(), it), credit(it.recipient(), it));
+            case AssetOperation.Refund it -> List.of(credit(it.recipient(), it));
+            case AssetOperation.Revoke it -> List.of(debit(it.holder(), it));
         };
     }
 

@@ -4,18 +4,23 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetTotals;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AssetKey;
 import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.Guardian;
+import dev.rensa.protocol.state.GuardianKey;
 import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.ReversalSum;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.SymbolKey;
 import dev.rensa.protocol.state.SymbolState;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
@@ -24,6 +29,8 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
@@ -62,10 +69,22 @@ public final class OperationRules {
         if (operation instanceof Define define) {
             return define(define.definition(), sender, context, state);
         }
+        if (RulesVersion.of(operation.kind()) > context.rules()) {
+            return Optional.of(needsLaterRules(operation.kind(), context));
+        }
         // R-A6: the asset exists.
         return state.entry(new AssetKey(operation.asset())) instanceof AssetState asset
                 ? new OperationRules(sender, asset, context.timeMillis(), state).apply(operation)
                 : reject(RejectionReason.UNKNOWN_ASSET, "no asset has the id " + operation.asset());
+    }
+
+    /** R-A16: the rejection of an operation that the rules of a block do not have. */
+    public static Rejection needsLaterRules(OperationKind kind, BlockContext context) {
+        return new Rejection(
+                RejectionReason.UNKNOWN_VERSION,
+                "it needs rules " + RulesVersion.of(kind) + ", and this network has rules " + context.rules()
+                        + ". Upgrade all nodes, then arm every validator with `rensa validators arm` or PUT /validators/rules/"
+                        + RulesVersion.of(kind) + " (docs/upgrades.md)");
     }
 
     /** R-A5: the creator defines an asset, with a symbol that is free. */
@@ -97,20 +116,23 @@ public final class OperationRules {
             case SetStanding it -> requireIssuer().or(() -> setStanding(it));
             case Reclaim it ->
                 requireIssuer().or(() -> require(AssetFlag.CONTROLLABLE)).or(() -> move(it));
-            case HandOver it -> requireIssuer().or(() -> handOver(it));
+            case HandOver it -> handOver(it);
             case Clear it -> clear(it);
             case Certify it -> certify(it);
+            case Refund it -> requireIssuer().or(() -> refund(it));
+            case Revoke it -> requireIssuer().or(() -> revoke(it));
+            case Appoint it -> appoint(it);
         };
     }
 
-    /** R-A7: only the issuer issues, changes standings, reclaims and hands over. */
+    /** R-A7: only the issuer issues, changes standings, reclaims, refunds and revokes. */
     private Optional<Rejection> requireIssuer() {
         return asset.issuer().equals(sender)
                 ? Optional.empty()
                 : reject(RejectionReason.NOT_ISSUER, "the sender is not the issuer of " + definition.symbol());
     }
 
-    /** R-A8: the definition permits transfers, or freezing and reclaiming. */
+    /** R-A8: the definition permits transfers, or freezing, reclaiming and revoking. */
     private Optional<Rejection> require(AssetFlag flag) {
         if (definition.is(flag)) {
             return Optional.empty();
@@ -119,7 +141,7 @@ public final class OperationRules {
                 ? reject(RejectionReason.NOT_TRANSFERABLE, definition.symbol() + " can be redeemed but not transferred")
                 : reject(
                         RejectionReason.NOT_CONTROLLABLE,
-                        definition.symbol() + " is not controllable, so its issuer can neither freeze nor reclaim");
+                        definition.symbol() + " is not controllable, so its issuer cannot freeze, reclaim or revoke");
     }
 
     /** R-A9: a frozen account neither spends nor receives. No other asset has frozen accounts. */
@@ -143,27 +165,54 @@ public final class OperationRules {
     }
 
     private Optional<Rejection> issue(Issue issue) {
-        // R-A11: the last day is near enough, and the totals have room.
-        if (!issue.lastDay().isNever() && issue.lastDay().number() - today.number() > MAX_DAYS_AHEAD) {
-            return reject(
-                    RejectionReason.LAST_DAY_TOO_FAR,
-                    "the last day " + issue.lastDay() + " is more than " + MAX_DAYS_AHEAD + " days after " + today);
-        }
-        if (issue.amount() > Long.MAX_VALUE - asset.issued()) {
-            return reject(
-                    RejectionReason.TOTAL_OVERFLOW,
-                    "all issues together would exceed " + definition.format(Long.MAX_VALUE));
-        }
-        Optional<Rejection> broken = requireRoom(issue.amount()).or(() -> move(issue));
+        Optional<Rejection> broken = requireRoom(issue).or(() -> move(issue));
         if (broken.isEmpty()) {
             AssetCalendar.add(asset, today, issue.lastDay(), issue.amount(), 0, state);
         }
         return broken;
     }
 
-    private Optional<Rejection> requireRoom(long amount) {
+    /** R-A17: no more is refunded than was redeemed, so no total is negative. */
+    private Optional<Rejection> refund(Refund refund) {
+        long redeemed = asset.redeemed() - state.reversed(asset.id()).refunded();
+        if (refund.amount() > redeemed) {
+            return reject(
+                    RejectionReason.REFUND_TOO_LARGE,
+                    "it would refund " + definition.format(refund.amount()) + ", but only "
+                            + definition.format(redeemed) + " were redeemed and not yet refunded");
+        }
+        Optional<Rejection> broken = requireRoom(refund).or(() -> move(refund));
+        if (broken.isEmpty()) {
+            AssetCalendar.reverse(asset.id(), today, refund.lastDay(), refund.amount(), 0, state);
+        }
+        return broken;
+    }
+
+    private Optional<Rejection> revoke(Revoke revoke) {
+        Optional<Rejection> broken = require(AssetFlag.CONTROLLABLE).or(() -> move(revoke));
+        if (broken.isEmpty()) {
+            AssetCalendar.reverse(asset.id(), today, revoke.lastDay(), 0, revoke.amount(), state);
+        }
+        return broken;
+    }
+
+    /** R-A11: the last day is near enough, and the totals have room. */
+    private Optional<Rejection> requireRoom(Movement credit) {
+        if (!credit.lastDay().isNever() && credit.lastDay().number() - today.number() > MAX_DAYS_AHEAD) {
+            return reject(
+                    RejectionReason.LAST_DAY_TOO_FAR,
+                    "the last day " + credit.lastDay() + " is more than " + MAX_DAYS_AHEAD + " days after " + today);
+        }
+        long amount = credit.amount();
+        ReversalSum reversed = state.reversed(asset.id());
+        long credited = asset.issued() + reversed.refunded();
+        if (amount > Long.MAX_VALUE - credited) {
+            return reject(
+                    RejectionReason.TOTAL_OVERFLOW,
+                    "all issues and refunds together would exceed " + definition.format(Long.MAX_VALUE));
+        }
         // The calendar is read only if the cap depends on what has expired.
-        if (definition.cap() == 0 || asset.issued() - asset.redeemed() + amount <= definition.cap()) {
+        if (definition.cap() == 0 || credited - asset.redeemed() - reversed.revoked() + amount <= definition.cap()) {
             return Optional.empty();
         }
         long outstanding = AssetCalendar.at(timeMillis, asset, state).outstanding();
@@ -235,10 +284,24 @@ public final class OperationRules {
         return require(AssetFlag.CONTROLLABLE);
     }
 
+    /** R-A18: the guardian hands over like the issuer. */
     private Optional<Rejection> handOver(HandOver handOver) {
         state.put(asset.withIssuer(handOver.issuer()));
         makeKnown(handOver.issuer());
-        return Optional.empty();
+        return state.guardian(asset.id()).equals(Optional.of(sender)) ? Optional.empty() : requireIssuer();
+    }
+
+    /** R-A18: only the guardian replaces a guardian, so a stolen key of the issuer cannot. */
+    private Optional<Rejection> appoint(Appoint appoint) {
+        Optional<PublicKey> guardian = state.guardian(asset.id());
+        if (guardian.isPresent() && !guardian.get().equals(sender)) {
+            return reject(
+                    RejectionReason.NOT_GUARDIAN,
+                    definition.symbol() + " has a guardian, and only that guardian can appoint another one");
+        }
+        state.put(new Guardian(new GuardianKey(asset.id()), appoint.guardian()));
+        makeKnown(appoint.guardian());
+        return guardian.isPresent() ? Optional.empty() : requireIssuer();
     }
 
     /** R-A12: the lot need not exist. A stranger could otherwise fail the holder's transaction by clearing first. */

@@ -8,12 +8,15 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.CalendarKey;
 import dev.rensa.protocol.state.CalendarSum;
+import dev.rensa.protocol.state.Guardian;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.MixedKeyMap;
+import dev.rensa.protocol.state.ReversalKey;
+import dev.rensa.protocol.state.ReversalSum;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
@@ -21,7 +24,6 @@ import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.state.SymbolState;
 import dev.rensa.protocol.state.UndefinedAsset;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** R-A14: checks that the entries of a genesis keep what the operations keep true about a state. */
 final class GenesisAssets {
@@ -38,7 +41,11 @@ final class GenesisAssets {
     private final long timeMillis;
 
     /** The entries of one asset that must add up. */
-    private record Books(AssetState asset, Map<CalendarKey, CalendarSum> sums, NavigableMap<Day, Long> lots) {}
+    private record Books(
+            AssetState asset,
+            Map<CalendarKey, CalendarSum> sums,
+            Map<ReversalKey, ReversalSum> reversals,
+            NavigableMap<Day, Long> lots) {}
 
     private GenesisAssets(long timeMillis) {
         this.timeMillis = timeMillis;
@@ -51,6 +58,10 @@ final class GenesisAssets {
      */
     static List<HashedEntry> checked(List<HashedEntry> entries, int rules, long timeMillis, String coinSymbol) {
         require(entries.isEmpty() || rules >= RulesVersion.ASSETS, "need a quorum network with `rules` 2");
+        require(
+                rules >= RulesVersion.REFUNDS
+                        || entries.stream().noneMatch(it -> it instanceof Guardian || it instanceof ReversalSum),
+                "have a guardian, a refund or a revocation, which need `rules` 3");
         require(entries.size() <= Genesis.MAX_ASSET_ENTRIES, "must be at most " + Genesis.MAX_ASSET_ENTRIES);
         try {
             new GenesisAssets(timeMillis).check(entries, coinSymbol);
@@ -70,12 +81,13 @@ final class GenesisAssets {
             require(entries.putIfAbsent(entry.stateKey(), entry) == null, "must not contain a key twice");
             if (entry instanceof AssetState asset) {
                 require(!asset.definition().namesCoin(coinSymbol), asset, "has the symbol of the coin");
-                books.put(asset.id(), new Books(asset, new HashMap<>(), new TreeMap<>()));
+                books.put(asset.id(), new Books(asset, new HashMap<>(), new HashMap<>(), new TreeMap<>()));
             }
         }
         all.forEach(this::checkReferences);
         for (Books each : books.values()) {
             checkLevels(each);
+            checkReversals(each);
             checkDays(each);
             checkLots(each);
         }
@@ -103,6 +115,13 @@ final class GenesisAssets {
                         "is not controllable, but has a frozen account");
             }
             case CalendarSum sum -> booksOf(sum.stateKey().asset()).sums().put(sum.stateKey(), sum);
+            case ReversalSum sum ->
+                booksOf(sum.stateKey().days().asset()).reversals().put(sum.stateKey(), sum);
+            case Guardian guardian ->
+                require(
+                        isMarked(guardian.account()),
+                        booksOf(guardian.stateKey().asset()).asset(),
+                        "has a guardian that is not a known account");
             case KnownAccount _, UndefinedAsset _ -> {}
         }
     }
@@ -130,10 +149,32 @@ final class GenesisAssets {
                         key, expected.getOrDefault(key, key.absent()).plus(day.issued(), day.redeemed(), day.due()));
             }
         }
+        expected.values().removeIf(CalendarSum::isEmpty);
         require(books.sums().equals(expected), books.asset(), "has sums that differ from those of their days");
     }
 
-    /** Totals that can be certified never change, so the calendar has no issue and no redemption in the future. */
+    private void checkReversals(Books books) {
+        AssetState asset = books.asset();
+        Map<ReversalKey, ReversalSum> expected = new HashMap<>();
+        for (ReversalSum day : books.reversals().values()) {
+            CalendarKey days = day.stateKey().days();
+            for (int level = 0; days.level() == 0 && level <= CalendarKey.LEVELS; level++) {
+                ReversalKey key = level == CalendarKey.LEVELS
+                        ? ReversalKey.total(asset.id())
+                        : new ReversalKey(CalendarKey.covering(asset.id(), level, new Day(days.index())));
+                expected.put(key, expected.getOrDefault(key, key.absent()).plus(day.refunded(), day.revoked()));
+            }
+        }
+        require(books.reversals().equals(expected), asset, "has reversal sums that differ from those of their days");
+        ReversalSum all = state.reversed(asset.id());
+        require(all.refunded() <= Long.MAX_VALUE - asset.issued(), asset, "has issued and refunded more than 2^63 - 1");
+        require(
+                all.revoked() == 0 || asset.definition().is(AssetFlag.CONTROLLABLE),
+                asset,
+                "is not controllable, but has a revocation");
+    }
+
+    /** Totals that can be certified never change, so the calendar has only what is due in the future. */
     private void checkDays(Books books) {
         AssetState asset = books.asset();
         Day today = asset.definition().dayAt(timeMillis);
@@ -142,19 +183,22 @@ final class GenesisAssets {
         long due = 0;
         long expired = 0;
         for (CalendarSum day : days(books)) {
+            ReversalSum undone = (ReversalSum) state.entry(new ReversalKey(day.stateKey()));
             require(
-                    !today.isBefore(dayOf(day)) || (day.issued() == 0 && day.redeemed() == 0),
+                    !today.isBefore(dayOf(day)) || (day.issued() == 0 && day.redeemed() == 0 && undone.isEmpty()),
                     asset,
                     "was issued or redeemed after `timestampMillis`");
             require(dayOf(day).number() - today.number() <= Day.MAX_AHEAD, asset, "has a last day too far ahead");
-            issued = Math.addExact(issued, day.issued());
-            redeemed = Math.addExact(redeemed, day.redeemed());
+            issued = Math.addExact(issued, day.issued() - undone.revoked());
+            redeemed = Math.addExact(redeemed, day.redeemed() - undone.refunded());
             due = Math.addExact(due, day.due());
             expired = dayOf(day).isBefore(today) ? due : expired;
+            require(redeemed >= 0, asset, "has refunded more than was redeemed");
             require(Math.addExact(redeemed, due) <= issued, asset, "has redeemed and expired more than was issued");
         }
+        ReversalSum all = state.reversed(asset.id());
         require(
-                issued == asset.issued() && redeemed == asset.redeemed(),
+                issued == asset.issued() - all.revoked() && redeemed == asset.redeemed() - all.refunded(),
                 asset,
                 "has totals that differ from those of its days");
         require(
@@ -177,10 +221,15 @@ final class GenesisAssets {
                 "has lots that differ from what is due on their last day"));
     }
 
+    /** The sums of the days that have any figure. The sum of a day with only reversals is empty. */
     private static List<CalendarSum> days(Books books) {
-        return books.sums().values().stream()
-                .filter(sum -> sum.stateKey().level() == 0)
-                .sorted(Comparator.comparing(CalendarSum::stateKey))
+        return Stream.concat(
+                        books.sums().keySet().stream(),
+                        books.reversals().keySet().stream().map(ReversalKey::days))
+                .filter(key -> key.level() == 0)
+                .distinct()
+                .sorted()
+                .map(key -> books.sums().getOrDefault(key, key.absent()))
                 .toList();
     }
 

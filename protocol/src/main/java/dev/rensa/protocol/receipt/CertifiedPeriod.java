@@ -15,6 +15,8 @@ import java.util.List;
  * @param first the day after the earlier certified day
  * @param last the later certified day
  * @param opening what was outstanding when the first day began
+ * @param issued less what was revoked in these days; it can be negative
+ * @param redeemed less what was refunded in these days; it can be negative
  * @param closing what was outstanding when the last day ended
  */
 public record CertifiedPeriod(

@@ -187,6 +187,9 @@ public record Receipt(
                 transaction instanceof CoinTransaction || headers.getFirst().version() >= RulesVersion.ASSETS,
                 "the rules of its block have no assets");
         require(
+                RulesVersion.of(transaction) <= headers.getFirst().version(),
+                "the rules of its block lack one of its operations");
+        require(
                 definitions.stream().map(AssetDefinition::id).toList().equals(assetsOf(transaction)),
                 "its definitions are not those of the transaction's assets");
     }

@@ -12,7 +12,9 @@ import dev.rensa.protocol.verdict.RejectionReason;
  * An asset: {@code u16 length ‖ definition ‖ issuer ‖ u64 issued ‖ u64 redeemed}.
  *
  * @param id the hash of the definition
- * @param issued all units that were ever issued. No other amount of the asset is larger, so none can overflow
+ * @param issued all units that were ever issued, whatever was revoked. No amount of the asset is larger than this
+ *     together with all refunds, so none can overflow
+ * @param redeemed all units that were ever redeemed, whatever was refunded
  */
 public record AssetState(AssetId id, AssetDefinition definition, PublicKey issuer, long issued, long redeemed)
         implements HashedEntry {

@@ -3,6 +3,8 @@ package dev.rensa.protocol.state;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Comparator;
 
 /**
@@ -27,6 +29,12 @@ public record CalendarKey(AssetId asset, int level, int index) implements Hashed
     /** The key of the sum at a level that covers a day. */
     public static CalendarKey covering(AssetId asset, int level, Day day) {
         return new CalendarKey(asset, level, day.number() >> (LEVEL_BITS * level));
+    }
+
+    void requireDays() {
+        if (level >= LEVELS || index > covering(asset, level, Day.LAST).index()) {
+            throw new MalformedException(RejectionReason.MALFORMED, "a sum of an asset's calendar covers no day");
+        }
     }
 
     @Override

@@ -1,29 +1,21 @@
 package dev.rensa.protocol.state;
 
 import dev.rensa.protocol.asset.AssetId;
-import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
-import dev.rensa.protocol.codec.MalformedException;
-import dev.rensa.protocol.verdict.RejectionReason;
 
 /**
  * The figures of an asset for some consecutive days.
  *
- * @param issued on these days
- * @param redeemed on these days
+ * @param issued on these days, whatever was revoked
+ * @param redeemed on these days, whatever was refunded
  * @param due what is left in all lots with one of these last days, cleared lots included
  */
 public record CalendarSum(CalendarKey stateKey, long issued, long redeemed, long due) implements HashedEntry {
 
     static CalendarSum read(ByteReader reader) {
         CalendarKey key = new CalendarKey(AssetId.read(reader), reader.readU8(), reader.readU31());
-        if (key.level() >= CalendarKey.LEVELS
-                || key.index()
-                        > CalendarKey.covering(key.asset(), key.level(), Day.LAST)
-                                .index()) {
-            throw new MalformedException(RejectionReason.MALFORMED, "a sum of an asset's calendar covers no day");
-        }
+        key.requireDays();
         return new CalendarSum(key, reader.readU63(), reader.readU63(), reader.readU63());
     }
 

@@ -9,7 +9,15 @@ import java.util.Arrays;
 
 /** An entry with a {@link HashedKey}: {@code key ‖ name ‖ content}. Such entries exist from rules 2 on. */
 public sealed interface HashedEntry extends StateEntry
-        permits AssetState, UndefinedAsset, SymbolState, Lot, Standing, CalendarSum, KnownAccount {
+        permits AssetState,
+                UndefinedAsset,
+                SymbolState,
+                Lot,
+                Standing,
+                CalendarSum,
+                KnownAccount,
+                Guardian,
+                ReversalSum {
 
     /**
      * Reads an entry, which may be empty.
@@ -26,6 +34,8 @@ public sealed interface HashedEntry extends StateEntry
             case StandingKey.KIND -> Standing.read(reader);
             case CalendarKey.KIND -> CalendarSum.read(reader);
             case KnownAccountKey.KIND -> KnownAccount.read(reader);
+            case GuardianKey.KIND -> Guardian.read(reader);
+            case ReversalKey.KIND -> ReversalSum.read(reader);
             default ->
                 throw new MalformedException(
                         RejectionReason.MALFORMED, "state entries of the kind " + kind + " are unknown");

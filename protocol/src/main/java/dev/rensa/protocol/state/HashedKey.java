@@ -9,7 +9,7 @@ import java.util.Arrays;
  * of one holder or asset over all buckets. The entry's value begins with the name.
  */
 public sealed interface HashedKey extends StateKey
-        permits AssetKey, SymbolKey, LotKey, StandingKey, CalendarKey, KnownAccountKey {
+        permits AssetKey, SymbolKey, LotKey, StandingKey, CalendarKey, KnownAccountKey, GuardianKey, ReversalKey {
 
     /** Width in bytes. */
     int BYTES = Sha256.LENGTH + 1;

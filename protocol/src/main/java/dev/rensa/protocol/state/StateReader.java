@@ -23,7 +23,7 @@ public interface StateReader {
         return (AccountState) entry(new AccountKey(key));
     }
 
-    /** Whether an account has had coins, sent a transaction, received an asset or become an issuer. */
+    /** Whether an account has had coins, sent a transaction, received an asset or become an issuer or guardian. */
     default boolean knows(PublicKey key) {
         return !account(key).isEmpty() || !entry(new KnownAccountKey(key)).isEmpty();
     }
@@ -37,6 +37,16 @@ public interface StateReader {
         return AssetDefinition.isSymbol(symbol)
                 ? asset(((SymbolState) entry(new SymbolKey(symbol))).asset())
                 : Optional.empty();
+    }
+
+    default Optional<PublicKey> guardian(AssetId asset) {
+        Guardian guardian = (Guardian) entry(new GuardianKey(asset));
+        return guardian.isEmpty() ? Optional.empty() : Optional.of(guardian.account());
+    }
+
+    /** All that was ever refunded and revoked of an asset. */
+    default ReversalSum reversed(AssetId asset) {
+        return (ReversalSum) entry(ReversalKey.total(asset));
     }
 
     /** A lot, expired or not; an empty one if there is none. */

@@ -6,6 +6,7 @@ import dev.rensa.protocol.asset.AssetTotals;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 
 /**
  * One step of an {@link AssetTransaction}. It names its lot, so its effects follow without a state. Amounts are in the
@@ -40,6 +41,16 @@ public sealed interface AssetOperation {
         Day lastDay();
 
         long amount();
+    }
+
+    /** A movement that undoes an earlier one. It counts on its own day, so a closed period never changes. */
+    sealed interface Reversal extends Movement {
+
+        /** The {@link #sale} of a reversal that names none. */
+        TransactionId NO_SALE = TransactionId.ZERO;
+
+        /** The transaction that is undone. The state has no entry per sale, so no rule checks it. */
+        TransactionId sale();
     }
 
     /** Creates an asset. The sender must be its creator, and becomes its issuer. */
@@ -101,7 +112,7 @@ public sealed interface AssetOperation {
         }
     }
 
-    /** The issuer names a new issuer. */
+    /** The issuer or the guardian names a new issuer. */
     record HandOver(AssetId asset, PublicKey issuer, String memo) implements AssetOperation {
         @Override
         public OperationKind kind() {
@@ -122,6 +133,43 @@ public sealed interface AssetOperation {
         @Override
         public OperationKind kind() {
             return OperationKind.CERTIFY;
+        }
+    }
+
+    /** The issuer undoes a redemption at a shop, and adds the amount to a lot of the recipient. */
+    record Refund(
+            AssetId asset,
+            PublicKey recipient,
+            PublicKey shop,
+            TransactionId sale,
+            Day lastDay,
+            long amount,
+            String memo)
+            implements Reversal {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.REFUND;
+        }
+    }
+
+    /** The issuer undoes an issue, and destroys an amount of a holder's lot. */
+    record Revoke(AssetId asset, PublicKey holder, TransactionId sale, Day lastDay, long amount, String memo)
+            implements Reversal {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.REVOKE;
+        }
+    }
+
+    /**
+     * The guardian names its successor, or the issuer names the first one.
+     *
+     * @param guardian {@link PublicKey#ZERO} for none
+     */
+    record Appoint(AssetId asset, PublicKey guardian, String memo) implements AssetOperation {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.APPOINT;
         }
     }
 }

@@ -8,6 +8,8 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
@@ -16,6 +18,8 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -37,11 +41,19 @@ final class OperationCodec {
             case HAND_OVER -> new HandOver(AssetId.read(in), key(in), Memo.read(in));
             case CLEAR -> new Clear(AssetId.read(in), key(in), Day.read(in), Memo.read(in));
             case CERTIFY -> new Certify(AssetId.read(in), Day.read(in), AssetTotals.read(in), Memo.read(in));
+            case REFUND ->
+                new Refund(AssetId.read(in), key(in), key(in), sale(in), Day.read(in), amount(in), Memo.read(in));
+            case REVOKE -> new Revoke(AssetId.read(in), key(in), sale(in), Day.read(in), amount(in), Memo.read(in));
+            case APPOINT -> new Appoint(AssetId.read(in), key(in), Memo.read(in));
         };
     }
 
     private static PublicKey key(ByteReader in) {
         return in.readFixed(PublicKey.LENGTH, PublicKey::of);
+    }
+
+    private static TransactionId sale(ByteReader in) {
+        return in.readFixed(TransactionId.LENGTH, TransactionId::of);
     }
 
     /** R-A2: an amount is positive. */
@@ -69,6 +81,13 @@ final class OperationCodec {
                 it.day().write(out.writeFixed(it.asset()));
                 it.totals().write(out);
             }
+            case Refund it -> {
+                out.writeFixed(it.asset()).writeFixed(it.recipient()).writeFixed(it.shop());
+                writeLot(out.writeFixed(it.sale()), it);
+            }
+            case Revoke it ->
+                writeLot(out.writeFixed(it.asset()).writeFixed(it.holder()).writeFixed(it.sale()), it);
+            case Appoint it -> out.writeFixed(it.asset()).writeFixed(it.guardian());
         }
         out.writeSized16(Memo.encode(operation.memo()));
     }

@@ -18,7 +18,10 @@ public enum OperationKind {
     RECLAIM(8),
     HAND_OVER(9),
     CLEAR(10),
-    CERTIFY(11);
+    CERTIFY(11),
+    REFUND(12),
+    REVOKE(13),
+    APPOINT(14);
 
     private static final List<OperationKind> ALL = List.of(values());
 

@@ -55,6 +55,8 @@ public enum RejectionReason {
     TOTAL_OVERFLOW(46, SENDER),
     DAY_NOT_OVER(47, SENDER),
     WRONG_TOTALS(48, SENDER),
+    NOT_GUARDIAN(49, SENDER),
+    REFUND_TOO_LARGE(56, SENDER),
 
     // Mempool: our own limits.
     ALREADY_KNOWN(50, OURS),

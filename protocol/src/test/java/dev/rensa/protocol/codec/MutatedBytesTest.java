@@ -23,6 +23,8 @@ import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Whatever bytes arrive, a decoder answers in one of two ways: a value whose encoding is these bytes again, or a {@link
@@ -51,9 +53,10 @@ class MutatedBytesTest {
         assertThat(refused).as("seed %d", seed).isPositive();
     }
 
-    @Test
-    void shouldRefuseMutatedOperationsOrReadThemExactly() throws InvalidReceiptException {
-        byte[] bytes = AssetVectors.receipt("all-operations").transaction().toBytes();
+    @ParameterizedTest
+    @ValueSource(strings = {"all-operations", "reversals"})
+    void shouldRefuseMutatedOperationsOrReadThemExactly(String name) throws InvalidReceiptException {
+        byte[] bytes = AssetVectors.receipt(name).transaction().toBytes();
 
         // A transaction keeps its bytes, so only its body shows what was read.
         int refused = mutate(

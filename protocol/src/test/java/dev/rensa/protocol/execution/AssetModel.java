@@ -21,6 +21,9 @@ final class AssetModel {
     static final long COIN = 100_000_000;
     static final String OK = "ok";
 
+    /** The recipient of an appointment that leaves no guardian. */
+    static final int NOBODY = -1;
+
     record Asset(
             int creator,
             String symbol,
@@ -44,6 +47,7 @@ final class AssetModel {
     final Map<Integer, Long> coins = new HashMap<>();
     final Map<Integer, Long> nonces = new HashMap<>();
     final Map<Asset, Integer> issuers = new LinkedHashMap<>();
+    final Map<Asset, Integer> guardians = new HashMap<>();
     final Map<Pocket, BigInteger> live = new LinkedHashMap<>();
     final Map<Pocket, BigInteger> expired = new LinkedHashMap<>();
     private final Set<Integer> known = new HashSet<>();
@@ -56,6 +60,7 @@ final class AssetModel {
         copy.coins.putAll(coins);
         copy.nonces.putAll(nonces);
         copy.issuers.putAll(issuers);
+        copy.guardians.putAll(guardians);
         copy.live.putAll(live);
         copy.expired.putAll(expired);
         copy.known.addAll(known);
@@ -90,13 +95,18 @@ final class AssetModel {
 
     /** Issued, redeemed, expired and outstanding, as far as they have happened up to the end of a day. */
     List<BigInteger> totals(Asset asset, long day) {
-        BigInteger issued = sum(asset, day, "issued");
-        BigInteger redeemed = sum(asset, day, "redeemed");
+        BigInteger issued = sum(asset, day, "issued").subtract(sum(asset, day, "revoked"));
+        BigInteger redeemed = sum(asset, day, "redeemed").subtract(sum(asset, day, "refunded"));
         BigInteger lapsed = sum(asset, day, "expired");
         return List.of(issued, redeemed, lapsed, issued.subtract(redeemed).subtract(lapsed));
     }
 
-    private BigInteger sum(Asset asset, long day, String what) {
+    /** All issues and refunds. */
+    BigInteger credited(Asset asset) {
+        return sum(asset, NEVER, "issued").add(sum(asset, NEVER, "refunded"));
+    }
+
+    BigInteger sum(Asset asset, long day, String what) {
         return journal.stream()
                 .filter(line -> line.day() <= day
                         && line.what().equals(what)
@@ -128,7 +138,13 @@ final class AssetModel {
         for (int i = 0; reason.equals(OK) && i < order.steps().size(); i++) {
             Step step = order.steps().get(i);
             definitions += step.kind().equals("define") ? 1 : 0;
-            String own = order.fee() < definitions * COIN ? "fee-below-minimum" : check(step, sender);
+            String own = first(
+                    unless(order.fee() >= definitions * COIN, "fee-below-minimum"),
+                    unless(
+                            order.rules() >= 3
+                                    || !Set.of("refund", "revoke", "appoint").contains(step.kind()),
+                            "unknown-version"),
+                    check(step, sender));
             if (own.equals(OK)) {
                 change(step, sender);
             } else {
@@ -150,6 +166,7 @@ final class AssetModel {
             return "unknown-asset";
         }
         String issuer = unless(issuers.get(asset) == sender, "not-issuer");
+        boolean isGuardian = guardians.getOrDefault(asset, NOBODY) == sender;
         String control = unless(asset.controllable(), "not-controllable");
         String over = unless(step.day() < today(asset), "day-not-over");
         String alive = unless(step.day() >= today(asset), "last-day-passed");
@@ -165,11 +182,19 @@ final class AssetModel {
             case "redeem" ->
                 first(unfrozen(sender, asset), unfrozen(step.recipient(), asset), alive, covers(sender, step));
             case "reclaim" -> first(issuer, control, alive, covers(step.holder(), step), receives(step));
-            case "admit", "hand-over" -> issuer;
+            case "refund" -> first(issuer, refundable(step), room(step), alive, receives(step));
+            case "revoke" -> first(issuer, control, alive, covers(step.holder(), step));
+            case "appoint" -> guardians.containsKey(asset) ? unless(isGuardian, "not-guardian") : issuer;
+            case "hand-over" -> isGuardian ? OK : issuer;
+            case "admit" -> issuer;
             case "freeze", "unfreeze" -> first(issuer, control);
             case "clear" -> over;
             default -> first(over, unless(step.totals().equals(totals(asset, step.day())), "wrong-totals"));
         };
+    }
+
+    private String refundable(Step step) {
+        return unless(step.amount() <= totals(step.asset(), NEVER).get(1).longValueExact(), "refund-too-large");
     }
 
     private String room(Step step) {
@@ -177,7 +202,7 @@ final class AssetModel {
         BigInteger amount = BigInteger.valueOf(step.amount());
         return first(
                 unless(step.day() == NEVER || step.day() <= today(asset) + 7_305, "last-day-too-far"),
-                unless(sum(asset, NEVER, "issued").add(amount).bitLength() <= 63, "total-overflow"),
+                unless(credited(asset).add(amount).bitLength() <= 63, "total-overflow"),
                 unless(
                         asset.cap() == 0
                                 || outstanding(asset).add(amount).compareTo(BigInteger.valueOf(asset.cap())) <= 0,
@@ -208,9 +233,18 @@ final class AssetModel {
         BigInteger amount = BigInteger.valueOf(step.amount());
         switch (step.kind()) {
             case "define" -> issuers.put(asset, sender);
-            case "issue" -> {
+            case "issue", "refund" -> {
                 add(step.recipient(), step, amount);
-                journal.add(new Line(asset, today(asset), "issued", amount));
+                journal.add(new Line(asset, today(asset), step.kind().equals("issue") ? "issued" : "refunded", amount));
+            }
+            case "revoke" -> {
+                add(step.holder(), step, amount.negate());
+                journal.add(new Line(asset, today(asset), "revoked", amount));
+            }
+            case "appoint" -> {
+                guardians.put(asset, step.recipient());
+                guardians.remove(asset, NOBODY);
+                known.add(step.recipient());
             }
             case "transfer", "reclaim" -> {
                 add(step.kind().equals("transfer") ? sender : step.holder(), step, amount.negate());

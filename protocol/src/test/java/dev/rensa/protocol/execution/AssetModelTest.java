@@ -8,6 +8,7 @@ import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.AssetTotals;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.execution.AssetModel.Asset;
@@ -23,6 +24,7 @@ import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.ReversalSum;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.state.StateEntry;
@@ -30,6 +32,7 @@ import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
@@ -37,6 +40,9 @@ import dev.rensa.protocol.transaction.AssetOperation.HandOver;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Reversal;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.AssetTransaction;
@@ -48,6 +54,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -116,7 +123,9 @@ class AssetModelTest {
                         "cap-exceeded",
                         "total-overflow",
                         "day-not-over",
-                        "wrong-totals");
+                        "wrong-totals",
+                        "not-guardian",
+                        "refund-too-large");
     }
 
     private void begin() {
@@ -169,6 +178,23 @@ class AssetModelTest {
                 .as("seed %d", seed)
                 .isEqualTo(inLots)
                 .isEqualTo(model.outstanding(asset).longValueExact());
+        assertThat(state.guardian(real.id()))
+                .as("seed %d", seed)
+                .isEqualTo(Optional.ofNullable(model.guardians.get(asset)).map(KEYS::get));
+    }
+
+    /** Each period has the reversals of its own days. */
+    private void compareReversals(Asset asset) {
+        for (long to : List.of(model.today(asset), model.today(asset) - 1, model.today(asset) - 40)) {
+            ReversalSum real = AssetCalendar.reversed(
+                    day(to - 1_100), day(to), definition(asset).id(), state);
+            assertThat(Stream.of("refunded", "revoked")
+                            .map(what -> model.sum(asset, to, what)
+                                    .subtract(model.sum(asset, to - 1_101, what))
+                                    .longValueExact()))
+                    .as("seed %d", seed)
+                    .containsExactly(real.refunded(), real.revoked());
+        }
     }
 
     private void compareState() {
@@ -198,6 +224,7 @@ class AssetModelTest {
                 .filteredOn(entry -> entry instanceof Lot || entry instanceof Standing || entry instanceof AccountState)
                 .containsExactlyInAnyOrderElementsOf(expected);
         model.issuers.keySet().forEach(this::compareTotals);
+        model.issuers.keySet().forEach(this::compareReversals);
     }
 
     /** A genesis must accept every state that operations can reach. */
@@ -208,10 +235,10 @@ class AssetModelTest {
         });
         List<HashedEntry> entries = stored.values().stream()
                 .filter(HashedEntry.class::isInstance)
-                .map(HashedEntry.class::cast)
+                .map(entry -> ByteReader.decodeAll(entry.toBytes(), HashedEntry::read))
                 .toList();
 
-        Genesis copy = AssetVectors.genesisAt(nowMillis).withState(List.of(), entries);
+        Genesis copy = AssetVectors.genesisAt(nowMillis, 3).withState(List.of(), entries);
 
         assertThat(copy.entries()).hasSameSizeAs(entries);
     }
@@ -229,7 +256,7 @@ class AssetModelTest {
     private static AssetOperation operation(Step step) {
         AssetId id = definition(step.asset()).id();
         PublicKey holder = KEYS.get(step.holder());
-        PublicKey recipient = KEYS.get(step.recipient());
+        PublicKey recipient = step.recipient() == AssetModel.NOBODY ? PublicKey.ZERO : KEYS.get(step.recipient());
         Day day = day(step.day());
         long[] totals =
                 step.totals().stream().mapToLong(BigInteger::longValueExact).toArray();
@@ -244,6 +271,9 @@ class AssetModelTest {
             case HAND_OVER -> new HandOver(id, recipient, "");
             case CLEAR -> new Clear(id, holder, day, "");
             case CERTIFY -> new Certify(id, day, new AssetTotals(totals[0], totals[1], totals[2], totals[3]), "");
+            case REFUND -> new Refund(id, recipient, holder, Reversal.NO_SALE, day, step.amount(), "");
+            case REVOKE -> new Revoke(id, holder, Reversal.NO_SALE, day, step.amount(), "");
+            case APPOINT -> new Appoint(id, recipient, "");
         };
     }
 

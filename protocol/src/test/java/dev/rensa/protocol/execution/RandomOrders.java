@@ -24,7 +24,10 @@ record RandomOrders(Random random) {
             "reclaim",
             "hand-over",
             "clear",
-            "certify");
+            "certify",
+            "refund",
+            "revoke",
+            "appoint");
 
     private static final long DAY_MILLIS = 86_400_000;
     private static final List<Integer> OFFSETS = List.of(0, 540, -720, 840, -210);
@@ -45,18 +48,25 @@ record RandomOrders(Random random) {
         Asset asset = model.issuers.isEmpty() || oneIn(15) ? newAsset() : oneOf(model.issuers.keySet());
         boolean isNew = !model.issuers.containsKey(asset);
         Pocket lot = pocketOf(asset, model.live.keySet(), model);
-        int sender = oneIn(8)
-                ? account()
-                : oneIn(3) && !isNew ? lot.holder() : model.issuers.getOrDefault(asset, asset.creator());
+        boolean isGuardian = model.guardians.containsKey(asset) && oneIn(12);
+        int sender = isGuardian
+                ? model.guardians.get(asset)
+                : oneIn(8)
+                        ? account()
+                        : oneIn(3) && !isNew ? lot.holder() : model.issuers.getOrDefault(asset, asset.creator());
         List<Step> steps = new ArrayList<>();
         if (isNew && !oneIn(6)) {
             steps.add(new Step("define", asset, 0, 0, 0, 0, List.of()));
         }
         for (int left = oneOf(List.of(0, 1, 1, 1, 1, 2, 3)); left > 0; left--) {
             boolean isHolder = sender == lot.holder() && !oneIn(3);
-            String kind = isHolder
-                    ? oneOf(List.of("transfer", "redeem"))
-                    : oneIn(2) ? oneOf(KINDS) : oneOf(List.of("issue", "issue", "admit"));
+            String kind = isGuardian && !oneIn(3)
+                    ? oneOf(List.of("hand-over", "appoint"))
+                    : isHolder
+                            ? oneOf(List.of("transfer", "redeem"))
+                            : oneIn(2)
+                                    ? oneOf(KINDS)
+                                    : oneOf(List.of("issue", "issue", "issue", "admit", "refund", "revoke"));
             steps.add(step(
                     kind,
                     oneIn(10) && !isNew ? pocketOf(oneOf(model.issuers.keySet()), model.live.keySet(), model) : lot,
@@ -64,7 +74,7 @@ record RandomOrders(Random random) {
         }
         long nonce = model.nonces.getOrDefault(sender, 0L) + (oneIn(20) ? oneOf(List.of(-1, 1)) : 0);
         long fee = isNew || oneIn(10) ? AssetModel.COIN - (oneIn(6) ? 1 : 0) : 0;
-        return new Order(oneIn(50) ? 1 : 2, sender, Math.max(0, nonce), fee, steps);
+        return new Order(oneIn(25) ? random.nextInt(1, 3) : 3, sender, Math.max(0, nonce), fee, steps);
     }
 
     private Step step(String kind, Pocket lot, AssetModel model) {
@@ -72,21 +82,26 @@ record RandomOrders(Random random) {
         long today = model.today(asset);
         Pocket named = kind.equals("clear") || oneIn(10) ? pocketOf(asset, model.expired.keySet(), model) : lot;
         long day = switch (kind) {
-            case "issue" -> oneIn(6) ? AssetModel.NEVER : today + oneOf(List.of(-1, 0, 0, 1, 2, 31, 400, 7_305, 7_306));
+            case "issue", "refund" ->
+                oneIn(6) ? AssetModel.NEVER : today + oneOf(List.of(-1, 0, 0, 1, 2, 31, 400, 7_305, 7_306));
             case "certify" -> today - oneOf(List.of(0, 1, 1, 2, 33, 1_025));
             default -> named.lastDay();
         };
         long held = model.live.getOrDefault(named, BigInteger.ONE).longValueExact();
-        long amount = kind.equals("issue")
-                ? issueOf(asset, model)
-                : oneIn(2) ? random.nextLong(held) + 1 : held + random.nextInt(2);
+        long redeemed = model.totals(asset, AssetModel.NEVER).get(1).longValueExact();
+        long amount = switch (kind) {
+            case "issue" -> issueOf(asset, model);
+            case "refund" -> oneIn(2) ? Math.min(redeemed, issueOf(asset, model)) : redeemed + random.nextInt(2);
+            default -> oneIn(2) ? random.nextLong(held) + 1 : held + random.nextInt(2);
+        };
+        int recipient = kind.equals("appoint") && oneIn(6) ? AssetModel.NOBODY : account();
         List<BigInteger> totals = new ArrayList<>(model.totals(asset, day));
         if (oneIn(3)) {
             int wrong = random.nextInt(totals.size());
             totals.set(wrong, totals.get(wrong).flipBit(0));
         }
         return new Step(
-                kind, asset, oneIn(3) ? account() : named.holder(), account(), day, Math.max(1, amount), totals);
+                kind, asset, oneIn(3) ? account() : named.holder(), recipient, day, Math.max(1, amount), totals);
     }
 
     private long issueOf(Asset asset, AssetModel model) {
@@ -94,8 +109,7 @@ record RandomOrders(Random random) {
             return random.nextInt(1, 300);
         }
         long room = asset.cap() == 0
-                ? Long.MAX_VALUE
-                        - model.totals(asset, AssetModel.NEVER).getFirst().longValueExact()
+                ? Long.MAX_VALUE - model.credited(asset).longValueExact()
                 : asset.cap() - model.outstanding(asset).longValueExact();
         return room + (asset.cap() == 0 && !oneIn(4) ? 1 : random.nextInt(2));
     }

@@ -7,8 +7,11 @@ import dev.rensa.protocol.AssetVectors;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.CalendarSum;
+import dev.rensa.protocol.state.Guardian;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.ReversalSum;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,7 +55,7 @@ class GenesisAssetsTest {
 
     @Test
     void shouldRefuseAssetsThatContradictTheOtherFields() {
-        assertThatThrownBy(() -> AssetVectors.genesisAt(COPY.timestampMillis() - 2 * 86_400_000L)
+        assertThatThrownBy(() -> AssetVectors.genesisAt(COPY.timestampMillis() - 2 * 86_400_000L, 2)
                         .withState(List.of(), COPY.assetEntries()))
                 .hasMessageContaining("GIFT was issued or redeemed after `timestampMillis`");
         assertThatThrownBy(() -> GenesisDocument.parse(DOCUMENT.replace("EXC", "Point")))
@@ -65,12 +68,39 @@ class GenesisAssetsTest {
                 .hasMessageContaining("`assetEntries[0]`");
     }
 
+    @Test
+    void shouldRefuseReversalsAndGuardiansThatDoNotFit() {
+        String document = AssetVectors.text("reversal-genesis");
+        Genesis genesis = GenesisDocument.parse(document);
+
+        for (HashedEntry entry : genesis.assetEntries()) {
+            if (entry instanceof ReversalSum sum) {
+                assertRefused(genesis, sum, List.of());
+                assertRefused(genesis, sum, List.of(sum.plus(1, 0)));
+                assertRefused(genesis, sum, List.of(sum.plus(0, 1)));
+            } else if (entry instanceof Guardian guardian) {
+                assertRefused(
+                        genesis, entry, List.of(new Guardian(guardian.stateKey(), PublicKey.fromHex("07".repeat(32)))));
+            }
+        }
+        assertThatThrownBy(() -> GenesisDocument.parse(document.replace("\"rules\" : 3", "\"rules\" : 2")))
+                .hasMessageContaining("need `rules` 3");
+        assertThatThrownBy(() -> AssetVectors.genesisAt(
+                                Instant.parse("2026-03-01T00:00:00Z").toEpochMilli(), 3)
+                        .withState(List.of(), genesis.assetEntries()))
+                .hasMessageContaining("after `timestampMillis`");
+    }
+
     private static void assertRefused(HashedEntry entry, List<HashedEntry> instead) {
-        List<HashedEntry> entries = new ArrayList<>(COPY.assetEntries());
+        assertRefused(COPY, entry, instead);
+    }
+
+    private static void assertRefused(Genesis genesis, HashedEntry entry, List<HashedEntry> instead) {
+        List<HashedEntry> entries = new ArrayList<>(genesis.assetEntries());
         entries.remove(entry);
         entries.addAll(instead);
 
-        assertThatThrownBy(() -> COPY.withState(List.of(), entries), "%s instead of %s", instead, entry)
+        assertThatThrownBy(() -> genesis.withState(List.of(), entries), "%s instead of %s", instead, entry)
                 .isInstanceOf(InvalidGenesisException.class);
     }
 }

@@ -14,6 +14,7 @@ import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.OperationKind;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,22 +26,32 @@ class AssetReceiptTest {
     private static final String POINT = PAYMENT.replaceAll(".*\"definitions\":\\[(.*)]}", "$1");
 
     @ParameterizedTest
-    @CsvSource({"payment,genesis", "statement,genesis", "all-operations,genesis", "copy-payment,copy-genesis"})
-    void shouldVerifyAFrozenReceiptAndWriteItAgain(String name, String network) throws InvalidReceiptException {
+    @CsvSource({
+        "payment,genesis,2",
+        "statement,genesis,2",
+        "all-operations,genesis,2",
+        "copy-payment,copy-genesis,2",
+        "reversals,genesis,3",
+        "reversal-statement,reversal-genesis,3"
+    })
+    void shouldVerifyAFrozenReceiptAndWriteItAgain(String name, String network, int rules)
+            throws InvalidReceiptException {
         Receipt receipt = AssetVectors.receipt(name);
         AssetTransaction transaction = (AssetTransaction) receipt.transaction();
 
-        assertThat(receipt.verify(AssetVectors.genesis(network)).version()).isEqualTo(2);
+        assertThat(receipt.verify(AssetVectors.genesis(network)).version()).isEqualTo(rules);
         assertThat(receipt.toDocument().toJson()).isEqualTo(AssetVectors.text(name));
         assertThat(transaction.body().withSignature(transaction.signature())).isEqualTo(transaction);
     }
 
     @Test
     void shouldHaveAFrozenExampleOfEveryOperation() throws InvalidReceiptException {
-        AssetTransaction all =
-                (AssetTransaction) AssetVectors.receipt("all-operations").transaction();
+        List<AssetOperation> all = new ArrayList<>();
+        for (String name : List.of("all-operations", "reversals")) {
+            all.addAll(((AssetTransaction) AssetVectors.receipt(name).transaction()).operations());
+        }
 
-        assertThat(all.operations()).extracting(AssetOperation::kind).contains(OperationKind.values());
+        assertThat(all).extracting(AssetOperation::kind).contains(OperationKind.values());
     }
 
     @Test
@@ -61,6 +72,7 @@ class AssetReceiptTest {
         assertRefused(PAYMENT.replace("\"receipt\":2", "\"receipt\":3"), "only versions 1 and 2");
         assertRefused(PAYMENT.replace(POINT, "null"), "not the JSON of a receipt");
         assertRefused(AssetVectors.text("invalid-under-rules-1"), "have no assets");
+        assertRefused(AssetVectors.text("invalid-under-rules-2"), "lack one of its operations");
     }
 
     @Test

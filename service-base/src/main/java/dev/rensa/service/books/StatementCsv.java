@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The statement of an asset as a table for spreadsheets. Every row names the asset and the period, so the tables of
- * several months can be joined and summed.
+ * several months can be joined and summed. Refunds and revocations are already subtracted from the other rows.
  */
 public final class StatementCsv {
 
@@ -70,11 +70,21 @@ public final class StatementCsv {
         row("redeemed", null, statement.redeemed());
         row("expired", null, statement.expired());
         row("closing", null, statement.closing().outstanding());
+        rowUnlessZero("refunded", null, statement.refunded());
+        rowUnlessZero("revoked", null, statement.revoked());
         for (StatementView.ShopView shop : statement.shops()) {
             row("shop", shop.shop(), shop.redeemed());
+            rowUnlessZero("shop-refunded", shop.shop(), shop.refunded());
         }
-        if (statement.unlisted() != 0) {
+        if (statement.unlisted() != 0 || statement.unlistedRefunds() != 0) {
             row("unlisted", null, statement.unlisted());
+        }
+        rowUnlessZero("unlisted-refunded", null, statement.unlistedRefunds());
+    }
+
+    private void rowUnlessZero(String item, @Nullable String shop, long units) throws IOException {
+        if (units != 0) {
+            row(item, shop, units);
         }
     }
 

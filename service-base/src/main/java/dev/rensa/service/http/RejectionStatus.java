@@ -58,6 +58,8 @@ public final class RejectionStatus {
                     TOTAL_OVERFLOW,
                     DAY_NOT_OVER,
                     WRONG_TOTALS,
+                    NOT_GUARDIAN,
+                    REFUND_TOO_LARGE,
                     UNKNOWN_PARENT,
                     WRONG_HEIGHT,
                     WRONG_TARGET,

@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import java.util.Optional;
@@ -39,6 +40,9 @@ public interface RemoteAssets {
             @Nullable String after,
             int limit)
             throws NodeRefusalException;
+
+    /** The refunds and revocations that name a transaction, whose id is hexadecimal. It needs a node of 0.4 or later. */
+    ReversalsView reversals(String asset, String sale) throws NodeRefusalException;
 
     /** A page of an account's lots and standings, of one asset or of all. */
     LotsView lots(String address, @Nullable String asset, @Nullable String after, int limit)

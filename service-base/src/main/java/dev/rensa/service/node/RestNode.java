@@ -10,11 +10,13 @@ import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Optional;
@@ -102,6 +104,13 @@ public class RestNode implements RemoteNode, RemoteAssets {
         return page.isPresent()
                 ? page.get()
                 : new StatementShops(assetStatement(name, from, to), status().addressPrefix()).page(shop, after, limit);
+    }
+
+    @Override
+    public ReversalsView reversals(String asset, String sale) throws NodeRefusalException {
+        String name = requireName(asset);
+        String id = TransactionId.fromHex(sale).toHex();
+        return calls.query(() -> api.assetReversals(name, id));
     }
 
     @Override

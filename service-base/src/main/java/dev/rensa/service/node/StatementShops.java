@@ -43,7 +43,7 @@ final class StatementShops {
         Collection<ShopView> found;
         if (shop != null) {
             PublicKey only = key(shop);
-            found = List.of(all.getOrDefault(only, new ShopView(new Address(addressPrefix, only).toString(), 0)));
+            found = List.of(all.getOrDefault(only, new ShopView(new Address(addressPrefix, only).toString(), 0, 0)));
         } else {
             found = (after == null ? all : all.tailMap(key(after), false)).values();
         }

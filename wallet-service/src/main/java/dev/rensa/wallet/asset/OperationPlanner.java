@@ -241,7 +241,7 @@ public final class OperationPlanner {
 
     private static Movement part(Movement requested, Day lastDay, long amount) {
         return switch (requested) {
-            case Issue it -> it;
+            case Issue _, AssetOperation.Reversal _ -> requested;
             case Send it -> new Send(it.asset(), it.recipient(), lastDay, amount, it.memo());
             case Redeem it -> new Redeem(it.asset(), it.shop(), lastDay, amount, it.memo());
             case Reclaim it -> new Reclaim(it.asset(), it.holder(), it.recipient(), lastDay, amount, it.memo());

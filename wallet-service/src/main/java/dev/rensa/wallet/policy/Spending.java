@@ -53,7 +53,7 @@ public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending
     private static boolean needsEntry(AssetOperation operation) {
         return switch (operation.kind()) {
             case DEFINE, FREEZE, CERTIFY, CLEAR -> false;
-            case ISSUE, TRANSFER, REDEEM, RECLAIM, ADMIT, UNFREEZE, HAND_OVER -> true;
+            case ISSUE, TRANSFER, REDEEM, RECLAIM, ADMIT, UNFREEZE, HAND_OVER, REFUND, REVOKE, APPOINT -> true;
         };
     }
 

@@ -82,7 +82,7 @@ class HttpNodeTest {
     void shouldTakeTheSumsPerShopFromTheStatementOfAnOlderNode() throws NodeRefusalException {
         List<ShopView> shops = IntStream.range(1, 6)
                 .mapToObj(digit -> PublicKey.fromHex(String.valueOf(digit).repeat(64)))
-                .map(key -> new ShopView(new Address("rns", key).toString(), 7))
+                .map(key -> new ShopView(new Address("rns", key).toString(), 7, 0))
                 .toList();
         HttpNode node = older(shops.reversed(), 0);
         String known = shops.get(3).shop();
@@ -97,7 +97,7 @@ class HttpNodeTest {
                         .shops())
                 .containsExactly(shops.get(3));
         assertThat(node.assetShops("POINT", null, null, unknown, null, 1).shops())
-                .containsExactly(new ShopView(unknown, 0));
+                .containsExactly(new ShopView(unknown, 0, 0));
         assertRefuses(node, "nobody", "invalid-address");
         assertRefuses(older(shops, 1), known, "node-too-old");
     }

@@ -2,6 +2,8 @@ package dev.rensa.node.api.asset;
 
 import dev.rensa.node.chain.HeadState;
 import dev.rensa.node.chain.asset.AssetIndex;
+import dev.rensa.node.chain.asset.SaleReversals;
+import dev.rensa.node.chain.asset.ShopFigures;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.TextFormats;
@@ -10,6 +12,8 @@ import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.DefinitionView;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ReversalsView;
+import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.asset.TotalsView;
@@ -19,6 +23,7 @@ import dev.rensa.protocol.asset.AssetTotals;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.execution.AssetCalendar;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.state.AssetState;
@@ -27,11 +32,14 @@ import dev.rensa.protocol.state.CalendarSum;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.ReversalKey;
+import dev.rensa.protocol.state.ReversalSum;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,6 +53,9 @@ public final class AssetAnswers {
 
     /** The most shops of a statement. With their addresses they take about 1 MB. */
     private static final int MAX_SHOPS = 10_000;
+
+    /** The most transactions that undo one sale. Only an issuer that misbehaves makes more. */
+    private static final int MAX_REVERSALS = 1_000;
 
     private static final int NOT_FOUND = 404;
 
@@ -84,7 +95,8 @@ public final class AssetAnswers {
                 TotalsView.of(AssetCalendar.at(timeMillis, asset, state)),
                 today(asset).toString(),
                 height,
-                timeMillis);
+                timeMillis,
+                state.guardian(asset.id()).map(this::address).orElse(null));
     }
 
     public AssetDaysView days(String name, @Nullable String from, @Nullable String to) {
@@ -111,12 +123,18 @@ public final class AssetAnswers {
         int shift = CalendarKey.LEVEL_BITS * level;
         for (int index = first >> shift; index <= last >> shift; index++) {
             CalendarSum sum = (CalendarSum) state.entry(new CalendarKey(asset, level, index));
-            if (sum.isEmpty()) {
+            ReversalSum reversed = (ReversalSum) state.entry(new ReversalKey(sum.stateKey()));
+            if (sum.isEmpty() && reversed.isEmpty()) {
                 continue;
             }
             if (level == 0) {
                 days.add(new AssetDaysView.DayFigures(
-                        new Day(index).toString(), sum.issued(), sum.redeemed(), sum.due()));
+                        new Day(index).toString(),
+                        sum.issued() - reversed.revoked(),
+                        sum.redeemed() - reversed.refunded(),
+                        sum.due(),
+                        reversed.refunded(),
+                        reversed.revoked()));
             } else {
                 addDays(
                         asset,
@@ -138,6 +156,7 @@ public final class AssetAnswers {
                 today.isBefore(range.from()) ? now : AssetCalendar.atStartOf(range.from(), asset.id(), state);
         AssetTotals closing = range.to().isBefore(today) ? AssetCalendar.atEndOf(range.to(), asset.id(), state) : now;
         long redeemed = closing.redeemed() - opening.redeemed();
+        ReversalSum reversed = AssetCalendar.reversed(range.from(), range.to(), asset.id(), state);
         List<StatementView.ShopView> shops =
                 largestShops(asset.id(), range.from(), range.to().isBefore(today) ? range.to() : today);
         return new StatementView(
@@ -157,17 +176,28 @@ public final class AssetAnswers {
                                 .mapToLong(StatementView.ShopView::redeemed)
                                 .sum(),
                 height,
-                timeMillis);
+                timeMillis,
+                reversed.refunded(),
+                reversed.revoked(),
+                reversed.refunded()
+                        - shops.stream()
+                                .mapToLong(StatementView.ShopView::refunded)
+                                .sum());
     }
 
     private List<StatementView.ShopView> largestShops(AssetId asset, Day from, Day to) {
         return state.redemptions(asset, from, to).entrySet().stream()
-                .sorted(Map.Entry.<PublicKey, Long>comparingByValue()
+                .sorted(Map.Entry.<PublicKey, ShopFigures>comparingByValue(Comparator.comparingLong(ShopFigures::net))
                         .reversed()
                         .thenComparing(Map.Entry.comparingByKey()))
                 .limit(MAX_SHOPS)
-                .map(shop -> new StatementView.ShopView(address(shop.getKey()), shop.getValue()))
+                .map(this::shopView)
                 .toList();
+    }
+
+    private StatementView.ShopView shopView(Map.Entry<PublicKey, ShopFigures> shop) {
+        return new StatementView.ShopView(
+                address(shop.getKey()), shop.getValue().net(), shop.getValue().refunded());
     }
 
     /**
@@ -186,12 +216,12 @@ public final class AssetAnswers {
         DayRange range = DayRange.ofStatement(from, to, today);
         Day last = range.to().isBefore(today) ? range.to() : today;
         PublicKey only = choice.only();
-        Map<PublicKey, Long> found = only == null
+        Map<PublicKey, ShopFigures> found = only == null
                 ? state.shops(asset.id(), range.from(), last, choice.after(), choice.limit() + 1)
                 : Map.of(only, state.redeemedAt(asset.id(), range.from(), last, only));
         List<StatementView.ShopView> shops = found.entrySet().stream()
                 .limit(choice.limit())
-                .map(shop -> new StatementView.ShopView(address(shop.getKey()), shop.getValue()))
+                .map(this::shopView)
                 .toList();
         return new ShopsPage(
                 asset.id().toHex(),
@@ -221,10 +251,31 @@ public final class AssetAnswers {
         Day last = to.isBefore(lacked) ? to : lacked;
         long total = AssetCalendar.atEndOf(last, asset.id(), state).redeemed()
                 - AssetCalendar.atStartOf(from, asset.id(), state).redeemed();
-        return total
-                == state.redemptions(asset.id(), from, last).values().stream()
-                        .mapToLong(it -> it)
-                        .sum();
+        ShopFigures indexed =
+                state.redemptions(asset.id(), from, last).values().stream().reduce(ShopFigures.ZERO, ShopFigures::plus);
+        return indexed.net() == total
+                && indexed.refunded()
+                        == AssetCalendar.reversed(from, last, asset.id(), state).refunded();
+    }
+
+    /** The refunds and revocations that name a sale. */
+    public ReversalsView reversals(String name, TransactionId sale) {
+        AssetState asset = require(name);
+        List<SaleReversals.Row> found = state.reversals(asset.id(), sale, MAX_REVERSALS + 1);
+        List<ReversalView> listed = found.stream()
+                .limit(MAX_REVERSALS)
+                .map(it -> new ReversalView(it.transaction().toHex(), it.height(), it.refunded(), it.revoked()))
+                .toList();
+        return new ReversalsView(
+                asset.id().toHex(),
+                sale.toHex(),
+                listed.stream().mapToLong(ReversalView::refunded).sum(),
+                listed.stream().mapToLong(ReversalView::revoked).sum(),
+                listed,
+                found.size() <= MAX_REVERSALS && state.hasAllReversalsOf(sale),
+                address(asset.issuer()),
+                state.account(asset.issuer()).nextNonce(),
+                height);
     }
 
     private boolean isClosed(AssetState asset, DayRange range) {
@@ -283,7 +334,7 @@ public final class AssetAnswers {
 
     private String whyUnknown(String name) {
         if (state.head().header().version() < RulesVersion.ASSETS) {
-            return "this network has no assets: they need a quorum network with rules 2, and the last block has rules 1";
+            return "this network has no assets: they need a quorum network with rules 2 or later, and the last block has rules 1";
         }
         return AssetDefinition.isSymbol(name) || name.matches(TextFormats.HASH)
                 ? "there is no asset " + name + "; /assets lists them"

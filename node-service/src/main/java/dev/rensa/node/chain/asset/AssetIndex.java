@@ -38,6 +38,9 @@ public final class AssetIndex {
     /** See {@link Redemptions}. */
     static final int REDEMPTIONS = 0xa2;
 
+    /** See {@link SaleReversals}. */
+    static final int REVERSALS = 0xa3;
+
     private static final int HOLDER_END = 1 + PublicKey.LENGTH;
 
     private AssetIndex() {}
@@ -49,7 +52,7 @@ public final class AssetIndex {
 
     /** The first key after all indexes. */
     public static byte[] endKey() {
-        return new byte[] {(byte) (REDEMPTIONS + 1)};
+        return new byte[] {(byte) (REVERSALS + 1)};
     }
 
     /** Adds the rows of changed entries to a batch. Empty entries delete theirs. */

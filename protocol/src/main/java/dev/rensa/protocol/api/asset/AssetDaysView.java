@@ -14,7 +14,9 @@ public record AssetDaysView(
     /**
      * One day.
      *
+     * @param issued less {@code revoked}
+     * @param redeemed less {@code refunded}
      * @param due what expired at the end of this day, or will expire unless it is redeemed first
      */
-    public record DayFigures(String day, long issued, long redeemed, long due) {}
+    public record DayFigures(String day, long issued, long redeemed, long due, long refunded, long revoked) {}
 }

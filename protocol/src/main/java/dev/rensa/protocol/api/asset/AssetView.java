@@ -1,5 +1,8 @@
 package dev.rensa.protocol.api.asset;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An asset and its totals now.
  *
@@ -7,7 +10,9 @@ package dev.rensa.protocol.api.asset;
  * @param today the asset's day at {@code timeMillis}
  * @param height of the block that this was read at
  * @param timeMillis the ledger time that this was read at
+ * @param guardian address of the account that can replace the issuer; absent if there is none
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record AssetView(
         String id,
         DefinitionView definition,
@@ -15,4 +20,5 @@ public record AssetView(
         TotalsView totals,
         String today,
         long height,
-        long timeMillis) {}
+        long timeMillis,
+        @Nullable String guardian) {}

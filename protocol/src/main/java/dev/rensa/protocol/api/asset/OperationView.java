@@ -5,6 +5,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
@@ -13,6 +14,9 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Reversal;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import java.util.Optional;
@@ -23,14 +27,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * One operation of a transaction. Only the fields of its kind are present.
  *
- * @param holder whose lot is reclaimed or cleared, or whose standing changes
- * @param recipient who receives the amount, the shop of a redemption, or the new issuer
+ * @param holder whose lot is reclaimed, revoked or cleared, or whose standing changes
+ * @param recipient who receives the amount, the shop of a redemption, the new issuer, or the guardian
  * @param lastDay of the lot; absent if it never expires
  * @param day whose end the totals describe
+ * @param shop whose redemption a refund undoes
+ * @param sale id of the transaction that a refund or a revocation undoes; absent if it names none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OperationView(
-        @Schema(pattern = "define|issue|transfer|redeem|admit|freeze|unfreeze|reclaim|hand-over|clear|certify")
+        @Schema(
+                pattern = "define|issue|transfer|redeem|admit|freeze|unfreeze|reclaim|hand-over|clear|certify"
+                        + "|refund|revoke|appoint")
         String kind,
 
         String asset,
@@ -41,7 +49,9 @@ public record OperationView(
         @Nullable DefinitionView definition,
         @Nullable String day,
         @Nullable TotalsView totals,
-        String memo) {
+        String memo,
+        @Nullable String shop,
+        @Nullable String sale) {
 
     public static OperationView of(AssetOperation operation, String addressPrefix) {
         Function<PublicKey, String> address = key -> new Address(addressPrefix, key).toString();
@@ -60,7 +70,11 @@ public record OperationView(
                 operation instanceof Define it ? DefinitionView.of(it.definition(), addressPrefix) : null,
                 operation instanceof Certify it ? it.day().toText() : null,
                 operation instanceof Certify it ? TotalsView.of(it.totals()) : null,
-                operation.memo());
+                operation.memo(),
+                shopOf(operation).map(address).orElse(null),
+                operation instanceof Reversal it && !it.sale().isZero()
+                        ? it.sale().toHex()
+                        : null);
     }
 
     /** The account in the field {@code holder}. */
@@ -69,7 +83,8 @@ public record OperationView(
             case Reclaim it -> Optional.of(it.holder());
             case Clear it -> Optional.of(it.holder());
             case SetStanding it -> Optional.of(it.account());
-            case Define _, Issue _, Send _, Redeem _, HandOver _, Certify _ -> Optional.empty();
+            case Revoke it -> Optional.of(it.holder());
+            case Define _, Issue _, Send _, Redeem _, HandOver _, Certify _, Refund _, Appoint _ -> Optional.empty();
         };
     }
 
@@ -81,7 +96,14 @@ public record OperationView(
             case Redeem it -> Optional.of(it.shop());
             case Reclaim it -> Optional.of(it.recipient());
             case HandOver it -> Optional.of(it.issuer());
-            case Define _, SetStanding _, Clear _, Certify _ -> Optional.empty();
+            case Refund it -> Optional.of(it.recipient());
+            case Appoint it -> Optional.of(it.guardian());
+            case Define _, SetStanding _, Clear _, Certify _, Revoke _ -> Optional.empty();
         };
+    }
+
+    /** The account in the field {@code shop}. */
+    public static Optional<PublicKey> shopOf(AssetOperation operation) {
+        return operation instanceof Refund it ? Optional.of(it.shop()) : Optional.empty();
     }
 }

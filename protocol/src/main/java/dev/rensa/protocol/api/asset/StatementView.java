@@ -10,12 +10,17 @@ import java.util.List;
  *     those up to {@code timeMillis}
  * @param opening the totals when the first day begins
  * @param closing the totals at the end of the last day
- * @param issued during the period, like {@code redeemed} and {@code expired}
+ * @param issued during the period, less {@code revoked}. It is negative if more was revoked than issued
+ * @param redeemed during the period, less {@code refunded}. It is negative if more was refunded than redeemed
  * @param shops the redemptions of the period per shop, the largest first
  * @param unlisted the part of {@code redeemed} that {@code shops} lacks, because the list is limited or the node started
  *     from a snapshot. A {@link ShopsPage} has the shops beyond the limit
  * @param height of the block that this was read at
  * @param timeMillis the ledger time that this was read at
+ * @param refunded during the period, also for earlier sales
+ * @param revoked during the period, also of earlier issues
+ * @param unlistedRefunds the part of {@code refunded} that {@code shops} lacks. The list is complete if this and
+ *     {@code unlisted} are 0
  */
 public record StatementView(
         String asset,
@@ -31,8 +36,15 @@ public record StatementView(
         List<ShopView> shops,
         long unlisted,
         long height,
-        long timeMillis) {
+        long timeMillis,
+        long refunded,
+        long revoked,
+        long unlistedRefunds) {
 
-    /** What holders redeemed at one shop. */
-    public record ShopView(String shop, long redeemed) {}
+    /**
+     * What holders redeemed at one shop.
+     *
+     * @param redeemed less {@code refunded}: what the shop is owed. It can be negative
+     */
+    public record ShopView(String shop, long redeemed, long refunded) {}
 }

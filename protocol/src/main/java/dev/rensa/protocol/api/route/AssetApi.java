@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.NodeParameters.AccountAddress;
 import dev.rensa.protocol.api.NodeParameters.AfterShop;
 import dev.rensa.protocol.api.NodeParameters.AssetName;
 import dev.rensa.protocol.api.NodeParameters.FromDay;
+import dev.rensa.protocol.api.NodeParameters.HexId;
 import dev.rensa.protocol.api.NodeParameters.OneShop;
 import dev.rensa.protocol.api.NodeParameters.PageSize;
 import dev.rensa.protocol.api.NodeParameters.ToDay;
@@ -11,6 +12,7 @@ import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.proof.LotProofView;
@@ -115,6 +117,14 @@ public interface AssetApi {
             @QueryParam("shop") @OneShop @Nullable String shop,
             @QueryParam("after") @AfterShop @Nullable String after,
             @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(MAX_SHOPS) @PageSize int limit);
+
+    /** It also answers for a transaction that the node does not know. */
+    @GET
+    @Path("assets/{asset}/reversals/{sale}")
+    @Operation(summary = "The refunds and revocations that name a sale's transaction")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    ReversalsView assetReversals(@PathParam("asset") @AssetName String asset, @PathParam("sale") @HexId String sale);
 
     /** The standing for an asset comes on the page of its first lot, or on an earlier one. */
     @GET

@@ -6,6 +6,7 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetBody;
@@ -72,7 +73,7 @@ public final class OperationReader {
             OperationKind kind = Optional.ofNullable(body)
                     .map(AssetBodies.NewOperation::kind)
                     .flatMap(OperationKind::ofCode)
-                    .filter(known -> known != OperationKind.CLEAR)
+                    .filter(known -> known != OperationKind.CLEAR && RulesVersion.of(known) == RulesVersion.ASSETS)
                     .orElseThrow(() -> in(
                             index,
                             "",
@@ -133,7 +134,8 @@ public final class OperationReader {
             case ADMIT, FREEZE, UNFREEZE -> new SetStanding(kind, asset, holder.get(), memo);
             case HAND_OVER -> new HandOver(asset, recipient.get(), memo);
             case CERTIFY -> new Certify(asset, day(required(body.day(), "day"), "day"), Placeholders.NO_TOTALS, memo);
-            case DEFINE, CLEAR -> throw new IllegalArgumentException(kind + " names no asset here");
+            case DEFINE, CLEAR, REFUND, REVOKE, APPOINT ->
+                throw new IllegalArgumentException(kind + " names no asset here");
         };
     }
 
@@ -146,6 +148,7 @@ public final class OperationReader {
             case ADMIT, FREEZE, UNFREEZE, CLEAR -> Set.of("asset", "holder");
             case HAND_OVER -> Set.of("asset", "recipient");
             case CERTIFY -> Set.of("asset", "day");
+            case REFUND, REVOKE, APPOINT -> Set.of();
         };
     }
 
