@@ -36,7 +36,10 @@ OPERATIONS = {  # the fields between the asset and the memo, with their sizes
     4: ("redeem", [("at", 32)] + LOT), 5: ("admit", [("account", 32)]), 6: ("freeze", [("account", 32)]),
     7: ("unfreeze", [("account", 32)]), 8: ("reclaim", [("from", 32), ("to", 32)] + LOT),
     9: ("hand-over", [("to", 32)]), 10: ("clear", [("account", 32), ("last day", 4)]),
-    11: ("certify", [("day", 4)] + [(name, 8) for name in TOTALS])}
+    11: ("certify", [("day", 4)] + [(name, 8) for name in TOTALS]),
+    12: ("refund", [("to", 32), ("at", 32), ("sale", 32)] + LOT), 13: ("revoke", [("from", 32), ("sale", 32)] + LOT),
+    14: ("appoint", [("guardian", 32)])}
+KINDS_OF_RULES_3 = {"refund", "revoke", "appoint"}
 ALPHABET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"  # of bech32m
 
 
@@ -179,7 +182,7 @@ def network_of(document: Any) -> Network:
     quorum = isinstance(document, dict) and "quorum" in document
     entries = document.pop("assetEntries", []) if quorum else []
     rules = document["quorum"].pop("rules", 1) if quorum and isinstance(document["quorum"], dict) else 1
-    encoded_rules = number(rules, "rules", 1, 2, 4)
+    encoded_rules = number(rules, "rules", 1, 3, 4)
     check(isinstance(entries, list) and (rules > 1 or not entries), "assetEntries is no list, or needs rules 2")
     (name, prefix, symbol, timestamp, easiest, initial, retargeting, spacing, half_life, subsidy, halving, checkpoint,
      block_bytes, fee, allocations, *rest) = values(document, GENESIS + " quorum" * quorum)
@@ -232,7 +235,7 @@ class Header(NamedTuple):
 def decode_header(value: Any) -> Header:
     data = unhex(value, "a header", HEADER.size)
     version, height, parent, transactions_root, state_root, timestamp, _, _, nonce = HEADER.unpack(data)
-    check(version in (1, 2) and max(height, timestamp, nonce) <= MAX, "a header has an invalid number")
+    check(version in (1, 2, 3) and max(height, timestamp, nonce) <= MAX, "a header has an invalid number")
     slot, ends_epoch = divmod(nonce, 2)
     return Header(hash_of(hash_of(data)), height, parent, transactions_root, state_root, ends_epoch == 1, version, slot)
 
@@ -275,8 +278,8 @@ class Asset(NamedTuple):
     decimals: int
 
     def show(self, units: int) -> str:
-        whole, rest = divmod(units, 10**self.decimals)
-        return f"{whole}.{rest:0{self.decimals}}".rstrip("0").rstrip(".") + " " + self.symbol
+        whole, rest = divmod(abs(units), 10**self.decimals)
+        return "-" * (units < 0) + f"{whole}.{rest:0{self.decimals}}".rstrip("0").rstrip(".") + " " + self.symbol
 
 
 def read_definition(reader: Reader) -> Asset:
@@ -315,7 +318,12 @@ def describe_operation(operation: Operation, asset: Asset, prefix: str) -> str:
     fields = dict(operation.fields)
     parts = [f"{operation.kind} {asset.show(fields.pop('amount')) if 'amount' in fields else asset.symbol}"]
     for name, value in fields.items():
-        text = asset.show(value) if name in TOTALS else day_of(value) if "day" in name else address_of(prefix, value)
+        if isinstance(value, int):
+            text = asset.show(value) if name in TOTALS else day_of(value)
+        elif name in ("sale", "guardian") and value == NO_KEY:
+            text = "none"
+        else:
+            text = value.hex() if name == "sale" else address_of(prefix, value)
         parts.append(f"{name} {text}")
     return ", ".join(parts + [f"memo {operation.memo!a}"] * bool(operation.memo))
 
@@ -330,10 +338,12 @@ def describe_periods(operations: List[Operation], asset: Asset) -> List[str]:
     return lines
 
 
-def describe_assets(data: bytes, definitions: Any, network: Network) -> List[str]:
+def describe_assets(data: bytes, definitions: Any, network: Network, rules: int) -> List[str]:
     """Checks the definitions of a receipt against its transaction, and describes operations and statements."""
     check(isinstance(definitions, list), "definitions is no list")
     operations, encoded = decode_operations(data), [unhex(value, "a definition") for value in definitions]
+    check(rules >= 3 or all(it.kind not in KINDS_OF_RULES_3 for it in operations),
+          "the rules of the block lack one of the operations")
     named = list(dict.fromkeys(operation.asset for operation in operations))
     check([tagged("rensa/asset", each) for each in encoded] == named, "the definitions are not those of the assets")
     assets = {asset.id: asset for asset in (read_definition(Reader(each)) for each in encoded)}
@@ -415,7 +425,7 @@ def verify(receipt: str, genesis: str, restores: List[str]) -> str:
     if not has_assets:
         return f"{describe_payment(data, network)} in block {chain[0].height}"
     title = f"operations of {address_of(network.prefix, data[5:37])} in block {chain[0].height}"
-    return "\n  ".join([title] + describe_assets(data, definitions[0], network))
+    return "\n  ".join([title] + describe_assets(data, definitions[0], network, chain[0].rules))
 
 
 def main() -> int:

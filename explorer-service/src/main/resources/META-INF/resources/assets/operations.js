@@ -18,12 +18,25 @@ const kinds = [
   ["hand-over", "issuer"],
   ["clear", "holder", "lastDay"],
   ["certify", "day", "issued", "redeemed", "expired", "outstanding"],
+  ["refund", "recipient", "shop", "sale", "lastDay", "amount"],
+  ["revoke", "holder", "sale", "lastDay", "amount"],
+  ["appoint", "guardian"],
 ];
 
-/** A day is its number since 1970, and Infinity for a lot that never expires. */
+/** The first version of the rules that has all these operations. */
+export function rulesOf(operations) {
+  return operations.some(({ kind }) => ["refund", "revoke", "appoint"].includes(kind)) ? 3n : 2n;
+}
+
+/** A day is its number since 1970, and Infinity for a lot that never expires. A sale or a guardian can be null. */
 function readField(name, reader) {
   if (["recipient", "shop", "holder", "issuer"].includes(name)) {
     return reader.take(32);
+  }
+  if (name === "sale" || name === "guardian") {
+    const bytes = reader.take(32);
+    const value = name === "sale" ? toHex(bytes) : bytes;
+    return bytes.some((byte) => byte !== 0) ? value : null;
   }
   if (name === "day" || name === "lastDay") {
     const day = Number(reader.number(4));

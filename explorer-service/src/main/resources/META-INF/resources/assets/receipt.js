@@ -2,13 +2,12 @@
 import { toAddress } from "./address.js";
 import { fromHex, join, number, Reader, toHex } from "./bytes.js";
 import { sha256, taggedHash, verify } from "./libraries/noble.min.js";
-import { assetsOf, periodsOf, readDefinition, readOperations } from "./operations.js";
+import { assetsOf, periodsOf, readDefinition, readOperations, rulesOf } from "./operations.js";
 
 const zeroKey = "00".repeat(32);
 const mostValidators = 63;
 const finalize = 3n;
-const assetRules = 2n;
-const newestRules = 2n;
+const newestRules = 3n;
 
 /** The receipt proves nothing; reason is a word that the page has a sentence for. */
 export class InvalidReceipt extends Error {
@@ -230,7 +229,7 @@ export function verifyReceipt(bytes, genesis, anchor, restores = []) {
   must(verify(transaction.signature, message, transaction.sender), "signature");
   must(rootOf(transaction.id, path) === headers[0].transactionsRoot, "path");
   must(headers.every((header, i) => i === 0 || header.parent === headers[i - 1].hash), "headers");
-  must(transaction.version === 1 || headers[0].rules >= assetRules, "rules");
+  must(transaction.version === 1 || headers[0].rules >= rulesOf(transaction.operations), "rules");
   must(definitions.map(({ id }) => id).join() === assetsOf(transaction.operations).join(), "definitions");
   let validators = genesis.validators;
   const anchors = [certificate.epoch, ...changes.map((each) => each.certificate.epoch), ...headers.map(({ hash }) => hash)];

@@ -55,8 +55,9 @@ function knownRestores() {
 
 function quantity(units, { decimals, symbol }) {
   const one = 10n ** BigInt(decimals);
-  const rest = (units % one).toString().padStart(decimals, "0").replace(/0+$/, "");
-  return `${(units / one).toLocaleString("en")}${rest && `.${rest}`} ${symbol}`;
+  const [sign, size] = units < 0n ? ["-", -units] : ["", units];
+  const rest = (size % one).toString().padStart(decimals, "0").replace(/0+$/, "");
+  return `${sign}${(size / one).toLocaleString("en")}${rest && `.${rest}`} ${symbol}`;
 }
 
 function date(day) {
@@ -70,7 +71,7 @@ function zone({ utcOffsetMinutes }) {
 
 /** The amounts, days and accounts of an operation or a period, as people write them. */
 function textsOf(fields, asset, network) {
-  const texts = { symbol: asset.symbol, name: asset.name, id: asset.id, memo: fields.memo };
+  const texts = { symbol: asset.symbol, name: asset.name, id: asset.id, memo: fields.memo, sale: fields.sale };
   for (const [name, value] of Object.entries(fields)) {
     if (typeof value === "bigint") {
       texts[name] = quantity(value, asset);
@@ -102,7 +103,7 @@ function copyOf(template, texts, words) {
 
 function operationOf(operation, asset, network) {
   const texts = textsOf(operation, asset, network);
-  const words = [operation.kind, operation.lastDay === Infinity && "never"];
+  const words = [operation.kind, operation.lastDay === Infinity && "never", operation.guardian === null && "nobody"];
   if (operation.kind === "define") {
     texts.decimals = `${asset.decimals}`;
     texts.zone = zone(asset);

@@ -12,13 +12,15 @@ record ProofHeader(
         long slot,
         boolean endsEpoch) {
 
+    static final int NEWEST_RULES = 3;
+
     private static final int BYTES = 160;
 
     static ProofHeader of(String text) {
         byte[] bytes = ProofBytes.unhex(text, BYTES);
         ProofBytes in = new ProofBytes(bytes);
         long rules = in.unsigned(4);
-        ProofBytes.require(rules == 1 || rules == 2, "the rules of its block are unknown to this library");
+        ProofBytes.require(rules >= 1 && rules <= NEWEST_RULES, "the rules of its block are unknown to this library");
         long height = in.u64();
         String parent = ProofBytes.hex(in.hash32());
         String root = ProofBytes.hex(in.hash32());

@@ -26,7 +26,12 @@ final class ProvenContent {
             "reclaim",
             "hand-over",
             "clear",
-            "certify");
+            "certify",
+            "refund",
+            "revoke",
+            "appoint");
+    private static final List<String> KINDS_OF_RULES_3 = KINDS.subList(KINDS.indexOf("refund"), KINDS.size());
+    private static final String NO_SALE = "0".repeat(64);
     private static final int MAX_OPERATIONS = 100;
     private static final int MAX_MEMO_BYTES = 256;
     private static final long LAST_DAY = LocalDate.of(9999, 12, 31).toEpochDay();
@@ -57,6 +62,10 @@ final class ProvenContent {
                 ids.equals(List.copyOf(content.mentioned)),
                 "its definitions are not those of the transaction's assets");
         return json;
+    }
+
+    static boolean needsRules3(JsonObject content) {
+        return content.list("operations", it -> it.text("kind")).stream().anyMatch(KINDS_OF_RULES_3::contains);
     }
 
     private JsonObject transaction(long version, byte[] bytes) {
@@ -120,7 +129,14 @@ final class ProvenContent {
             case "issue", "transfer", "redeem" -> lot(json.with("recipient", address(in)), in);
             case "reclaim" -> lot(json.with("holder", address(in)).with("recipient", address(in)), in);
             case "admit", "freeze", "unfreeze" -> json.with("holder", address(in));
-            case "hand-over" -> json.with("recipient", address(in));
+            case "refund" ->
+                lot(
+                        json.with("recipient", address(in))
+                                .with("shop", address(in))
+                                .with("sale", sale(in)),
+                        in);
+            case "revoke" -> lot(json.with("holder", address(in)).with("sale", sale(in)), in);
+            case "hand-over", "appoint" -> json.with("recipient", address(in));
             case "clear" -> json.with("holder", address(in)).with("lastDay", day(in));
             case "certify" -> json.with("day", day(in)).with("totals", totals(in));
             default -> json;
@@ -137,6 +153,11 @@ final class ProvenContent {
                 .with("lastDay", lastDay)
                 .with("amount", units)
                 .with("quantity", quantity.value().toPlainString());
+    }
+
+    private static @Nullable String sale(ProofBytes in) {
+        String id = ProofBytes.hex(in.hash32());
+        return id.equals(NO_SALE) ? null : id;
     }
 
     private static JsonObject totals(ProofBytes in) {

@@ -30,12 +30,12 @@ public record ProvenPayment(JsonObject json) {
      */
     public record Period(String assetId, LocalDate first, LocalDate last, Totals opening, Totals closing) {
 
-        /** What was issued in the period. */
+        /** What was issued in the period, less what was revoked in it. It can be negative. */
         public Quantity issued() {
             return closing.issued().minus(opening.issued());
         }
 
-        /** What was redeemed in the period. */
+        /** What was redeemed in the period, less what was refunded in it. It can be negative. */
         public Quantity redeemed() {
             return closing.redeemed().minus(opening.redeemed());
         }

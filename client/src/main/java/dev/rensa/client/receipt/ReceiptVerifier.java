@@ -107,6 +107,9 @@ public final class ReceiptVerifier {
         ProofHeader block = headers.get(0);
         ProofBytes.require(block.rules() >= version, "the rules of its block have no assets");
         ProofBytes.require(
+                block.rules() >= 3 || !ProvenContent.needsRules3(content),
+                "the rules of its block lack one of its operations");
+        ProofBytes.require(
                 root(transaction, receipt.texts("path")).equals(block.transactionsRoot()),
                 "the block does not contain the transaction");
         SigningEpoch epoch = verifyVotes(receipt, headers);

@@ -40,8 +40,8 @@ record TrustedNetwork(String hash, String addressPrefix, long checkpointInterval
         JsonObject quorum = genesis.object("quorum");
         ProofBytes.requireFields(quorum.with("rules", null), List.of("validators", "heartbeatMillis"));
         long rules = quorum.findNumber("rules").orElse(1);
-        ProofBytes.require(rules == 1 || rules == 2, "its rules are newer than this library");
-        ProofBytes.require(rules == 2 || genesis.texts("assetEntries").isEmpty(), "assets need rules 2");
+        ProofBytes.require(rules >= 1 && rules <= ProofHeader.NEWEST_RULES, "its rules are newer than this library");
+        ProofBytes.require(rules >= 2 || genesis.texts("assetEntries").isEmpty(), "assets need rules 2");
         ProofBytes.require("none".equals(genesis.text("retargeting")), "a quorum network has no retargeting");
         List<String> validators = sorted(quorum.texts("validators"));
         ProofBytes.require(!validators.isEmpty() && genesis.number("checkpointInterval") > 1, "it is incomplete");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
@@ -42,6 +43,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library's verifier and that of the services give the same verdict. {@code -Dseed=N} repeats a run. */
 class ReceiptAgreementTest {
@@ -87,12 +89,13 @@ class ReceiptAgreementTest {
                 .isTrue();
     }
 
-    @Test
-    void shouldReadEveryOperationAsTheServicesDo() throws InvalidReceiptException {
+    @ParameterizedTest
+    @ValueSource(strings = {"all-operations", "reversals"})
+    void shouldReadEveryOperationAsTheServicesDo(String name) throws InvalidReceiptException {
         AssetTransaction transaction =
-                (AssetTransaction) Receipt.parse(asset("all-operations")).transaction();
+                (AssetTransaction) Receipt.parse(asset(name)).transaction();
 
-        ProvenPayment proven = ReceiptVerifier.of(asset("genesis")).verify(asset("all-operations"));
+        ProvenPayment proven = ReceiptVerifier.of(asset("genesis")).verify(asset(name));
 
         assertThat(proven.transactionId()).isEqualTo(transaction.id().toHex());
         assertThat(proven.operations().stream()
@@ -103,6 +106,8 @@ class ReceiptAgreementTest {
                                 it.recipient().orElse(null),
                                 it.lastDay().map(LocalDate::toString).orElse(null),
                                 it.json().find("amount").orElse(null),
+                                it.json().findText("shop").orElse(null),
+                                it.json().findText("sale").orElse(null),
                                 it.memo())))
                 .containsExactlyElementsOf(transaction.operations().stream()
                         .map(it -> OperationView.of(it, "ex"))
@@ -113,8 +118,23 @@ class ReceiptAgreementTest {
                                 it.recipient(),
                                 it.lastDay(),
                                 it.amount(),
+                                it.shop(),
+                                it.sale(),
                                 it.memo()))
                         .toList());
+    }
+
+    @Test
+    void shouldProveTheNegativeFiguresOfAMonthWithReversals() {
+        ProvenPayment.Period march = ReceiptVerifier.of(asset("reversal-genesis"))
+                .verify(asset("reversal-statement"))
+                .statements()
+                .get(0);
+
+        assertThat(List.of(march.issued(), march.redeemed()))
+                .containsExactly(Quantity.of("-1.5", "GIFT"), Quantity.of("-0.05", "GIFT"));
+        assertThat(verdict(asset("genesis"), asset("invalid-under-rules-2"), null))
+                .isFalse();
     }
 
     @Test

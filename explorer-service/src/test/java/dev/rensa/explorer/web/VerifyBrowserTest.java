@@ -34,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -120,6 +121,18 @@ class VerifyBrowserTest extends BrowserStories {
         assertThat(page.locator("[data-reason='definitions']")).isVisible();
         choose(page, "#receipt", sample("invalid-under-rules-1"));
         assertThat(page.locator("[data-reason='rules']")).isVisible();
+
+        choose(page, "#receipt", sample("reversals"));
+        assertThat(page.locator("#operations h3")).containsText(new String[] {"Refund", "Revoke", "Appoint"});
+        assertThat(page.locator("#operations [data-value='sale']")).hasText(Pattern.compile("^[0-9a-f]{64}$"));
+        assertThat(page.locator("#operations [data-value='guardian']")).containsText("ex1");
+        Browser.picture(page, "verify-reversals", true);
+        choose(page, "#receipt", sample("invalid-under-rules-2"));
+        assertThat(page.locator("[data-reason='rules']")).isVisible();
+        choose(page, "#genesis", sample("reversal-genesis"));
+        choose(page, "#receipt", sample("reversal-statement"));
+        assertThat(page.locator("#statements dd"))
+                .containsText(new String[] {"7.5 GIFT", "-1.5 GIFT", "-0.05 GIFT", "6.05 GIFT"});
 
         choose(page, "#genesis", sample("copy-genesis"));
         choose(page, "#receipt", sample("copy-payment"));

@@ -84,6 +84,20 @@ class OtherVerifierTest {
                 .isZero();
     }
 
+    @Test
+    void shouldVerifyReversalsOnlyUnderRules3() throws IOException {
+        verifier = PythonVerifier.in(directory, sample("genesis"));
+
+        assertThat(verifier.verify(sample("reversals")).output())
+                .startsWith("valid: ")
+                .contains("refund 120 POINT, to ex1", "revoke 50 POINT, from ex1", "sale none", "POINT, guardian ex1");
+        assertThat(verifier.verify(sample("invalid-under-rules-2")).output()).startsWith("invalid: the rules");
+        assertThat(PythonVerifier.in(directory, sample("reversal-genesis"))
+                        .verify(sample("reversal-statement"))
+                        .output())
+                .contains("opening 7.5 GIFT, issued -1.5 GIFT, redeemed -0.05 GIFT, expired 0 GIFT, closing 6.05 GIFT");
+    }
+
     @ParameterizedTest
     @CsvFileSource(files = "../protocol/src/test/resources/vectors/assets/restores.csv", numLinesToSkip = 1)
     void shouldAgreeWithTheOtherVerifiersOnRestores(String name, String restores, boolean valid) throws IOException {
