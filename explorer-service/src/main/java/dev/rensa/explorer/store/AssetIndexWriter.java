@@ -220,7 +220,10 @@ final class AssetIndexWriter {
 
     private static List<Party> parties(AssetOperation operation, PublicKey sender, String symbol, long place) {
         List<PublicKey> accounts = Stream.of(
-                        Optional.of(sender), OperationView.holderOf(operation), OperationView.recipientOf(operation))
+                        Optional.of(sender),
+                        OperationView.holderOf(operation),
+                        OperationView.recipientOf(operation),
+                        OperationView.shopOf(operation))
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();

@@ -17,6 +17,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Assets as people read them; usable in templates as if they were properties. */
 @TemplateExtension
@@ -31,7 +32,7 @@ final class AssetFormats {
 
     /** Units of an asset with some decimals: {@code 1,234.5}. */
     static String units(long units, int decimals) {
-        return Formats.decimal(BigInteger.valueOf(units), decimals);
+        return Formats.decimal(BigInteger.valueOf(units), decimals).replace('-', '−');
     }
 
     /** A quantity of the API with separators. */
@@ -84,12 +85,14 @@ final class AssetFormats {
         return statement.shops().stream().limit(MAX_SHOPS).toList();
     }
 
-    /** What was redeemed at the shops that the page does not show. */
-    static long otherShops(StatementView statement) {
-        return statement.redeemed()
-                - shownShops(statement).stream()
-                        .mapToLong(StatementView.ShopView::redeemed)
-                        .sum();
+    /** The sum of the shops that the page does not show; null if there are none. */
+    static StatementView.@Nullable ShopView otherShops(StatementView statement) {
+        List<StatementView.ShopView> shown = shownShops(statement);
+        long redeemed = statement.redeemed()
+                - shown.stream().mapToLong(StatementView.ShopView::redeemed).sum();
+        long refunded = statement.refunded()
+                - shown.stream().mapToLong(StatementView.ShopView::refunded).sum();
+        return redeemed == 0 && refunded == 0 ? null : new StatementView.ShopView("", redeemed, refunded);
     }
 
     /** A quantity with separators and a sign. */

@@ -48,7 +48,8 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
         return one.kind().equals(other.kind())
                 && one.asset().equals(other.asset())
                 && Objects.equals(one.holder(), other.holder())
-                && Objects.equals(one.recipient(), other.recipient());
+                && Objects.equals(one.recipient(), other.recipient())
+                && Objects.equals(one.shop(), other.shop());
     }
 
     /** Only amounts of one kind are added: an issue and a redemption have no common sum. */

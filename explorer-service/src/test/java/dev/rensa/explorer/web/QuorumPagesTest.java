@@ -177,12 +177,21 @@ class QuorumPagesTest {
     void shouldShowTheSumOfOneShop() {
         String shop = "shop=" + address(TestNetwork.CAROL);
 
-        assertThat(words("/asset/POINT?month=2026-01&" + shop, "en")).contains("may be too low 77.7");
+        assertThat(words("/asset/POINT?month=2026-01&" + shop, "en")).contains("may be incomplete 77.7");
         get("/asset/POINT?from=2026-01-01&to=2026-01-31&shop=").then().statusCode(200);
         get("/api/asset/POINT/shops?from=2026-01-01&to=2026-01-31&" + shop)
                 .then()
                 .body("shops.redeemed", contains(777));
         get("/api/asset/POINT/shops?shop=nobody").then().statusCode(400);
+    }
+
+    @Test
+    void shouldShowRefundsPerShopAndTheGuardian() {
+        assertThat(words("/asset/POINT?month=2026-03", "en"))
+                .contains("+ Issued (less 1.5 revoked) −1.5 − Redeemed (less 20 refunded) −20")
+                .contains("Refunded After refunds", "19.5 −19.5 Other shops 0.5 −0.5", "Guardian " + address(ALICE));
+        assertThat(words("/asset/POINT?month=2026-03", "ja")).contains("利用取消 20 を差し引き済み", "ガーディアン");
+        get("/api/asset/POINT").then().body("guardian", is(address(ALICE)));
     }
 
     @Test

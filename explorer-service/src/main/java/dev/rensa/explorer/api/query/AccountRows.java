@@ -96,6 +96,7 @@ final class AccountRows {
                 PublicKey other = (change.change() < 0
                                 ? OperationView.recipientOf(operation)
                                 : OperationView.holderOf(operation))
+                        .or(() -> OperationView.shopOf(operation))
                         .orElse(sender);
                 add(
                         operation.kind().code(),

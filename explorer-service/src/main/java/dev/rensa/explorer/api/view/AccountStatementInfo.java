@@ -37,8 +37,8 @@ public record AccountStatementInfo(
      * One change of the balance.
      *
      * @param kind for the coin {@code in}, {@code out}, {@code self}, {@code reward} or {@code fee} (of operations on
-     *     assets); for an asset {@code issue}, {@code transfer}, {@code redeem}, {@code reclaim} or {@code expiry}; for
-     *     both {@code genesis}
+     *     assets); for an asset {@code issue}, {@code transfer}, {@code redeem}, {@code reclaim}, {@code refund},
+     *     {@code revoke} or {@code expiry}; for both {@code genesis}
      * @param timeMillis of the block; for an expiry the last millisecond of the last day
      * @param height absent for an expiry
      * @param lastDay of the lot; absent if it never expires

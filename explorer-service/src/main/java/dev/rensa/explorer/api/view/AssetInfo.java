@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param today the asset's day at {@code timeMillis}
  * @param height of the block at which a node read the totals
  * @param timeMillis the ledger time at which it read them
+ * @param guardian address of the account that can replace the issuer; absent if there is none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AssetInfo(
@@ -29,7 +30,8 @@ public record AssetInfo(
         @Nullable Long definedHeight,
         String today,
         long height,
-        long timeMillis) {
+        long timeMillis,
+        @Nullable String guardian) {
 
     public static AssetInfo of(AssetView view, Optional<IndexedAsset> indexed) {
         return new AssetInfo(
@@ -41,7 +43,8 @@ public record AssetInfo(
                 indexed.map(IndexedAsset::height).orElse(null),
                 view.today(),
                 view.height(),
-                view.timeMillis());
+                view.timeMillis(),
+                view.guardian());
     }
 
     /**

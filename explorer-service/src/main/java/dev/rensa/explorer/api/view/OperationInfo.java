@@ -16,14 +16,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * One operation of a transaction. Only the fields of its kind are present.
  *
- * @param kind define, issue, transfer, redeem, admit, freeze, unfreeze, reclaim, hand-over, clear or certify
+ * @param kind define, issue, transfer, redeem, admit, freeze, unfreeze, reclaim, hand-over, clear, certify, refund,
+ *     revoke or appoint
  * @param symbol of the asset; absent, like {@code decimals} and {@code quantity}, until the index has its definition
- * @param holder whose lot is reclaimed or cleared, or whose standing changes
- * @param recipient who receives the amount, the shop of a redemption, or the new issuer
+ * @param holder whose lot is reclaimed, revoked or cleared, or whose standing changes
+ * @param recipient who receives the amount, the shop of a redemption, the new issuer, or the guardian
  * @param lastDay of the lot; absent if it never expires
  * @param amount in the asset's smallest unit
  * @param quantity the same as a decimal number
  * @param day whose end the totals describe
+ * @param shop whose redemption a refund undoes
+ * @param sale id of the transaction that a refund or a revocation undoes; absent if it names none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OperationInfo(
@@ -39,7 +42,9 @@ public record OperationInfo(
         @Nullable DefinitionView definition,
         @Nullable String day,
         @Nullable TotalsView totals,
-        String memo) {
+        String memo,
+        @Nullable String shop,
+        @Nullable String sale) {
 
     static List<OperationInfo> of(List<OperationView> operations, ChainQueries queries) {
         Map<String, Optional<AssetDefinition>> definitions = new HashMap<>();
@@ -67,11 +72,13 @@ public record OperationInfo(
                 defined,
                 view.day(),
                 view.totals(),
-                view.memo());
+                view.memo(),
+                view.shop(),
+                view.sale());
     }
 
     /** Whether it names an account beside its sender. */
     public boolean names(String address) {
-        return address.equals(holder) || address.equals(recipient);
+        return address.equals(holder) || address.equals(recipient) || address.equals(shop);
     }
 }

@@ -27,6 +27,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.execution.StateOverlay;
 import dev.rensa.protocol.execution.StateTransition;
@@ -38,6 +39,7 @@ import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -235,6 +237,34 @@ class IndexedBooksTest {
                         .rows())
                 .extracting(StatementRowInfo::kind)
                 .containsExactly("genesis", "out", "out");
+    }
+
+    @Test
+    void shouldBookReversalsAndListARefundAtItsShop() {
+        TransactionId sale = CAFE.at(3).transactions().getFirst().id();
+        index(CAFE.withAt(
+                CAFE.tip().header().timestampMillis() + 1,
+                Cafe.signed(
+                        GENESIS,
+                        BOB,
+                        2,
+                        Amount.ZERO,
+                        new AssetOperation.Refund(
+                                POINT.id(), ALICE.publicKey(), CAROL.publicKey(), sale, Cafe.JUNE, 200, ""),
+                        new AssetOperation.Revoke(POINT.id(), ALICE.publicKey(), sale, Cafe.JUNE, 5, ""))));
+
+        assertHolders(tuple(address(ALICE), 20_000L));
+        assertThat(heights(CAROL, "POINT", null, ALICE)).containsExactly(6L, 4L);
+        assertThat(statements
+                        .statement(address(ALICE), EntryChoice.period("POINT", "2026-02", null, "+09:00"), null, 9)
+                        .rows())
+                .extracting(StatementRowInfo::kind, StatementRowInfo::counterparty, StatementRowInfo::change)
+                .containsExactly(tuple("refund", address(CAROL), 200L), tuple("revoke", address(BOB), -5L));
+
+        index(CAFE.withAt(CAFE.tip().header().timestampMillis() + 2)
+                .withAt(CAFE.tip().header().timestampMillis() + 3));
+        assertHolders(tuple(address(ALICE), 19_805L));
+        assertThat(heights(CAROL, "POINT", null, ALICE)).containsExactly(4L);
     }
 
     @Test
