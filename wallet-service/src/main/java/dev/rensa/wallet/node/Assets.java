@@ -1,5 +1,6 @@
 package dev.rensa.wallet.node;
 
+import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.asset.AssetView;
@@ -89,6 +90,12 @@ public final class Assets {
             found.ifPresent(definition -> definitions.put(id, definition));
             return found;
         });
+    }
+
+    /** The present issuer of an asset that may not exist. */
+    public Optional<PublicKey> issuer(AssetId id) {
+        return nodes.ask(node -> node.asset(id.toHex()))
+                .map(view -> Address.parse(view.issuer(), prefix()).key());
     }
 
     /** The id is the hash of the definition, so a node cannot change the decimals of an asset. */

@@ -72,7 +72,11 @@ public final class TransferSubmitter {
 
     /** Accepts a transfer. One that needs an approval and has none is refused. */
     public Acceptance accept(PreparedTransfer transfer) {
-        return accept(transfer, policy(transfer.request()));
+        Optional<Policy> policy = policy(transfer.request());
+        // An approval has its ceilings already.
+        boolean needsCeilings = transfer.request().approval() == null
+                && policy.filter(Policy::isLimited).isPresent();
+        return accept(needsCeilings ? ReclaimCeilings.apply(transfer) : transfer, policy);
     }
 
     /** Whether this idempotency key was accepted before. A repeated request skips the policy. */

@@ -7,6 +7,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.store.search.LostRows;
+import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.LostTransfer;
@@ -53,7 +54,16 @@ public final class JdbcTransferStore implements TransferStore {
 
     @Override
     public void record(ReplicaId replica, List<Transition> transitions) {
-        database.fence().write(replica, sql -> TransitionWriter.write(sql, database.dialect(), transitions));
+        database.inTransaction(() -> database.fence().writeAndGet(replica, sql -> {
+            TransitionWriter.write(sql, database.dialect(), transitions);
+            for (Transition transition : transitions) {
+                Companion companion = transition.companion();
+                if (companion != null) {
+                    companion.write(transition.after());
+                }
+            }
+            return true;
+        }));
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param actor the requester, for the audit log
  * @param approval id of the approval that becomes this transfer, if one does
  * @param planning null for coins
+ * @param companion what is stored together with the transfer, if anything is
  */
 public record TransferRequest(
         BlockHash network,
@@ -21,7 +22,21 @@ public record TransferRequest(
         String requestHash,
         String actor,
         @Nullable String approval,
-        @Nullable PlanningInput planning) {
+        @Nullable PlanningInput planning,
+        @Nullable Companion companion) {
+
+    /** Creates a request without a companion. */
+    public TransferRequest(
+            BlockHash network,
+            Account from,
+            Order order,
+            @Nullable String idempotencyKey,
+            String requestHash,
+            String actor,
+            @Nullable String approval,
+            @Nullable PlanningInput planning) {
+        this(network, from, order, idempotencyKey, requestHash, actor, approval, planning, null);
+    }
 
     /** Creates a request for coins. */
     public TransferRequest(
@@ -47,6 +62,11 @@ public record TransferRequest(
     }
 
     public TransferRequest withOrder(Order other) {
-        return new TransferRequest(network, from, other, idempotencyKey, requestHash, actor, approval, planning);
+        return new TransferRequest(
+                network, from, other, idempotencyKey, requestHash, actor, approval, planning, companion);
+    }
+
+    public TransferRequest with(Companion rows) {
+        return new TransferRequest(network, from, order, idempotencyKey, requestHash, actor, approval, planning, rows);
     }
 }

@@ -33,6 +33,7 @@ public interface TransferStore {
      *
      * @param transitions in the order in which they were taken
      * @throws RequestTakenException if another one has the same idempotency key, or an approval is no longer available
+     * @throws TransferRefusedException if a {@link Companion} refuses
      */
     void record(ReplicaId replica, List<Transition> transitions);
 

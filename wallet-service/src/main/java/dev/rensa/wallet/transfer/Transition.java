@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param approval id of the approval that becomes the transfer with this step, if one does
  * @param keepsTransaction whether nonce and transaction are known to be the same as before the step
  * @param recognises whether the transaction was stored as unknown until this step
+ * @param companion what the request stores together with this step
  */
 public record Transition(
         Transfer after,
@@ -20,13 +21,32 @@ public record Transition(
         @Nullable Transaction superseded,
         @Nullable String approval,
         boolean keepsTransaction,
-        boolean recognises) {
+        boolean recognises,
+        @Nullable Companion companion) {
 
     /** The wallet itself: its writer, its tracker, or what it saw of nodes and chain. */
     public static final String WALLET = "wallet";
 
     /** A client without a name. */
     public static final String CLIENT = "client";
+
+    /** The first step of a transfer that a client has requested. */
+    public static Transition accepted(Transfer transfer, TransferRequest request) {
+        return new Transition(
+                transfer, request.actor(), "accepted", null, request.approval(), false, false, request.companion());
+    }
+
+    /** Creates a step without a companion. */
+    public Transition(
+            Transfer after,
+            String actor,
+            String cause,
+            @Nullable Transaction superseded,
+            @Nullable String approval,
+            boolean keepsTransaction,
+            boolean recognises) {
+        this(after, actor, cause, superseded, approval, keepsTransaction, recognises, null);
+    }
 
     /** Creates a step that may change every column. */
     public Transition(

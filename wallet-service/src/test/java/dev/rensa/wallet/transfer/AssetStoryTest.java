@@ -34,6 +34,7 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
@@ -102,6 +103,29 @@ class AssetStoryTest {
         assertThat(amounts(second)).containsExactly(30L, 40L);
         awaitAllEnded();
         assertThat(client.lots(holder.key())).containsExactly(60L);
+    }
+
+    @Test
+    void shouldStoreATransferAndItsCompanionTogetherOrNotAtAll() {
+        JdbcValidityStore rows = new JdbcValidityStore(wallet.database());
+        Validity written = new Validity(0, 7, false);
+        Companion writes = _ -> rows.save(issuer.asset(), written);
+        Companion refuses = transfer -> {
+            writes.write(transfer);
+            throw new TransferRefusedException(WalletProblem.DAY_LIMIT, "the till is closed");
+        };
+
+        assertThatThrownBy(() ->
+                        client.accept(client.prepare("tea", 0, redeem(200)).with(refuses)))
+                .hasMessage("the till is closed");
+        assertThat(rows.find(issuer.asset())).isEqualTo(Validity.FOREVER);
+        assertThat(wallet.store().open(chain.network(), holder.key())).isEmpty();
+
+        Transfer accepted = client.accept(client.prepare("tea", 0, redeem(200)).with(writes));
+        assertThat(rows.find(issuer.asset())).isEqualTo(written);
+        assertThat(client.accept(client.prepare("tea", 0, redeem(200)).with(refuses))
+                        .id())
+                .isEqualTo(accepted.id());
     }
 
     @Test

@@ -303,7 +303,7 @@ public final class TransferWriter implements AutoCloseable {
     private void guarded(List<? extends WriterCommand> commands, Runnable work) {
         try {
             work.run();
-        } catch (RequestTakenException e) {
+        } catch (RequestTakenException | TransferRefusedException e) {
             // Nothing was written, but the state in memory has changed.
             state = null;
             commands.forEach(command -> command.fail(e));
@@ -343,9 +343,9 @@ public final class TransferWriter implements AutoCloseable {
         }
         try {
             acceptTogether(accepts);
-        } catch (RequestTakenException | RejectedRowException e) {
-            // Retries each request alone after a conflict with another replica, a decided approval or a rejected row.
-            // Nothing was written or answered yet.
+        } catch (RequestTakenException | RejectedRowException | TransferRefusedException e) {
+            // Retries each request alone after a conflict with another replica, a decided approval, a rejected row or
+            // the refusal of a companion. Nothing was written or answered yet.
             state = null;
             if (accepts.size() == 1) {
                 guarded(accepts, () -> acceptTogether(accepts));
@@ -393,7 +393,7 @@ public final class TransferWriter implements AutoCloseable {
             throw new TransferRefusedException(WalletProblem.DECIDED, "this transfer was refused meanwhile");
         }
         Transfer transfer = current.admission().request(request, accept.view());
-        requested.add(new Transition(transfer, request.actor(), "accepted", null, request.approval()));
+        requested.add(Transition.accepted(transfer, request));
         keys.add(transfer);
         return new Acceptance(transfer, false);
     }

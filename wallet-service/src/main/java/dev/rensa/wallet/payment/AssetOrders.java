@@ -1,0 +1,75 @@
+package dev.rensa.wallet.payment;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.wallet.asset.Placeholders;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.WalletStore;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.Companion;
+import jakarta.inject.Singleton;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Orders operations on assets for other parts of the wallet, such as a sale. They take the same path as the request of
+ * a client, but cannot wait for an approval. Thread-safe.
+ */
+@Singleton
+public final class AssetOrders {
+
+    private final Assets assets;
+    private final WalletStore wallets;
+    private final AssetPreparer preparer;
+    private final TransferSubmitter submitter;
+
+    AssetOrders(Assets assets, WalletStore wallets, AssetPreparer preparer, TransferSubmitter submitter) {
+        this.assets = assets;
+        this.wallets = wallets;
+        this.preparer = preparer;
+        this.submitter = submitter;
+    }
+
+    /**
+     * Accepts operations that succeed together or not at all. Never call it inside a transaction of the database,
+     * because it waits for the writer's commit.
+     *
+     * @param operations on assets that exist, with {@link Placeholders} where the wallet decides
+     */
+    public Acceptance order(
+            Account from, List<AssetOperation> operations, String memo, String idempotencyKey, String actor) {
+        return submitter.accept(prepare(from, operations, memo, idempotencyKey, actor));
+    }
+
+    /** The same with rows that are committed together with the transfer. */
+    public Acceptance order(
+            Account from,
+            List<AssetOperation> operations,
+            String memo,
+            String idempotencyKey,
+            String actor,
+            Companion companion) {
+        PreparedTransfer prepared = prepare(from, operations, memo, idempotencyKey, actor);
+        return submitter.accept(new PreparedTransfer(prepared.request().with(companion), prepared.sender()));
+    }
+
+    /** The account of an asset's present issuer, if this service has its key. */
+    public Optional<Account> issuer(AssetId asset) {
+        return assets.issuer(asset)
+                .flatMap(key -> wallets.payerOf(key).flatMap(wallets::find).stream()
+                        .flatMap(wallet -> wallet.accounts().stream())
+                        .filter(account -> account.key().equals(key))
+                        .findFirst());
+    }
+
+    private PreparedTransfer prepare(
+            Account from, List<AssetOperation> operations, String memo, String key, String actor) {
+        Map<AssetId, AssetDefinition> definitions = new HashMap<>();
+        operations.forEach(each -> definitions.computeIfAbsent(each.asset(), assets::definition));
+        return preparer.transfer(from, new AssetDraft(operations, definitions, Map.of(), memo, null, null), key, actor);
+    }
+}

@@ -1,0 +1,15 @@
+package dev.rensa.wallet.transfer;
+
+/** Rows that are stored in the transaction that accepts a transfer. Both are committed, or neither. */
+@FunctionalInterface
+public interface Companion {
+
+    /**
+     * Runs on the writer thread, and all stores join its transaction. It may run again after a rollback, so it must
+     * change nothing but the database. It does not run for a repeated request.
+     *
+     * @throws TransferRefusedException to refuse the request. That makes the writer reload its state, so check common
+     *     refusals before the request too
+     */
+    void write(Transfer accepted);
+}
