@@ -26,8 +26,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pointIsDecimal whether a single point certainly stands before decimals, as it does between commas
  * @param units by column, what its heading has in brackets
+ * @param ignored the headings of the columns that this kind of table does not have, as they are written
+ * @param headLine the line that names the columns, counted from 1
  */
-public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row> rows) {
+public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row> rows, List<String> ignored, long headLine) {
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
@@ -63,15 +65,9 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
      * Reads a table.
      *
      * @param maxRows it stops after one more than these
-     * @throws SheetException if no line names the columns, or one is unknown or named twice
+     * @throws SheetException if no line names the columns, or one is named twice
      */
-    public static Sheet read(String text, int maxRows) {
-        return read(text, maxRows, false);
-    }
-
-    /** The same for a table that may be of an asset. Its column {@code quantity} is read as {@link Columns#COINS}. */
-    public static Sheet read(String text, int maxRows, boolean ofAsset) {
-        Head head = Head.find(text);
+    public static Sheet read(String text, int maxRows, TableKind kind) { Head head = Head.find(text, kind);
         String table = text.substring(head.start);
         CSVFormat format = CSVFormat.RFC4180
                 .builder()
@@ -82,10 +78,9 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
         long line = head.line;
         try (CSVParser parser = format.parse(new StringReader(table))) {
             Iterator<CSVRecord> records = parser.iterator();
-            List<Heading> headings = records.next().stream()
-                    .map(ofAsset ? Heading::ofAsset : Heading::of)
-                    .toList();
-            List<String> names = names(headings, head.line);
+            List<String> written = records.next().toList();
+List<Heading> headings = written.stream().map(kind::heading).toList();
+List<String> names = names(headings, kind, head.line);
             List<Row> rows = new ArrayList<>();
             while (rows.size() <= maxRows) {
                 line = head.line + parser.getCurrentLineNumber();
@@ -94,10 +89,11 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
                 }
                 CSVRecord cells = records.next();
                 if (!cells.stream().allMatch(Sheet::isEmpty)) {
-                    rows.add(row(line, cells, names, head.separator, table));
+                    rows.add(row(line, cells, names, kind, head.separator, table));
                 }
             }
-            return new Sheet(head.separator == ',', units(headings), rows);
+            List<String> ignored = written.stream().filter(cell -> !isEmpty(cell) && !kind.has(kind.heading(cell).column())).toList();
+return new Sheet(head.separator == ',', units(headings, kind), rows, ignored, head.line);
         } catch (IOException | UncheckedIOException e) {
             throw new SheetException("the quotes of the cell that begins in line " + line
                     + " do not match: a cell in quotes ends with one, and a quote inside it is written twice");
@@ -106,8 +102,15 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
 
     /** The same table, in which a number such as 25.000 has two meanings. */
     public Sheet doubtingPoints() {
-        return new Sheet(false, units, rows);
-    }
+        return new Sheet(false, units, rows, ignored, headLine); }
+
+/** Refuses a table with a column that nothing reads. Only a preview can say that it leaves one out. */
+public void requireNothingIgnored(TableKind kind) {
+if (!ignored.isEmpty()) {
+throw new SheetException("line " + headLine + " names the unknown column `" + Heading.of(ignored.getFirst()).column()
++ "`: remove it, or give it one of the names " + kind.names());
+}
+}
 
     /**
      * The amount in a cell; null if the cell is empty.
@@ -121,29 +124,24 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
         return cell == null ? null : WrittenAmount.read(cell, unit, symbol, pointIsDecimal);
     }
 
-    private static Map<String, String> units(List<Heading> headings) {
-        return headings.stream()
+    private static Map<String, String> units(List<Heading> headings, TableKind kind) { return headings.stream().filter(heading -> kind.has(heading.column()))
                 .filter(heading -> Columns.NUMBERS.contains(heading.column())
                         && !heading.unit().isEmpty())
                 .collect(Collectors.toUnmodifiableMap(Heading::column, Heading::unit));
     }
 
-    private static List<String> names(List<Heading> headings, long line) {
+    private static List<String> names(List<Heading> headings, TableKind kind, long line) {
         List<String> names = headings.stream().map(Heading::column).toList();
         Set<String> seen = new HashSet<>();
         for (String name : names) {
-            if (!name.isEmpty() && !Columns.ALL.contains(name)) {
-                throw new SheetException("line " + line + " names the unknown column `" + name
-                        + "`: remove it, or give it one of the names " + Columns.ALL);
-            }
-            if (!name.isEmpty() && !seen.add(name)) {
+            if (kind.has(name) && !seen.add(name)) {
                 throw new SheetException("line " + line + " names a column twice: found " + names);
             }
         }
         return names;
     }
 
-    private static Row row(long line, CSVRecord record, List<String> names, char separator, String table) {
+    private static Row row(long line, CSVRecord record, List<String> names, TableKind kind, char separator, String table) {
         Map<String, String> cells = new HashMap<>();
         for (int i = 0; i < record.size(); i++) {
             String name = i < names.size() ? names.get(i) : "";
@@ -152,11 +150,10 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
             if (isHalf || (name.isEmpty() && !isEmpty(cell))) {
                 return new Row(line, Map.of(), tooLong(record, names, separator));
             }
-            if (!isEmpty(cell)) {
-                cells.put(name, cell);
+            if (!isEmpty(cell) && kind.has(name)) { cells.put(name, cell);
             }
         }
-        String split = separator == ',' ? SplitNumber.find(record, names, table) : null;
+        String split = separator == ',' ? SplitNumber.find(record, names, kind, table) : null;
         return new Row(line, split == null ? Map.copyOf(cells) : Map.of(), split);
     }
 
@@ -193,14 +190,14 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
      */
     private record Head(char separator, long line, int start) {
 
-        static Head find(String text) {
+        static Head find(String text, TableKind kind) {
             long number = 0;
             long data = 0;
             Matcher line = LINE.matcher(text);
             while (line.find()) {
                 number++;
                 for (char separator : SEPARATORS) {
-                    if (isHead(line.group(1), separator)) {
+                    if (isHead(line.group(1), separator, kind)) {
                         if (data > 0) {
                             throw new SheetException("line " + data + " is above line " + number
                                     + ", which names the columns: move that line to the top");
@@ -212,23 +209,11 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
                     data = number;
                 }
             }
-            throw new SheetException("no line names the columns: the first line must name " + Columns.RECIPIENT
-                    + " and others out of " + Columns.ALL
-                    + ", separated by commas, semicolons or"
-                    + " tabs");
+            throw new SheetException("no line names the columns: the first line must name " + kind.key() + " and others out of " + kind.names() + ", separated by commas, semicolons or tabs");
         }
 
-        private static boolean isHead(String line, char separator) {
-            String[] cells = line.split(Pattern.quote(String.valueOf(separator)), -1);
-            if (cells.length < 2) {
-                return false;
-            }
-            for (String cell : cells) {
-                if (Heading.of(cell.replace("\"", "")).column().equals(Columns.RECIPIENT)) {
-                    return true;
-                }
-            }
-            return false;
+        private static boolean isHead(String line, char separator, TableKind kind) { String[] cells = line.replace("\"", "").split(Pattern.quote(String.valueOf(separator)), -1);
+return cells.length > 1 && kind.isHead(List.of(cells));
         }
     }
 }

@@ -132,7 +132,7 @@ public final class Workbook {
      * @param room how many characters the line may have
      */
     private String line(Row row, int number, int room) {
-        boolean namesRecipient = false;
+        
         List<String> cells = new ArrayList<>();
         int left = room;
         for (Cell cell : row) {
@@ -146,16 +146,14 @@ public final class Workbook {
             left -= text.length() + 1;
             WorkbookScan.requireSmall(left >= 0);
             if (!isBelowHeadings) {
-                Columns.Heading heading = Columns.Heading.of(text);
-                namesRecipient |= heading.column().equals(Columns.RECIPIENT);
-                amounts.set(column, heading.namesNumbers());
+                amounts.set(column, Columns.Heading.ofCustomers(text).namesNumbers());
             } else if (amounts.get(column) && cell != null && cell.getValue() instanceof BigDecimal) {
                 // A number of the workbook is certain, and a fourth decimal says so in the text.
                 text = THREE_DECIMALS.matcher(text).replaceFirst("$10");
             }
             cells.add(NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text);
         }
-        isBelowHeadings |= namesRecipient;
+        isBelowHeadings = isBelowHeadings || TableKind.CUSTOMERS.isHead(cells);
         while (!cells.isEmpty() && cells.getLast().isEmpty()) {
             cells.removeLast();
         }

@@ -8,9 +8,12 @@ const DATA = /\b[a-z]{1,30}1[02-9ac-hj-np-z]{50,}/i;
 const KEY = "recipient";
 const NUMBERS = ["amount", "coins", "quantity", "fee"];
 
-/** The columns of a table, by the name of its column with decimal numbers: of coins, or of an asset. */
+/** The columns of a table, by the name of its column with decimal numbers: of coins, or of an asset. Others are ignored. */
 const COLUMNS = { coins: [KEY, "amount", "coins", "memo", "fee"], quantity: [KEY, "amount", "quantity", "memo"] };
 const SUMS = ["金額", "送金額"];
+
+/** The words for the column of last days, without spaces, hyphens and underscores. */
+const LAST_DAYS = ["lastday", "validuntil", "expires", "expiry", "expirydate", "expirationdate", "有効期限"];
 const JAPANESE = new Map([
   ...["宛先", "送金先", "振込先", "支払先", "受取人", "アドレス"].map((word) => [word, KEY]),
   ["コイン", "coins"],
@@ -33,30 +36,33 @@ export class Unclear extends Error {
 }
 
 /**
- * The separator, the units in the headings, and the rows of a table. Each row has its line number, its cells by column, and perhaps a problem.
+ * The separator, the units in the headings, the ignored headings, and the rows of a table.
+ * Each row has its line number, its cells by column, and perhaps a problem.
  *
  * @param isName tells whether a cell names a known recipient; such a line is never skipped as a title
  * @param sum the column with decimal numbers: `coins` or `quantity`
+ * @param issues whether it may have a column of last days
  */
-export function readTable(text, isName, sum) {
+export function readTable(text, isName, sum, issues) {
   const head = findHead(text, isName);
   if (!head) {
     return readWithoutHead(text, [KEY, sum, "memo"]);
   }
   const [{ cells }, ...rows] = parse(text.slice(head.start), head.separator, head.line);
-  const headings = cells.map(headingOf).map(([name, unit]) => [SUMS.includes(name) ? sum : name, unit]);
+  const headings = cells.map(headingOf).map(([name, unit]) => [columnOf(name, sum), unit]);
   const names = headings.map(([name]) => name);
-  const named = names.filter(Boolean);
-  const unknown = named.find((name) => !COLUMNS[sum].includes(name));
-  if (unknown) {
-    throw new Unclear(sum === "coins" ? "payoutColumnUnknown" : "payoutAssetColumn", head.line, unknown);
-  }
+  const named = names.filter((name) => COLUMNS[sum].includes(name) || (issues && name === "lastDay"));
+  const ignored = cells.filter((cell, at) => cell && !named.includes(names[at]));
   if (new Set(named).size < named.length) {
     throw new Unclear("payoutColumnTwice");
   }
   const filled = rows.filter((row) => row.cells.some(Boolean));
   const { separator } = head;
-  return { separator, names: named, units: new Map(headings), rows: filled.map((row) => assign(row, names, separator)) };
+  return { separator, names: named, ignored, units: new Map(headings), rows: filled.map((row) => assign(row, names, separator)) };
+}
+
+function columnOf(name, sum) {
+  return SUMS.includes(name) ? sum : LAST_DAYS.includes(name.replace(/[ _-]/g, "")) ? "lastDay" : name;
 }
 
 /** Only the page accepts this form, because the user sees in the preview how it was read. */
@@ -66,7 +72,7 @@ function readWithoutHead(text, names) {
     .filter((row) => row.cells.some(Boolean))
     // "Aiko,1,5" may mean 1.5 coins, or 1 coin with the memo 5.
     .map((row) => assign(row, names, separator, /^\d[\d.]*,\d[\d.]*$/.test(row.cells.slice(1, 3).join())));
-  return { separator, names, units: new Map(), rows };
+  return { separator, names, ignored: [], units: new Map(), rows };
 }
 
 function assign({ line, cells, text }, names, separator, split = cells.length > names.length && hasHalves(cells)) {
@@ -86,7 +92,10 @@ function hasHalves(cells) {
 /** Whether the end of a number may stand in the next column. Quotes or a space between the two cells rule that out. */
 function spills(cells, names, text) {
   return cells.slice(1, names.length).some((cell, before) => {
-    const end = names[before + 1] === "memo" ? END_IN_MEMO : END_IN_NUMBER;
+    // Exports often have small numbers beside the amount. A full row shows that none has moved the others.
+    const mayHaveMoved = cells.length < names.length || before + 2 === names.length;
+    const next = names[before + 1];
+    const end = next === "memo" || (mayHaveMoved && !NUMBERS.includes(next)) ? END_IN_MEMO : END_IN_NUMBER;
     const isNumber = NUMBERS.includes(names[before]) && BEGINNING.test(cells[before].normalize("NFKC"));
     return isNumber && end.test(cell.normalize("NFKC")) && text.includes(`${cells[before]},${cell}`);
   });

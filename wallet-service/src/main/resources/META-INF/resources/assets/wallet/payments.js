@@ -6,33 +6,36 @@ const MAX_MON_DIGITS = 19;
 const COINS = ["coins", "coin", "コイン"];
 const TOTALS = ["total", "grand total", "sum", "合計", "総計", "集計", "計"];
 
+const NO_END = ["never", "無期限"];
+
 /** Yen are coins only on a network whose symbol is one of these. */
 const YEN = ["jpy", "yen", "円", "¥"];
 
 /**
- * The payments of a text, each with its line number. A line that cannot be read has a `problem`. A last row with the total
- * is left out if it equals their sum.
+ * The `payments` of a text, each with its line number, and the headings of the `ignored` columns. A line that cannot be read
+ * has a `problem`. A last row with the total is left out if it equals their sum.
  *
  * @param symbol of the network's coin, or of the asset
  * @param decimals of the asset; undefined for coins
+ * @param issues whether the lines may have last days
  */
-export function readPayments(text, symbol, isName = () => false, decimals = undefined) {
+export function readPayments(text, symbol, isName = () => false, decimals = undefined, issues = false) {
   const written = decimals === undefined ? "coins" : "quantity";
-  const { names, units, rows } = readTable(text, isName, written);
+  const { names, ignored, units, rows } = readTable(text, isName, written, issues);
   const column = names.includes(written) ? written : "amount";
   if (names.includes(written) === names.includes("amount")) {
     throw new Unclear(decimals === undefined ? "payoutColumns" : "payoutAssetColumns");
   }
-  const payments = rows.map((row) => readPayment(row, column, { units, symbol, decimals }));
+  const payments = rows.map((row) => readPayment(row, column, { names, units, symbol, decimals }));
   if (payments.length < 2 || !isTotal(payments.at(-1), isName)) {
-    return payments;
+    return { payments, ignored };
   }
   const total = payments.pop();
   const sum = payments.reduce((before, { mon }) => before + (mon ?? 0n), 0n);
   if (total.mon !== sum && !payments.some(({ problem }) => problem)) {
     throw total.problem ?? new Unclear("payoutTotalWrong", total.line, sentence(sum, symbol));
   }
-  return payments;
+  return { payments, ignored };
 }
 
 function isTotal({ recipient, memo }, isName) {
@@ -46,7 +49,8 @@ function readPayment({ line, cells, problem }, column, table) {
   }
   try {
     const read = (name) => (table.decimals === undefined ? readAmount : readQuantity)(cells[name], name, line, table);
-    return { ...payment, mon: read(column), fee: cells.fee ? read("fee") : null };
+    const has = (name) => table.names.includes(name) && cells[name];
+    return { ...payment, mon: read(column), fee: has("fee") ? read("fee") : null, lastDay: has("lastDay") ? readDay(cells.lastDay, line) : undefined };
   } catch (failure) {
     if (failure instanceof Unclear) {
       return { ...payment, problem: failure };
@@ -84,6 +88,36 @@ function readQuantity(cell, column, line, { units, symbol, decimals }) {
   return known(amount, number, line);
 }
 
+/** A date such as 2027-03-31, or `never` (WrittenDay). */
+function readDay(cell, line) {
+  const text = nameOf(cell).replace(/[ t](0?0:00(:00)?|23:59(:59)?)$/, "");
+  if (NO_END.includes(text)) {
+    return "never";
+  }
+  const yearFirst = /^(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})日?$/.exec(text) ?? /^(\d{4})(\d{2})(\d{2})$/.exec(text);
+  const day = yearFirst ? dateOf(...yearFirst.slice(1)) : yearLast(text, line);
+  if (!day) {
+    throw new Unclear("payoutDayWrong", line, cell);
+  }
+  return day === "9999-12-31" ? "never" : day;
+}
+
+/** With points the day comes first everywhere. With other signs it depends on the country. */
+function yearLast(text, line) {
+  const [, first, sign, second, year] = /^(\d{1,2})([-/.])(\d{1,2})\2(\d{4})$/.exec(text) ?? [];
+  const [dayFirst, monthFirst] = year ? [dateOf(year, second, first), sign !== "." && dateOf(year, first, second)] : [];
+  if (dayFirst && monthFirst && dayFirst !== monthFirst) {
+    throw new Unclear("payoutDayEither", line, text, monthFirst, dayFirst);
+  }
+  return dayFirst || monthFirst;
+}
+
+/** Null if the calendar has no such day. */
+function dateOf(year, month, day) {
+  const text = `${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`;
+  return new Date(text).toJSON()?.startsWith(text) ? text : null;
+}
+
 function splitUnit(cell) {
   const [, before = "", number = cell, after = ""] = /^([^\d.,-]*)(-?\d(?:.*\d)?)(\D*)$/.exec(nameOf(cell)) ?? [];
   return [number, (before + after).trim()];
@@ -93,10 +127,10 @@ function splitUnit(cell) {
 export function writePayments(lines, decimals) {
   const quoted = (text) => `"${text.replaceAll('"', '""')}"`;
   const ofCoins = decimals === undefined;
-  const rows = lines.map(({ recipient, mon, memo, fee }) =>
-    ofCoins ? [quoted(recipient), mon, quoted(memo), fee ?? ""] : [quoted(recipient), exactToUnits(mon, decimals), quoted(memo)],
+  const rows = lines.map(({ recipient, mon, memo, fee, lastDay }) =>
+    ofCoins ? [quoted(recipient), mon, quoted(memo), fee ?? ""] : [quoted(recipient), exactToUnits(mon, decimals), quoted(memo), lastDay ?? ""],
   );
-  return [ofCoins ? "recipient,amount,memo,fee" : "recipient,amount,memo", ...rows, ""].join("\r\n");
+  return [ofCoins ? "recipient,amount,memo,fee" : "recipient,amount,memo,lastDay", ...rows, ""].join("\r\n");
 }
 
 /** Mon have no decimals, so a separator before three digits is never certain. */

@@ -1,4 +1,5 @@
 // The preview of a payout: each line with its recipient or its problem, and the totals.
+import { dayText } from "./days.js";
 import { copy, fillList, say, setOptional, setText } from "./dom.js";
 import { MAX_MEMO_BYTES, bytesOf, feeFor } from "./fees.js";
 import { sentence } from "./money.js";
@@ -7,21 +8,38 @@ import { resolve, showParty } from "./names.js";
 /** Of a longer table, the preview shows this many valid lines and this many lines with problems. */
 const MAX_SHOWN = 50;
 
-/** Resolves names, adds fees and checks each line. The totals cover the valid lines. */
-export function checkPayout(payments, fees) {
-  const lines = payments.map((payment) => checkLine(payment, fees));
+/** A remark names this many lines or columns. */
+const MAX_LISTED = 20;
+
+/** Resolves names, adds fees and checks each line. Lines of 0 are skipped. The totals cover the valid lines. */
+export function checkPayout({ payments, ignored }, fees, today) {
+  const skipped = payments.filter(({ mon }) => mon === 0n);
+  const lines = payments.filter(({ mon }) => mon !== 0n).map((payment) => checkLine(payment, fees, today));
   const valid = lines.filter((line) => !line.problem);
   const sum = (field) => valid.reduce((total, line) => total + (line[field] ?? 0n), 0n);
-  return { valid, wrong: lines.filter((line) => line.problem), amounts: sum("mon"), fees: sum("fee") };
+  const remarks = remarksOn(valid, skipped, ignored);
+  return { valid, wrong: lines.filter((line) => line.problem), amounts: sum("mon"), fees: sum("fee"), remarks };
 }
 
-function checkLine(payment, fees) {
+/** What the reader should know before paying, although nothing is wrong. */
+function remarksOn(valid, skipped, ignored) {
+  const equal = Map.groupBy(valid, ({ recipient, mon, memo, lastDay }) => JSON.stringify([recipient.toLowerCase(), String(mon), memo, lastDay]));
+  const repeated = [...equal.values()].filter((group) => group.length > 1);
+  const listed = (items) => items.slice(0, MAX_LISTED).join(", ") + (items.length > MAX_LISTED ? ", …" : "");
+  return [
+    repeated.length > 0 && say("payoutRepeated", listed(repeated.map((group) => group.slice(0, MAX_LISTED).map(({ line }) => line).join(" = ")))),
+    ignored.length > 0 && say("payoutIgnored", listed(ignored)),
+    skipped.length > 0 && say("payoutSkipped", listed(skipped.map(({ line }) => line))),
+  ].filter(Boolean);
+}
+
+function checkLine(payment, fees, today) {
   const { address, problem } = resolve(payment.recipient);
   const bytes = bytesOf(payment.memo);
   const problems = [
     problem && say(problem),
     payment.problem && say(payment.problem.words, ...payment.problem.values),
-    payment.mon === 0n && say("amountNone"),
+    payment.lastDay < today && say("lastDayWrong", dayText(today)),
     bytes > MAX_MEMO_BYTES && say("memoLong", bytes),
   ];
   return {
@@ -32,7 +50,7 @@ function checkLine(payment, fees) {
   };
 }
 
-export function showPayout(parts, { valid, wrong, amounts, fees }, symbol) {
+export function showPayout(parts, { valid, wrong, amounts, fees, remarks }, symbol) {
   const shown = [...valid.slice(0, MAX_SHOWN), ...wrong.slice(0, MAX_SHOWN)].sort((a, b) => a.line - b.line);
   const hidden = valid.length + wrong.length - shown.length;
   fillList(parts.lines, shown, (line) => line.line, () => copy("item-payout-line"), (item, line) => {
@@ -40,9 +58,11 @@ export function showPayout(parts, { valid, wrong, amounts, fees }, symbol) {
     setText(item.number, String(line.line));
     showParty(item.recipient, line.recipient);
     setText(item.amount, line.mon === undefined ? "–" : sentence(line.mon, symbol));
-    setOptional(item.memo, line.memo);
+    const until = line.lastDay && (line.lastDay === "never" ? say("neverExpires") : say("validThrough", dayText(line.lastDay)));
+    setOptional(item.memo, [until, line.memo].filter(Boolean).join(" · "));
     setOptional(item.problem, line.problem);
   });
+  setOptional(parts.remarks, remarks.join("\n"));
   setOptional(parts.rest, hidden ? say("payoutRest", hidden.toLocaleString("en")) : "");
   setText(parts.count, say("payoutLines", valid.length.toLocaleString("en")));
   setText(parts.sum, sentence(amounts, symbol));

@@ -126,18 +126,18 @@ async function preview(form) {
   const [text, choice] = [parts.text.value, chosen(form)];
   // A line above the heading that names a wallet must not be skipped as a title.
   await learnTexts(text.slice(0, MAX_TITLE_CHARACTERS).split(/[,;|\t\r\n"]/));
-  const payments = read(text, choice);
-  const isTable = typeof payments !== "string";
-  await learnTexts(isTable ? payments.map(({ recipient }) => recipient) : []);
+  const table = read(text, choice);
+  const isTable = typeof table !== "string";
+  await learnTexts(isTable ? table.payments.map(({ recipient }) => recipient) : []);
   if (text !== parts.text.value || choice !== chosen(form)) {
     return null;
   }
   parts.preview.hidden = !isTable;
   if (!isTable) {
-    setText(parts.error, payments);
+    setText(parts.error, table);
     return null;
   }
-  const payout = checkPayout(payments, choice.kind ? null : form.fees);
+  const payout = checkPayout(table, choice.kind ? null : form.fees, choice.asset?.today);
   showPayout(parts, payout, choice.symbol);
   const problem = problemOf(payout, choice, availableOf(form, choice));
   setText(parts.error, problem);
@@ -154,15 +154,18 @@ function availableOf({ parts, wallet, held }, choice) {
   return choice.kind ? undefined : pendingBalance;
 }
 
-function problemOf({ wrong, amounts, fees }, choice, available) {
+function problemOf({ valid, wrong, amounts, fees }, choice, available) {
   if (wrong.length > 0) {
     return say("payoutProblems", wrong.length.toLocaleString("en"));
+  }
+  if (valid.length === 0) {
+    return say("payoutNoLines");
   }
   const tooMuch = available !== undefined && amounts + fees > BigInt(available);
   return tooMuch ? say(choice.kind ? "quantityTooMuch" : "amountTooMuch", sentence(available, choice.symbol)) : "";
 }
 
-/** The payments, or a sentence that says why the text is not a table of payments. */
+/** The table, or a sentence that says why the text is not a table of payments. */
 function read(text, choice) {
   if (!text.trim()) {
     return say("payoutMissing");
@@ -171,8 +174,8 @@ function read(text, choice) {
     return say("payoutTooLong");
   }
   try {
-    const payout = readPayments(text, choice.symbol, isName, choice.decimals);
-    const { length } = payout;
+    const payout = readPayments(text, choice.symbol, isName, choice.decimals, Boolean(choice.asset));
+    const { length } = payout.payments;
     return length === 0 || length > MAX_LINES ? say(length === 0 ? "payoutNoLines" : "payoutTooLong") : payout;
   } catch (failure) {
     if (failure instanceof Unclear) {
@@ -197,16 +200,20 @@ async function review(form) {
   }
   const request = {
     account: parts.account.value,
-    ...(choice.kind && { asset: choice.symbol, kind: choice.kind, lastDay: expiry.lastDay, expiry: expiry.text }),
+    ...(choice.kind && { asset: choice.symbol, kind: choice.kind, lastDay: expiry.lastDay, expiry: expiryOf(payout, expiry) }),
     text: writePayments(payout.valid, choice.decimals),
     count: payout.valid.length.toLocaleString("en"),
     total: String(payout.amounts + payout.fees),
     places: payout.valid.map(({ line }) => line),
   };
   const [question, yes] = choice.asset ? ["payoutIssueConfirm", "payoutIssue"] : ["payoutConfirm", "payoutPay"];
-  if (await ask(say(question), sumOf(request), say(yes))) {
+  if (await ask(say(question), [sumOf(request), ...payout.remarks].join(" · "), say(yes))) {
     await form.deliver(request);
   }
+}
+
+function expiryOf({ valid }, expiry) {
+  return valid.some(({ lastDay }) => lastDay) ? say("expiryOfLines") : expiry.text;
 }
 
 function sumOf({ asset, count, total, expiry }) {

@@ -100,7 +100,7 @@ class WorkbookTest {
     void shouldTakeTheTotalRowOfAJapaneseTableForATotal() {
         byte[] file = memo("tea").row("集計", 1).bytes();
 
-        assertThat(Sheet.read(Workbook.text(file), 10).rows())
+        assertThat(Sheet.read(Workbook.text(file), 10, TableKind.COINS).rows())
                 .extracting(Sheet.Row::isTotal)
                 .containsExactly(false, true);
     }

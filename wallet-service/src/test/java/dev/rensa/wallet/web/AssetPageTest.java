@@ -1,5 +1,8 @@
 package dev.rensa.wallet.web;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
 import static dev.rensa.wallet.fixture.AssetSteps.move;
@@ -37,7 +40,7 @@ class AssetPageTest extends PageTestBase {
               const { readPayments, writePayments } = await import("/assets/wallet/payments.js");
               return cases.map(([text, decimals]) => {
                 try {
-                  const lines = readPayments(text, "POINT", () => false, decimals);
+                  const lines = readPayments(text, "POINT", () => false, decimals).payments;
                   return lines[0].problem?.words ?? writePayments(lines, decimals).split("\\r\\n")[1].split(",")[1];
                 } catch (unclear) {
                   return unclear.words;
@@ -45,7 +48,18 @@ class AssetPageTest extends PageTestBase {
               });
             }""";
 
-    @Test
+    /** Each cell of a list with the last day that the page sends for it. */
+    private static final String READ_DAYS = """
+            async (cases) => {
+              const { readPayments, writePayments } = await import("/assets/wallet/payments.js");
+              return cases.map((each) => each.split(",")[0]).map((cell) => {
+                const lines = readPayments(`recipient;quantity;Last day\\nAiko;1;${cell}`, "POINT", () => false, 0, true).payments;
+                const refusal = { payoutDayEither: "either", payoutDayWrong: "wrong" }[lines[0].problem?.words];
+                return `${cell},${refusal ?? writePayments(lines, 0).split("\\r\\n")[1].split(",")[3]}`;
+              });
+            }""";
+
+@Test
     void shouldIssueShowWhatExpiresAndRedeemTwoAssetsInOneRequest() {
         String cafe = WalletSteps.wallet("Corner café");
         String guest = WalletSteps.wallet("Regular");
@@ -144,7 +158,7 @@ class AssetPageTest extends PageTestBase {
     }
 
     @Test
-    void shouldReadTheQuantitiesOfATableOnlyIfTheyAreCertain() {
+    void shouldReadTheQuantitiesAndLastDaysOfATableOnlyIfTheyAreCertain() throws IOException {
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.navigate("/#/vault");
 
@@ -167,7 +181,11 @@ class AssetPageTest extends PageTestBase {
                         "150",
                         "payoutAssetDecimals",
                         "payoutAssetUnit",
-                        "payoutAssetColumn"));
+                        "payoutAssetColumns"));
+try (InputStream file = getClass().getResourceAsStream("/dev/rensa/wallet/sheet/last-days.csv")) {
+List<String> days = new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+Assertions.assertThat(page.evaluate(READ_DAYS, days)).isEqualTo(days);
+}
     }
 
     /** Answers the dialog, and follows the request until it is final. */

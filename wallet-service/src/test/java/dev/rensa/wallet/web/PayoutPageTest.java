@@ -37,13 +37,13 @@ class PayoutPageTest extends PageTestBase {
             async ([text, symbol]) => {
               const { readPayments, writePayments } = await import("/assets/wallet/payments.js");
               try {
-                const lines = readPayments(text, symbol);
+                const lines = readPayments(text, symbol).payments;
                 const wrong = lines.find((line) => line.problem);
                 if (wrong) throw wrong.problem;
-                const again = readPayments(writePayments(lines), symbol);
+                const again = readPayments(writePayments(lines), symbol).payments;
                 return again.map(({ recipient, mon, memo }) => [recipient, String(mon), memo]);
               } catch (unclear) {
-                return [unclear.words, ...unclear.values.slice(0, unclear.words === "payoutColumnUnknown" ? 2 : 1)].join(" ");
+                return [unclear.words, ...unclear.values.slice(0, 1)].join(" ");
               }
             }""";
 
@@ -122,7 +122,9 @@ class PayoutPageTest extends PageTestBase {
         assertThat(page.locator(".preview .wrong")).containsText("Several addresses have this name");
         table.fill("Mori, Hana\t1\nrecipient\tcoins\n" + REN + "\t2");
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("Line 1 is a payment above");
-        table.fill("Mori, Hana\t11");
+        table.fill("Mori, Hana\t1\n" + REN + "\t1\n" + address("66") + "\t1");
+assertThat(page.locator("[data-part=remarks]")).containsText("each is paid: 1 = 3");
+table.fill("Mori, Hana\t11");
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("more than the account has");
         table.fill("mori, hana\t1,5\tJuly\n" + REN + "\t2");
         button(page, "Review").click();
@@ -154,7 +156,8 @@ class PayoutPageTest extends PageTestBase {
         page.navigate("/#/wallets/" + wallet + "/payouts");
 
         page.getByLabel("Or paste a table")
-                .fill("Payroll\t\t\nRecipient\tCoins\tMemo\n" + AIKO + "\t1,5\tsays \"hi\", twice\n\t\t\n");
+                .fill("Payroll\t\t\nRecipient\tCoins\tMemo\tTeam\n" + AIKO + "\t1,5\tsays \"hi\", twice\tA\n\t\t\n" + REN + "\t0\n");
+assertThat(page.locator("[data-part=remarks]")).containsText("ignored: Team These lines are skipped, because their amount is 0: 5");
         assertThat(page.locator("[data-part=count]")).hasText("1 payment");
         button(page, "Review").click();
         page.getByRole(AriaRole.DIALOG).getByText("Pay all").last().click();

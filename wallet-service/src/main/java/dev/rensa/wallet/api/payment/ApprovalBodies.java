@@ -58,6 +58,6 @@ final class ApprovalBodies {
                 request.order().memo(),
                 null,
                 IntNode.valueOf(request.from().index()),
-                null));
+                null, null));
     }
 }

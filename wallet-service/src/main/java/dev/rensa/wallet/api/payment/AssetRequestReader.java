@@ -90,10 +90,7 @@ final class AssetRequestReader {
         OperationKind what = OperationKind.ofCode(Objects.requireNonNullElse(kind, "transfer"))
                 .filter(known -> known == OperationKind.ISSUE || known == OperationKind.TRANSFER)
                 .orElseThrow(() -> ProblemException.malformed("`kind` must be transfer or issue"));
-        if (lastDay != null && what != OperationKind.ISSUE) {
-            throw ProblemException.malformed(
-                    "only an issue has a `lastDay`; a transfer keeps the last days of its lots");
-        }
+        requireNoLastDay(what, lastDay);
         lookup.requireAssets();
         return Optional.of(new PayoutTerms(lookup.named(asset), what, lastDay));
     }
@@ -107,18 +104,26 @@ final class AssetRequestReader {
         List<AssetOperation> operations = new ArrayList<>();
         PayoutReader.readEach(lines, line -> {
             requireNoCoins(line);
+requireNoLastDay(terms.kind(), line.lastDay());
+Day day = line.lastDay() == null ? lastDay : OperationReader.lastDay(line.lastDay());
             long units = OperationReader.units(line.amount(), line.quantity(), definition);
             PublicKey recipient = RequestReader.address(line.recipient(), "recipient", prefix);
             String memo = RequestReader.memo(line.memo());
             operations.add(
                     terms.kind() == OperationKind.ISSUE
-                            ? new Issue(definition.id(), recipient, lastDay, units, memo)
+                            ? new Issue(definition.id(), recipient, day, units, memo)
                             : new Send(definition.id(), recipient, Placeholders.NO_LOT, units, memo));
         });
         return preparer.payout(from, definition, operations, key, actor);
     }
 
-    private static void requireNoCoins(PaymentBodies.NewTransfer line) {
+    private static void requireNoLastDay(OperationKind kind, @Nullable String lastDay) {
+if (lastDay != null && kind != OperationKind.ISSUE) {
+throw ProblemException.malformed("only an issue has a `lastDay`; a transfer keeps the last days of its lots");
+}
+}
+
+private static void requireNoCoins(PaymentBodies.NewTransfer line) {
         if (RequestReader.isGiven(line.coins()) || RequestReader.isGiven(line.fee()) || line.urgency() != null) {
             throw ProblemException.malformed(
                     "a line of an asset has `quantity` or `amount`, and neither `coins` nor a fee");

@@ -51,7 +51,10 @@ final class CoinReader {
             throw ProblemException.malformed(
                     "`quantity` is for assets: give `amount` or `coins`, or name the `asset` of a payout");
         }
-        String memo = RequestReader.memo(body.memo());
+        if (body.lastDay() != null) {
+throw ProblemException.malformed("coins have no `lastDay`; it belongs to a line that issues an asset");
+}
+String memo = RequestReader.memo(body.memo());
         if (RequestReader.isGiven(body.fee()) && body.urgency() != null) {
             throw ProblemException.malformed("give either `fee` or `urgency`, not both");
         }

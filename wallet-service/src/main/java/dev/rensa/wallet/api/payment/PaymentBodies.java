@@ -33,6 +33,7 @@ public final class PaymentBodies {
      * @param validUntil last height at which it may be mined, 0 for always; the wallet's default when left out
      * @param account index of the sending account; 0 when left out
      * @param quantity decimal text, only in a line of an asset. The released schema demands {@code amount} or {@code coins}, so it does not show this field
+     * @param lastDay only in a line that issues an asset, instead of the payout's. The schema does not show it either
      */
     @Schema(description = "A transfer to be made; exactly one of `amount` (mon) and `coins` (decimal text)")
     public record NewTransfer(
@@ -59,7 +60,9 @@ public final class PaymentBodies {
             JsonNode account,
 
             @Schema(hidden = true) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            JsonNode quantity) {
+            JsonNode quantity,
+
+@Schema(hidden = true) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String lastDay) {
 
         public static NewTransfer of(@Nullable String recipient, @Nullable JsonNode amount, @Nullable JsonNode coins) {
             return of(recipient, amount, coins, null, null);
@@ -71,12 +74,12 @@ public final class PaymentBodies {
                 @Nullable JsonNode coins,
                 @Nullable JsonNode fee,
                 @Nullable String memo) {
-            return new NewTransfer(recipient, amount, coins, fee, null, memo, null, null, null);
+            return new NewTransfer(recipient, amount, coins, fee, null, memo, null, null, null, null);
         }
 
         /** A row of a table as a line of an asset, whose decimal number is its quantity. */
-        NewTransfer ofAsset() {
-            return new NewTransfer(recipient, amount, null, fee, urgency, memo, validUntil, account, coins);
+        NewTransfer ofAsset(@Nullable String day) {
+            return new NewTransfer(recipient, amount, null, fee, urgency, memo, validUntil, account, coins, day);
         }
     }
 
@@ -95,7 +98,7 @@ public final class PaymentBodies {
 
             @Schema(
                     description =
-                            "Symbol or id; coins when left out. A line may then have `quantity`, a decimal text, instead of `amount`",
+                            "Symbol or id; coins when left out. A line may then have `quantity`, a decimal text, instead of `amount`. A line of an issue may have its own `lastDay`",
                     pattern = WalletInputs.ASSET)
             @Nullable
             String asset,

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.payment;
 
+import dev.rensa.wallet.sheet.TableKind;
+import dev.rensa.wallet.sheet.WrittenDay;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -40,19 +42,35 @@ public final class PayoutReader {
      *
      * @param textLine number of its line in a text, counted from 1; 0 if it came as JSON
      * @param problem why it cannot be read, if so
+     * @param name of a customer
      */
     public record Line(
             PaymentBodies.NewTransfer transfer,
             long textLine,
-            @Nullable String problem) {
+            @Nullable String problem, @Nullable String name) {
         public static Line of(PaymentBodies.NewTransfer transfer) {
-            return new Line(transfer, 0, null);
+            return new Line(transfer, 0, null, null);
         }
 
         private static Line wrong(long textLine, String problem) {
-            return new Line(PaymentBodies.NewTransfer.of(null, null, null), textLine, problem);
-        }
-    }
+            return new Line(PaymentBodies.NewTransfer.of(null, null, null), textLine, problem, null); } }
+
+/**
+ * The lines of a table.
+ *
+ * @param ignored the headings of the columns that were not read
+ */
+record Table(List<Line> lines, List<String> ignored) {}
+
+/** Who has written a table, and what that person is shown. */
+enum Reading {
+/** Nobody sees how it is read. */
+OF_PROGRAM,
+/** A person may write 25.000 for thousands also between commas. */
+TYPED,
+/** The same, and the person is told which columns are ignored. */
+WITH_REMARKS
+}
 
     /**
      * Parses a table with a header row: a workbook, or a text in RFC 4180 format or as spreadsheets save it.
@@ -61,48 +79,35 @@ public final class PayoutReader {
      * @param symbol of the network's coin
      */
     public static List<Line> table(byte[] file, @Nullable String charset, String symbol) {
-        return table(file, charset, symbol, null, false);
+        return table(file, charset, symbol, Amount.COIN_DECIMALS, TableKind.COINS, Reading.OF_PROGRAM).lines();
     }
 
     /** The same for an asset. The column {@code quantity} takes the place of {@code coins}. */
     public static List<Line> table(byte[] file, @Nullable String charset, AssetDefinition asset) {
-        return table(file, charset, asset.symbol(), asset, false);
+        return table(file, charset, asset.symbol(), asset.decimals(), TableKind.ASSET, Reading.OF_PROGRAM).lines();
     }
 
-    /**
-     * The same for a table of a person, who may write 25.000 for thousands also between commas.
-     *
-     * @param asset null for coins
-     */
-    public static List<Line> typedTable(
-            byte[] file, @Nullable String charset, String coinSymbol, @Nullable AssetDefinition asset) {
-        return table(file, charset, asset == null ? coinSymbol : asset.symbol(), asset, true);
-    }
-
-    private static List<Line> table(
-            byte[] file, @Nullable String charset, String symbol, @Nullable AssetDefinition asset, boolean isTyped) {
-        int decimals = asset == null ? Amount.COIN_DECIMALS : asset.decimals();
-        try {
-            String text = Workbook.isOne(file) ? Workbook.text(file) : SavedText.decode(file, charset);
-            // One more row may be the total.
-            Sheet read = Sheet.read(text, Payout.MAX_LINES + 1, asset != null);
-            // A program writes three decimals only for a unit that has them.
-            Sheet sheet = isTyped || decimals < 3 ? read.doubtingPoints() : read;
+    static Table table(byte[] file, @Nullable String charset, String symbol, int decimals, TableKind kind, Reading reading) {
+try {
+String text = Workbook.isOne(file) ? Workbook.text(file) : SavedText.decode(file, charset);
+// One more row may be the total.
+Sheet read = Sheet.read(text, Payout.MAX_LINES + 1, kind);
+if (reading != Reading.WITH_REMARKS) {
+read.requireNothingIgnored(kind);
+}
+// A program writes three decimals only for a unit that has them.
+            Sheet sheet = reading != Reading.OF_PROGRAM || decimals < 3 ? read.doubtingPoints() : read;
             List<Sheet.Row> rows = sheet.rows();
             boolean hasTotal = rows.size() > 1 && rows.getLast().isTotal();
             List<Sheet.Row> payments = hasTotal ? rows.subList(0, rows.size() - 1) : rows;
             requireFewEnough(payments.size());
             List<Line> lines = new ArrayList<>();
-            payments.forEach(row -> lines.add(line(sheet, row, symbol)));
+            payments.forEach(row -> lines.add(line(sheet, row, symbol, kind)));
             if (hasTotal && lines.stream().allMatch(line -> line.problem() == null)) {
                 wrongTotal(sheet, payments, symbol, decimals).ifPresent(lines::add);
             }
-            return asset == null
-                    ? lines
-                    : lines.stream()
-                            .map(line -> new Line(line.transfer().ofAsset(), line.textLine(), line.problem()))
-                            .toList();
-        } catch (SheetException e) {
+            return new Table(lines, sheet.ignored());
+} catch (SheetException e) {
             throw ProblemException.malformed(String.valueOf(e.getMessage()));
         }
     }
@@ -142,7 +147,7 @@ public final class PayoutReader {
         }
     }
 
-    private static Line line(Sheet sheet, Sheet.Row row, String symbol) {
+    private static Line line(Sheet sheet, Sheet.Row row, String symbol, TableKind kind) {
         if (row.problem() != null) {
             return Line.wrong(row.line(), row.problem());
         }
@@ -159,7 +164,8 @@ public final class PayoutReader {
                     amount != null && amount.inCoins() ? JsonNodeFactory.instance.textNode(amount.number()) : null,
                     fee == null ? null : mon(fee),
                     row.cells().get(Columns.MEMO));
-            return new Line(transfer, row.line(), null);
+            String lastDay = row.cells().get(Columns.LAST_DAY);
+return new Line(kind == TableKind.COINS ? transfer : transfer.ofAsset(lastDay == null ? null : WrittenDay.read(lastDay)), row.line(), null, row.cells().get(Columns.NAME));
         } catch (SheetException e) {
             return Line.wrong(row.line(), String.valueOf(e.getMessage()));
         }

@@ -133,7 +133,7 @@ public class PayoutResource {
     @Operation(
             summary = "Accepts up to 10,000 transfers as JSON or CSV, all or none",
             description = "The first line of CSV names the columns: recipient, amount (in mon) or coins, and "
-                    + "optionally memo and fee. With `asset` they are recipient, quantity or amount, and memo. "
+                    + "optionally memo and fee. With `asset` they are recipient, quantity or amount, memo, and for an issue lastDay. "
                     + "A workbook with such a table may be sent as " + PayoutReader.XLSX
                     + ".")
     @APIResponseSchema(value = PaymentViews.PayoutView.class, responseCode = "202", responseDescription = "The payout")
