@@ -16,10 +16,9 @@ public final class Columns {
     public static final String COINS = "coins";
     public static final String FEE = "fee";
     public static final String MEMO = "memo";
-public static final String LAST_DAY = "lastDay";
-public static final String NAME = "name";
+    public static final String LAST_DAY = "lastDay";
+    public static final String NAME = "name";
 
-    
     static final List<String> NUMBERS = List.of(AMOUNT, COINS, FEE);
 
     /** The Japanese page asks for coins under 金額. 手数料 is left out: the page has fees in coins, and tables in mon. */
@@ -40,18 +39,27 @@ public static final String NAME = "name";
     private static final Set<String> QUANTITY = Set.of("quantity", "数量", "ポイント");
 
     /** These words and the following ones are compared without spaces, hyphens and underscores. */
-private static final Set<String> LAST_DAYS = Set.of("lastday", "validuntil", "expires", "expiry", "expirydate", "expirationdate", "有効期限");
+    private static final Set<String> LAST_DAYS =
+            Set.of("lastday", "validuntil", "expires", "expiry", "expirydate", "expirationdate", "有効期限");
 
-/** What other systems call the columns of their customers. */
-private static final Map<String, String> OF_CUSTOMERS = Map.ofEntries(
-Map.entry("customer", RECIPIENT), Map.entry("customerid", RECIPIENT), Map.entry("member", RECIPIENT), Map.entry("memberid", RECIPIENT),
-Map.entry("会員番号", RECIPIENT), Map.entry("顧客番号", RECIPIENT),
-Map.entry("balance", COINS), Map.entry("points", COINS), Map.entry("残高", COINS), Map.entry("ポイント残高", COINS),
-Map.entry("氏名", NAME), Map.entry("名前", NAME));
+    /** What other systems call the columns of their customers. */
+    private static final Map<String, String> OF_CUSTOMERS = Map.ofEntries(
+            Map.entry("customer", RECIPIENT),
+            Map.entry("customerid", RECIPIENT),
+            Map.entry("member", RECIPIENT),
+            Map.entry("memberid", RECIPIENT),
+            Map.entry("会員番号", RECIPIENT),
+            Map.entry("顧客番号", RECIPIENT),
+            Map.entry("balance", COINS),
+            Map.entry("points", COINS),
+            Map.entry("残高", COINS),
+            Map.entry("ポイント残高", COINS),
+            Map.entry("氏名", NAME),
+            Map.entry("名前", NAME));
 
-private static final Pattern JOINTS = Pattern.compile("[ _-]");
+    private static final Pattern JOINTS = Pattern.compile("[ _-]");
 
-/** A name, and perhaps a unit in brackets. */
+    /** A name, and perhaps a unit in brackets. */
     private static final Pattern HEADING = Pattern.compile("([^(]+)\\(([^()]*)\\)");
 
     private Columns() {}
@@ -70,28 +78,29 @@ private static final Pattern JOINTS = Pattern.compile("[ _-]");
         }
 
         boolean namesRecipient() {
-return column.equals(RECIPIENT);
-}
+            return column.equals(RECIPIENT);
+        }
 
-static Heading ofAsset(String cell) {
+        static Heading ofAsset(String cell) {
             if (plain(cell).startsWith(COINS) || plain(cell).startsWith("コイン")) {
                 throw new SheetException("a table of an asset has the column `quantity` or `amount`, and no coins");
             }
             return of(cell).forAsset();
-}
+        }
 
-static Heading ofCustomers(String cell) {
-Heading heading = of(cell).forAsset();
-return new Heading(OF_CUSTOMERS.getOrDefault(heading.joined(), heading.column), heading.unit);
-}
+        static Heading ofCustomers(String cell) {
+            Heading heading = of(cell).forAsset();
+            return new Heading(OF_CUSTOMERS.getOrDefault(heading.joined(), heading.column), heading.unit);
+        }
 
-private Heading forAsset() {
-return new Heading(QUANTITY.contains(column) ? COINS : LAST_DAYS.contains(joined()) ? LAST_DAY : column, unit);
-}
+        private Heading forAsset() {
+            return new Heading(
+                    QUANTITY.contains(column) ? COINS : LAST_DAYS.contains(joined()) ? LAST_DAY : column, unit);
+        }
 
-private String joined() {
-return JOINTS.matcher(column).replaceAll("");
-}
+        private String joined() {
+            return JOINTS.matcher(column).replaceAll("");
+        }
 
         static Heading of(String cell) {
             String text = plain(cell);

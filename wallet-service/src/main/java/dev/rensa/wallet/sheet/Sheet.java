@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param ignored the headings of the columns that this kind of table does not have, as they are written
  * @param headLine the line that names the columns, counted from 1
  */
-public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row> rows, List<String> ignored, long headLine) {
+public record Sheet(
+        boolean pointIsDecimal, Map<String, String> units, List<Row> rows, List<String> ignored, long headLine) {
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
@@ -67,7 +68,8 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
      * @param maxRows it stops after one more than these
      * @throws SheetException if no line names the columns, or one is named twice
      */
-    public static Sheet read(String text, int maxRows, TableKind kind) { Head head = Head.find(text, kind);
+    public static Sheet read(String text, int maxRows, TableKind kind) {
+        Head head = Head.find(text, kind);
         String table = text.substring(head.start);
         CSVFormat format = CSVFormat.RFC4180
                 .builder()
@@ -79,8 +81,8 @@ public record Sheet(boolean pointIsDecimal, Map<String, String> units, List<Row>
         try (CSVParser parser = format.parse(new StringReader(table))) {
             Iterator<CSVRecord> records = parser.iterator();
             List<String> written = records.next().toList();
-List<Heading> headings = written.stream().map(kind::heading).toList();
-List<String> names = names(headings, kind, head.line);
+            List<Heading> headings = written.stream().map(kind::heading).toList();
+            List<String> names = names(headings, kind, head.line);
             List<Row> rows = new ArrayList<>();
             while (rows.size() <= maxRows) {
                 line = head.line + parser.getCurrentLineNumber();
@@ -92,8 +94,11 @@ List<String> names = names(headings, kind, head.line);
                     rows.add(row(line, cells, names, kind, head.separator, table));
                 }
             }
-            List<String> ignored = written.stream().filter(cell -> !isEmpty(cell) && !kind.has(kind.heading(cell).column())).toList();
-return new Sheet(head.separator == ',', units(headings, kind), rows, ignored, head.line);
+            List<String> ignored = written.stream()
+                    .filter(cell ->
+                            !isEmpty(cell) && !kind.has(kind.heading(cell).column()))
+                    .toList();
+            return new Sheet(head.separator == ',', units(headings, kind), rows, ignored, head.line);
         } catch (IOException | UncheckedIOException e) {
             throw new SheetException("the quotes of the cell that begins in line " + line
                     + " do not match: a cell in quotes ends with one, and a quote inside it is written twice");
@@ -102,15 +107,17 @@ return new Sheet(head.separator == ',', units(headings, kind), rows, ignored, he
 
     /** The same table, in which a number such as 25.000 has two meanings. */
     public Sheet doubtingPoints() {
-        return new Sheet(false, units, rows, ignored, headLine); }
+        return new Sheet(false, units, rows, ignored, headLine);
+    }
 
-/** Refuses a table with a column that nothing reads. Only a preview can say that it leaves one out. */
-public void requireNothingIgnored(TableKind kind) {
-if (!ignored.isEmpty()) {
-throw new SheetException("line " + headLine + " names the unknown column `" + Heading.of(ignored.getFirst()).column()
-+ "`: remove it, or give it one of the names " + kind.names());
-}
-}
+    /** Refuses a table with a column that nothing reads. Only a preview can say that it leaves one out. */
+    public void requireNothingIgnored(TableKind kind) {
+        if (!ignored.isEmpty()) {
+            throw new SheetException("line " + headLine + " names the unknown column `"
+                    + Heading.of(ignored.getFirst()).column() + "`: remove it, or give it one of the names "
+                    + kind.names());
+        }
+    }
 
     /**
      * The amount in a cell; null if the cell is empty.
@@ -124,7 +131,9 @@ throw new SheetException("line " + headLine + " names the unknown column `" + He
         return cell == null ? null : WrittenAmount.read(cell, unit, symbol, pointIsDecimal);
     }
 
-    private static Map<String, String> units(List<Heading> headings, TableKind kind) { return headings.stream().filter(heading -> kind.has(heading.column()))
+    private static Map<String, String> units(List<Heading> headings, TableKind kind) {
+        return headings.stream()
+                .filter(heading -> kind.has(heading.column()))
                 .filter(heading -> Columns.NUMBERS.contains(heading.column())
                         && !heading.unit().isEmpty())
                 .collect(Collectors.toUnmodifiableMap(Heading::column, Heading::unit));
@@ -141,7 +150,8 @@ throw new SheetException("line " + headLine + " names the unknown column `" + He
         return names;
     }
 
-    private static Row row(long line, CSVRecord record, List<String> names, TableKind kind, char separator, String table) {
+    private static Row row(
+            long line, CSVRecord record, List<String> names, TableKind kind, char separator, String table) {
         Map<String, String> cells = new HashMap<>();
         for (int i = 0; i < record.size(); i++) {
             String name = i < names.size() ? names.get(i) : "";
@@ -150,7 +160,8 @@ throw new SheetException("line " + headLine + " names the unknown column `" + He
             if (isHalf || (name.isEmpty() && !isEmpty(cell))) {
                 return new Row(line, Map.of(), tooLong(record, names, separator));
             }
-            if (!isEmpty(cell) && kind.has(name)) { cells.put(name, cell);
+            if (!isEmpty(cell) && kind.has(name)) {
+                cells.put(name, cell);
             }
         }
         String split = separator == ',' ? SplitNumber.find(record, names, kind, table) : null;
@@ -209,11 +220,13 @@ throw new SheetException("line " + headLine + " names the unknown column `" + He
                     data = number;
                 }
             }
-            throw new SheetException("no line names the columns: the first line must name " + kind.key() + " and others out of " + kind.names() + ", separated by commas, semicolons or tabs");
+            throw new SheetException("no line names the columns: the first line must name " + kind.key()
+                    + " and others out of " + kind.names() + ", separated by commas, semicolons or tabs");
         }
 
-        private static boolean isHead(String line, char separator, TableKind kind) { String[] cells = line.replace("\"", "").split(Pattern.quote(String.valueOf(separator)), -1);
-return cells.length > 1 && kind.isHead(List.of(cells));
+        private static boolean isHead(String line, char separator, TableKind kind) {
+            String[] cells = line.replace("\"", "").split(Pattern.quote(String.valueOf(separator)), -1);
+            return cells.length > 1 && kind.isHead(List.of(cells));
         }
     }
 }

@@ -25,11 +25,13 @@ final class SplitNumber {
     static @Nullable String find(CSVRecord row, List<String> names, TableKind kind, String table) {
         for (int i = 1; i < Math.min(row.size(), names.size()); i++) {
             // Exports often have small numbers beside the amount. A full row shows that none has moved the others.
-boolean mayHaveMoved = row.size() < names.size() || i == names.size() - 1;
-boolean isText = names.get(i).equals(Columns.MEMO) || (mayHaveMoved && !Columns.NUMBERS.contains(names.get(i)));
-Pattern end = isText ? END_IN_MEMO : END_IN_NUMBER;
+            boolean mayHaveMoved = row.size() < names.size() || i == names.size() - 1;
+            boolean isText =
+                    names.get(i).equals(Columns.MEMO) || (mayHaveMoved && !Columns.NUMBERS.contains(names.get(i)));
+            Pattern end = isText ? END_IN_MEMO : END_IN_NUMBER;
             String joined = row.get(i - 1) + "," + row.get(i);
-            if (Columns.NUMBERS.contains(names.get(i - 1)) && kind.has(names.get(i - 1))
+            if (Columns.NUMBERS.contains(names.get(i - 1))
+                    && kind.has(names.get(i - 1))
                     && BEGINNING.matcher(Columns.plain(row.get(i - 1))).matches()
                     && end.matcher(Columns.plain(row.get(i))).matches()
                     && textOf(row, table).contains(joined)) {

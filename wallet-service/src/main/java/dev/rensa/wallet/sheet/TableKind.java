@@ -1,8 +1,9 @@
 package dev.rensa.wallet.sheet;
 
+import dev.rensa.wallet.sheet.Columns.Heading;
 import java.util.List;
 import java.util.Set;
-import dev.rensa.wallet.sheet.Columns.Heading;
+
 /** What a table lists. That decides which columns it has. */
 public enum TableKind {
     COINS(Columns.AMOUNT, Columns.COINS, Columns.FEE, Columns.MEMO, Columns.RECIPIENT),
@@ -12,7 +13,7 @@ public enum TableKind {
     CUSTOMERS(Columns.AMOUNT, Columns.COINS, Columns.LAST_DAY, Columns.MEMO, Columns.NAME, Columns.RECIPIENT);
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
-private final Set<String> columns;
+    private final Set<String> columns;
 
     TableKind(String... columns) {
         this.columns = Set.of(columns);
@@ -47,7 +48,8 @@ private final Set<String> columns;
     /** Whether these cells name the columns. A title may have the word for a customer, but names no amounts. */
     boolean isHead(List<String> cells) {
         boolean namesRecipient = cells.stream().map(Heading::of).anyMatch(Heading::namesRecipient);
-        return namesRecipient || (this == CUSTOMERS
+        return namesRecipient
+                || (this == CUSTOMERS
                         && cells.stream().map(Heading::ofCustomers).anyMatch(Heading::namesRecipient)
                         && cells.stream().map(Heading::ofCustomers).anyMatch(Heading::namesNumbers));
     }

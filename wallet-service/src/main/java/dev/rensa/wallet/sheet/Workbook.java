@@ -132,7 +132,7 @@ public final class Workbook {
      * @param room how many characters the line may have
      */
     private String line(Row row, int number, int room) {
-        
+
         List<String> cells = new ArrayList<>();
         int left = room;
         for (Cell cell : row) {

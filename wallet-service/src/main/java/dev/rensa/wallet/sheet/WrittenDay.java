@@ -2,11 +2,12 @@ package dev.rensa.wallet.sheet;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.util.regex.Matcher;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /** Last days as people and spreadsheets write them. The wallet's page reads them by the same rules ({@code payments.js}). */
 public final class WrittenDay {
 

@@ -4,7 +4,7 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Database;
 import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.transfer.UsedAssets;
+import dev.rensa.wallet.listing.UsedAssets;
 import jakarta.inject.Singleton;
 import java.util.List;
 

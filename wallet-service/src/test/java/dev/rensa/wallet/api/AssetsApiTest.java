@@ -162,8 +162,8 @@ class AssetsApiTest {
     }
 
     private String paysOutFromATable() {
-        String table =
-                "recipient,quantity,memo,lastDay\n%s,1.25,first\n%s,2,second,%s\ntotal,3.25,\n".formatted(STRANGER, STRANGER, lastDayOfLine());
+        String table = "recipient,quantity,memo,lastDay\n%s,1.25,first\n%s,2,second,%s\ntotal,3.25,\n"
+                .formatted(STRANGER, STRANGER, lastDayOfLine());
         Function<String, ValidatableResponse> post = text -> given().contentType("text/csv")
                 .header("Idempotency-Key", "bonus")
                 .body(text)
@@ -183,10 +183,10 @@ class AssetsApiTest {
     }
 
     private String lastDayOfLine() {
-return get("/wallets/" + hanako + "/assets?asset=" + points).getString("assets[0].lots[0].lastDay");
-}
+        return get("/wallets/" + hanako + "/assets?asset=" + points).getString("assets[0].lots[0].lastDay");
+    }
 
-private String redeemsTwoAssetsOnce() {
+    private String redeemsTwoAssetsOnce() {
         String[] both = {AssetSteps.move("redeem", "120", points, shop), AssetSteps.move("redeem", "10.5", yen, shop)};
         String first = AssetSteps.operate(hanako, "tea", both)
                 .statusCode(202)
@@ -222,7 +222,9 @@ private String redeemsTwoAssetsOnce() {
         assertThat(received.getList("operations.quantity")).containsExactly("120", "10.5");
         assertThat(received.getList("operations.change")).containsExactly(0, 0);
         assertThat(get(payout + "?from=1").getList("transfers.memo")).containsExactly("second");
-assertThat(get(payout).<Map<String, Object>>getList("transfers.operations.flatten()")).extracting(line -> line.get("lastDay")).containsExactly(null, lastDayOfLine());
+        assertThat(get(payout).<Map<String, Object>>getList("transfers.operations.flatten()"))
+                .extracting(line -> line.get("lastDay"))
+                .containsExactly(null, lastDayOfLine());
         assertThat(get("/transfers/" + redemption + "/receipt").getString("networkHash"))
                 .isEqualTo(chain.network().toHex());
         assertThat(get("/assets/" + points + "/statement").getInt("closing.outstanding"))

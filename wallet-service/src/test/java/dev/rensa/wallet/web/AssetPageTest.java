@@ -1,8 +1,5 @@
 package dev.rensa.wallet.web;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
 import static dev.rensa.wallet.fixture.AssetSteps.move;
@@ -21,6 +18,9 @@ import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -59,7 +59,7 @@ class AssetPageTest extends PageTestBase {
               });
             }""";
 
-@Test
+    @Test
     void shouldIssueShowWhatExpiresAndRedeemTwoAssetsInOneRequest() {
         String cafe = WalletSteps.wallet("Corner café");
         String guest = WalletSteps.wallet("Regular");
@@ -182,10 +182,12 @@ class AssetPageTest extends PageTestBase {
                         "payoutAssetDecimals",
                         "payoutAssetUnit",
                         "payoutAssetColumns"));
-try (InputStream file = getClass().getResourceAsStream("/dev/rensa/wallet/sheet/last-days.csv")) {
-List<String> days = new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-Assertions.assertThat(page.evaluate(READ_DAYS, days)).isEqualTo(days);
-}
+        try (InputStream file = getClass().getResourceAsStream("/dev/rensa/wallet/sheet/last-days.csv")) {
+            List<String> days = new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            Assertions.assertThat(page.evaluate(READ_DAYS, days)).isEqualTo(days);
+        }
     }
 
     /** Answers the dialog, and follows the request until it is final. */

@@ -123,8 +123,8 @@ class PayoutPageTest extends PageTestBase {
         table.fill("Mori, Hana\t1\nrecipient\tcoins\n" + REN + "\t2");
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("Line 1 is a payment above");
         table.fill("Mori, Hana\t1\n" + REN + "\t1\n" + address("66") + "\t1");
-assertThat(page.locator("[data-part=remarks]")).containsText("each is paid: 1 = 3");
-table.fill("Mori, Hana\t11");
+        assertThat(page.locator("[data-part=remarks]")).containsText("each is paid: 1 = 3");
+        table.fill("Mori, Hana\t11");
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("more than the account has");
         table.fill("mori, hana\t1,5\tJuly\n" + REN + "\t2");
         button(page, "Review").click();
@@ -156,8 +156,10 @@ table.fill("Mori, Hana\t11");
         page.navigate("/#/wallets/" + wallet + "/payouts");
 
         page.getByLabel("Or paste a table")
-                .fill("Payroll\t\t\nRecipient\tCoins\tMemo\tTeam\n" + AIKO + "\t1,5\tsays \"hi\", twice\tA\n\t\t\n" + REN + "\t0\n");
-assertThat(page.locator("[data-part=remarks]")).containsText("ignored: Team These lines are skipped, because their amount is 0: 5");
+                .fill("Payroll\t\t\nRecipient\tCoins\tMemo\tTeam\n" + AIKO + "\t1,5\tsays \"hi\", twice\tA\n\t\t\n"
+                        + REN + "\t0\n");
+        assertThat(page.locator("[data-part=remarks]"))
+                .containsText("ignored: Team These lines are skipped, because their amount is 0: 5");
         assertThat(page.locator("[data-part=count]")).hasText("1 payment");
         button(page, "Review").click();
         page.getByRole(AriaRole.DIALOG).getByText("Pay all").last().click();

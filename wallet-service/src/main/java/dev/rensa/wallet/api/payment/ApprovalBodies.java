@@ -58,6 +58,7 @@ final class ApprovalBodies {
                 request.order().memo(),
                 null,
                 IntNode.valueOf(request.from().index()),
-                null, null));
+                null,
+                null));
     }
 }

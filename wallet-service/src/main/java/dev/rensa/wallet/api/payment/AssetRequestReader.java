@@ -104,8 +104,8 @@ final class AssetRequestReader {
         List<AssetOperation> operations = new ArrayList<>();
         PayoutReader.readEach(lines, line -> {
             requireNoCoins(line);
-requireNoLastDay(terms.kind(), line.lastDay());
-Day day = line.lastDay() == null ? lastDay : OperationReader.lastDay(line.lastDay());
+            requireNoLastDay(terms.kind(), line.lastDay());
+            Day day = line.lastDay() == null ? lastDay : OperationReader.lastDay(line.lastDay());
             long units = OperationReader.units(line.amount(), line.quantity(), definition);
             PublicKey recipient = RequestReader.address(line.recipient(), "recipient", prefix);
             String memo = RequestReader.memo(line.memo());
@@ -118,12 +118,13 @@ Day day = line.lastDay() == null ? lastDay : OperationReader.lastDay(line.lastDa
     }
 
     private static void requireNoLastDay(OperationKind kind, @Nullable String lastDay) {
-if (lastDay != null && kind != OperationKind.ISSUE) {
-throw ProblemException.malformed("only an issue has a `lastDay`; a transfer keeps the last days of its lots");
-}
-}
+        if (lastDay != null && kind != OperationKind.ISSUE) {
+            throw ProblemException.malformed(
+                    "only an issue has a `lastDay`; a transfer keeps the last days of its lots");
+        }
+    }
 
-private static void requireNoCoins(PaymentBodies.NewTransfer line) {
+    private static void requireNoCoins(PaymentBodies.NewTransfer line) {
         if (RequestReader.isGiven(line.coins()) || RequestReader.isGiven(line.fee()) || line.urgency() != null) {
             throw ProblemException.malformed(
                     "a line of an asset has `quantity` or `amount`, and neither `coins` nor a fee");

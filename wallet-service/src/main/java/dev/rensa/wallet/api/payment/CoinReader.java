@@ -52,9 +52,9 @@ final class CoinReader {
                     "`quantity` is for assets: give `amount` or `coins`, or name the `asset` of a payout");
         }
         if (body.lastDay() != null) {
-throw ProblemException.malformed("coins have no `lastDay`; it belongs to a line that issues an asset");
-}
-String memo = RequestReader.memo(body.memo());
+            throw ProblemException.malformed("coins have no `lastDay`; it belongs to a line that issues an asset");
+        }
+        String memo = RequestReader.memo(body.memo());
         if (RequestReader.isGiven(body.fee()) && body.urgency() != null) {
             throw ProblemException.malformed("give either `fee` or `urgency`, not both");
         }

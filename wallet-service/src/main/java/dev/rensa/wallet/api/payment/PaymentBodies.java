@@ -62,7 +62,8 @@ public final class PaymentBodies {
             @Schema(hidden = true) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             JsonNode quantity,
 
-@Schema(hidden = true) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String lastDay) {
+            @Schema(hidden = true) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String lastDay) {
 
         public static NewTransfer of(@Nullable String recipient, @Nullable JsonNode amount, @Nullable JsonNode coins) {
             return of(recipient, amount, coins, null, null);

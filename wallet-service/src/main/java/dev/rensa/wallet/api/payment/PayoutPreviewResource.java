@@ -1,17 +1,16 @@
 package dev.rensa.wallet.api.payment;
 
-import jakarta.ws.rs.core.Context;
-import io.vertx.core.http.HttpServerRequest;
-import dev.rensa.service.http.PreferHeader;
-import dev.rensa.wallet.sheet.TableKind;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.http.PreferHeader;
 import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.sheet.TableKind;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.core.http.HttpServerRequest;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
@@ -20,6 +19,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.math.BigDecimal;
 import java.util.List;
@@ -65,7 +65,9 @@ public class PayoutPreviewResource {
             @Nullable String quantity,
             @Nullable String memo,
             @Nullable Long fee,
-            @Nullable String lastDay, @Nullable String name, @Nullable String problem) {}
+            @Nullable String lastDay,
+            @Nullable String name,
+            @Nullable String problem) {}
 
     @POST
     @RolesAllowed("spender")
@@ -76,25 +78,38 @@ public class PayoutPreviewResource {
             @PathParam("id") String id,
             @QueryParam("asset") @Nullable String asset,
             @QueryParam("charset") @Nullable String charset,
-            @Context HttpServerRequest request, @NotNull byte[] body) {
+            @Context HttpServerRequest request,
+            @NotNull byte[] body) {
         lookup.wallet(id);
         AssetDefinition definition = asset == null ? null : assets.definition(asset);
         String wish = PreferHeader.value(request, "preview").orElse("");
-boolean remarks = wish.equals("remarks") || wish.equals("customers");
-if (definition == null) {
-return preview(body, charset, nodes.requireNetwork().coinSymbol(), Amount.COIN_DECIMALS, TableKind.COINS, remarks);
-}
-TableKind kind = wish.equals("customers") ? TableKind.CUSTOMERS : TableKind.ASSET;
-return preview(body, charset, definition.symbol(), definition.decimals(), kind, remarks);
-}
+        boolean remarks = wish.equals("remarks") || wish.equals("customers");
+        if (definition == null) {
+            return preview(
+                    body, charset, nodes.requireNetwork().coinSymbol(), Amount.COIN_DECIMALS, TableKind.COINS, remarks);
+        }
+        TableKind kind = wish.equals("customers") ? TableKind.CUSTOMERS : TableKind.ASSET;
+        return preview(body, charset, definition.symbol(), definition.decimals(), kind, remarks);
+    }
 
-static Preview preview(byte[] file, @Nullable String charset, String symbol, int decimals, TableKind kind, boolean remarks) {
-PayoutReader.Table table = PayoutReader.table(file, charset, symbol, decimals, kind, remarks ? PayoutReader.Reading.WITH_REMARKS : PayoutReader.Reading.TYPED);
-return new Preview(table.lines().stream().map(line -> view(line, decimals, remarks)).toList(), table.ignored());
-}
+    static Preview preview(
+            byte[] file, @Nullable String charset, String symbol, int decimals, TableKind kind, boolean remarks) {
+        PayoutReader.Table table = PayoutReader.table(
+                file,
+                charset,
+                symbol,
+                decimals,
+                kind,
+                remarks ? PayoutReader.Reading.WITH_REMARKS : PayoutReader.Reading.TYPED);
+        return new Preview(
+                table.lines().stream()
+                        .map(line -> view(line, decimals, remarks))
+                        .toList(),
+                table.ignored());
+    }
 
-private static PreviewLine view(PayoutReader.Line line, int decimals, boolean remarks) {
-PaymentBodies.NewTransfer row = line.transfer();
+    private static PreviewLine view(PayoutReader.Line line, int decimals, boolean remarks) {
+        PaymentBodies.NewTransfer row = line.transfer();
         JsonNode text = row.coins() == null ? row.quantity() : row.coins();
         BigDecimal written = text == null ? BigDecimal.ZERO : new BigDecimal(text.asText());
         BigDecimal quantity = (row.amount() == null
@@ -110,20 +125,24 @@ PaymentBodies.NewTransfer row = line.transfer();
                         row.recipient(),
                         quantity.toPlainString(),
                         row.memo(),
-                        fee == null ? null : fee.longValue(), row.lastDay(), line.name(), null);
+                        fee == null ? null : fee.longValue(),
+                        row.lastDay(),
+                        line.name(),
+                        null);
     }
 
-    private static @Nullable String problem(PaymentBodies.NewTransfer row, BigDecimal quantity, int decimals, boolean remarks) {
+    private static @Nullable String problem(
+            PaymentBodies.NewTransfer row, BigDecimal quantity, int decimals, boolean remarks) {
         if (row.recipient() == null) {
             return "the recipient is missing";
         }
         if (row.amount() == null && row.coins() == null && row.quantity() == null) {
-return "the amount is missing";
-}
-if (row.lastDay() != null && !remarks) {
-return "this version of the command line cannot pay a last day per line: upgrade it";
-}
-if (quantity.signum() < 0 || (quantity.signum() == 0 && !remarks)) {
+            return "the amount is missing";
+        }
+        if (row.lastDay() != null && !remarks) {
+            return "this version of the command line cannot pay a last day per line: upgrade it";
+        }
+        if (quantity.signum() < 0 || (quantity.signum() == 0 && !remarks)) {
             return "the amount must be above 0";
         }
         if (quantity.scale() > decimals) {

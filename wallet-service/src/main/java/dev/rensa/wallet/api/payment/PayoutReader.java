@@ -1,7 +1,5 @@
 package dev.rensa.wallet.api.payment;
 
-import dev.rensa.wallet.sheet.TableKind;
-import dev.rensa.wallet.sheet.WrittenDay;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -12,8 +10,10 @@ import dev.rensa.wallet.sheet.Columns;
 import dev.rensa.wallet.sheet.SavedText;
 import dev.rensa.wallet.sheet.Sheet;
 import dev.rensa.wallet.sheet.SheetException;
+import dev.rensa.wallet.sheet.TableKind;
 import dev.rensa.wallet.sheet.Workbook;
 import dev.rensa.wallet.sheet.WrittenAmount;
+import dev.rensa.wallet.sheet.WrittenDay;
 import dev.rensa.wallet.transfer.Payout;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -47,30 +47,33 @@ public final class PayoutReader {
     public record Line(
             PaymentBodies.NewTransfer transfer,
             long textLine,
-            @Nullable String problem, @Nullable String name) {
+            @Nullable String problem,
+            @Nullable String name) {
         public static Line of(PaymentBodies.NewTransfer transfer) {
             return new Line(transfer, 0, null, null);
         }
 
         private static Line wrong(long textLine, String problem) {
-            return new Line(PaymentBodies.NewTransfer.of(null, null, null), textLine, problem, null); } }
+            return new Line(PaymentBodies.NewTransfer.of(null, null, null), textLine, problem, null);
+        }
+    }
 
-/**
- * The lines of a table.
- *
- * @param ignored the headings of the columns that were not read
- */
-record Table(List<Line> lines, List<String> ignored) {}
+    /**
+     * The lines of a table.
+     *
+     * @param ignored the headings of the columns that were not read
+     */
+    record Table(List<Line> lines, List<String> ignored) {}
 
-/** Who has written a table, and what that person is shown. */
-enum Reading {
-/** Nobody sees how it is read. */
-OF_PROGRAM,
-/** A person may write 25.000 for thousands also between commas. */
-TYPED,
-/** The same, and the person is told which columns are ignored. */
-WITH_REMARKS
-}
+    /** Who has written a table, and what that person is shown. */
+    enum Reading {
+        /** Nobody sees how it is read. */
+        OF_PROGRAM,
+        /** A person may write 25.000 for thousands also between commas. */
+        TYPED,
+        /** The same, and the person is told which columns are ignored. */
+        WITH_REMARKS
+    }
 
     /**
      * Parses a table with a header row: a workbook, or a text in RFC 4180 format or as spreadsheets save it.
@@ -79,23 +82,26 @@ WITH_REMARKS
      * @param symbol of the network's coin
      */
     public static List<Line> table(byte[] file, @Nullable String charset, String symbol) {
-        return table(file, charset, symbol, Amount.COIN_DECIMALS, TableKind.COINS, Reading.OF_PROGRAM).lines();
+        return table(file, charset, symbol, Amount.COIN_DECIMALS, TableKind.COINS, Reading.OF_PROGRAM)
+                .lines();
     }
 
     /** The same for an asset. The column {@code quantity} takes the place of {@code coins}. */
     public static List<Line> table(byte[] file, @Nullable String charset, AssetDefinition asset) {
-        return table(file, charset, asset.symbol(), asset.decimals(), TableKind.ASSET, Reading.OF_PROGRAM).lines();
+        return table(file, charset, asset.symbol(), asset.decimals(), TableKind.ASSET, Reading.OF_PROGRAM)
+                .lines();
     }
 
-    static Table table(byte[] file, @Nullable String charset, String symbol, int decimals, TableKind kind, Reading reading) {
-try {
-String text = Workbook.isOne(file) ? Workbook.text(file) : SavedText.decode(file, charset);
-// One more row may be the total.
-Sheet read = Sheet.read(text, Payout.MAX_LINES + 1, kind);
-if (reading != Reading.WITH_REMARKS) {
-read.requireNothingIgnored(kind);
-}
-// A program writes three decimals only for a unit that has them.
+    static Table table(
+            byte[] file, @Nullable String charset, String symbol, int decimals, TableKind kind, Reading reading) {
+        try {
+            String text = Workbook.isOne(file) ? Workbook.text(file) : SavedText.decode(file, charset);
+            // One more row may be the total.
+            Sheet read = Sheet.read(text, Payout.MAX_LINES + 1, kind);
+            if (reading != Reading.WITH_REMARKS) {
+                read.requireNothingIgnored(kind);
+            }
+            // A program writes three decimals only for a unit that has them.
             Sheet sheet = reading != Reading.OF_PROGRAM || decimals < 3 ? read.doubtingPoints() : read;
             List<Sheet.Row> rows = sheet.rows();
             boolean hasTotal = rows.size() > 1 && rows.getLast().isTotal();
@@ -107,7 +113,7 @@ read.requireNothingIgnored(kind);
                 wrongTotal(sheet, payments, symbol, decimals).ifPresent(lines::add);
             }
             return new Table(lines, sheet.ignored());
-} catch (SheetException e) {
+        } catch (SheetException e) {
             throw ProblemException.malformed(String.valueOf(e.getMessage()));
         }
     }
@@ -165,7 +171,13 @@ read.requireNothingIgnored(kind);
                     fee == null ? null : mon(fee),
                     row.cells().get(Columns.MEMO));
             String lastDay = row.cells().get(Columns.LAST_DAY);
-return new Line(kind == TableKind.COINS ? transfer : transfer.ofAsset(lastDay == null ? null : WrittenDay.read(lastDay)), row.line(), null, row.cells().get(Columns.NAME));
+            return new Line(
+                    kind == TableKind.COINS
+                            ? transfer
+                            : transfer.ofAsset(lastDay == null ? null : WrittenDay.read(lastDay)),
+                    row.line(),
+                    null,
+                    row.cells().get(Columns.NAME));
         } catch (SheetException e) {
             return Line.wrong(row.line(), String.valueOf(e.getMessage()));
         }

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.api.payment;
 
-import dev.rensa.wallet.sheet.TableKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -13,6 +12,7 @@ import dev.rensa.wallet.fixture.PayoutTexts;
 import dev.rensa.wallet.fixture.TestWorkbook;
 import dev.rensa.wallet.fixture.TestWorkbook.Cell;
 import dev.rensa.wallet.payment.CoinDraft;
+import dev.rensa.wallet.sheet.TableKind;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -104,7 +104,8 @@ class PayoutReaderTest {
                         points, null, OutsideIssuer.definition(PublicKey.fromHex("44".repeat(32)), "POINT")))
                 .extracting(PayoutReader.Line::problem)
                 .containsExactly("`25.000` can mean 25000 or 25.000: write 25000 or 25");
-        assertThat(PayoutReader.table(coins, null, "RNS", 8, TableKind.COINS, PayoutReader.Reading.TYPED).lines())
+        assertThat(PayoutReader.table(coins, null, "RNS", 8, TableKind.COINS, PayoutReader.Reading.TYPED)
+                        .lines())
                 .extracting(PayoutReader.Line::problem)
                 .containsExactly("`1.125` can mean 1125 or 1.125: write 1125 or 1.1250");
     }

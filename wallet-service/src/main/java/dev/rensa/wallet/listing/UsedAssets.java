@@ -1,4 +1,4 @@
-package dev.rensa.wallet.transfer;
+package dev.rensa.wallet.listing;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
