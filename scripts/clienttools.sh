@@ -1,17 +1,17 @@
 # What the tests of the OpenAPI documents need: generators of clients, a validator and a contract test, in the versions that
-# network-tests/src/test/clients names.
+# network-tests/src/test/clients and examples/typescript name.
 
 # Sets clienttools to the folder that holds them; installs them once. Fails, having said why, where that cannot be.
 clienttools_find() {
-    local wanted=$root/network-tests/src/test/clients partial=$home/tools/partial.$$ version
-    version=$(cat "$wanted/requirements.txt" "$wanted/package-lock.json" | cksum | cut -d ' ' -f 1)
+    local wanted=$root/network-tests/src/test/clients example=$root/examples/typescript partial=$home/tools/partial.$$ version
+    version=$(cat "$wanted/requirements.txt" "$example/package-lock.json" | cksum | cut -d ' ' -f 1)
     clienttools=$home/tools/clients-$version
     [ ! -d "$clienttools" ] || return 0
     clienttools_require python3 -m pip --version && clienttools_require npm --version || return 1
     say "Installing the generators of clients …" >&2
     rm -rf "$partial"
     mkdir -p "$partial"
-    cp "$wanted/package.json" "$wanted/package-lock.json" "$partial"
+    cp "$example/package.json" "$example/package-lock.json" "$partial"
     if clienttools_run "$partial" python3 -m pip install --quiet --no-deps --target "$partial/python" \
         --requirement "$wanted/requirements.txt" \
         && clienttools_run "$partial" npm ci --silent --no-audit --no-fund --prefix "$partial"; then

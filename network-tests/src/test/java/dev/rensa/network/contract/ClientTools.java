@@ -20,7 +20,8 @@ final class ClientTools {
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
 
     /** The programs that use the generated clients, and the settings of the tools. */
-    private static final Path SOURCES = ROOT.resolve("network-tests/src/test/clients");
+    private static final List<String> SOURCES =
+            List.of("examples/typescript", "examples/python", "network-tests/src/test/clients");
 
     /** Each call takes some seconds, and the contract test a minute; this only ends what hangs. */
     private static final Duration LIMIT = Duration.ofMinutes(4);
@@ -44,15 +45,24 @@ final class ClientTools {
         RensaScript.Outcome found = RensaScript.at(ROOT.resolve("rensa")).run("test", "tools");
         assumeTrue(found.succeeded(), () -> "Clients are not generated: " + found.output());
         Path tools = Path.of(found.output().lines().toList().getLast());
-        try (Stream<Path> sources = Files.list(SOURCES)) {
-            for (Path source : sources.toList()) {
-                Files.copy(source, work.resolve(source.getFileName()));
+        try {
+            for (String folder : SOURCES) {
+                copyFiles(ROOT.resolve(folder), work);
             }
             Files.createSymbolicLink(work.resolve("node_modules"), tools.resolve("node_modules"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return new ClientTools(tools, work, environment);
+    }
+
+    /** Folders are left out, because trying an example leaves its packages and generated clients there. */
+    private static void copyFiles(Path folder, Path work) throws IOException {
+        try (Stream<Path> sources = Files.list(folder)) {
+            for (Path source : sources.filter(Files::isRegularFile).toList()) {
+                Files.copy(source, work.resolve(source.getFileName()));
+            }
+        }
     }
 
     /** What a program printed, and how it ended. */

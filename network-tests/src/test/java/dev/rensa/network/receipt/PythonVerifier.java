@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 
 /** Runs the verifier of the test clients. Without Python its tests are skipped. */
 public final class PythonVerifier {
-    private static final Path PROGRAM =
-            Path.of(System.getProperty("rensa.root"), "network-tests/src/test/clients/verify_receipt.py");
+    private static final Path PROGRAM = Path.of(System.getProperty("rensa.root"), "examples/python/verify_receipt.py");
 
     private final Path directory;
 
