@@ -2,6 +2,7 @@ package dev.rensa.client;
 
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.request.NewTill;
 import dev.rensa.client.view.AccessKey;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +27,11 @@ public final class AccessKeys {
             throw new IllegalArgumentException("a limited key needs at least one wallet");
         }
         return create(body(name, role).with("wallets", walletIds));
+    }
+
+    /** Creates the key of a till. A new key with the name and shop of an earlier one continues its sales and limits. */
+    public AccessKey create(String name, NewTill till) {
+        return create(till.json().with("name", name).with("role", "till"));
     }
 
     /** All keys without their secrets, including revoked ones. */

@@ -74,6 +74,21 @@ public final class Rensa implements AutoCloseable {
         return new AssetCatalog(calls);
     }
 
+    /** The cards that customers show at a till. */
+    public CardDesk cards() {
+        return new CardDesk(calls);
+    }
+
+    /** Sales and refunds, for a client with the key of a till. */
+    public TillDesk till() {
+        return new TillDesk(calls, null);
+    }
+
+    /** The same for an administrator, who names the shop's wallet and has no daily limits. */
+    public TillDesk till(String shopWalletId) {
+        return new TillDesk(calls, Objects.requireNonNull(shopWalletId, "shopWalletId"));
+    }
+
     /** The address book. */
     public ContactBook contacts() {
         return new ContactBook(calls);

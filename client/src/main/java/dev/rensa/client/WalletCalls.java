@@ -124,10 +124,10 @@ final class WalletCalls {
         return new PayoutSummary(http.json(call.waitFor(hold)).object("payout"));
     }
 
-    private record Waited<T>(T last, @Nullable RuntimeException failure) {}
+    record Waited<T>(T last, @Nullable RuntimeException failure) {}
 
     /** The request was accepted, so a failure to read it must not reach the caller as "nothing happened". */
-    private static <T> Waited<T> await(T accepted, RetryPauses time, Predicate<T> ended, Function<Duration, T> read) {
+    static <T> Waited<T> await(T accepted, RetryPauses time, Predicate<T> ended, Function<Duration, T> read) {
         Waited<T> waited = new Waited<>(accepted, null);
         while (!ended.test(waited.last()) && !time.left().isZero()) {
             long startNanos = System.nanoTime();

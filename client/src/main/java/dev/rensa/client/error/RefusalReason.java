@@ -65,6 +65,20 @@ public enum RefusalReason {
     LOCKED,
     /** This network has no faucet. */
     FAUCET_OFF,
+    /** A card's code has a wrong length, character or check character. */
+    CARD_MISTYPED,
+    /** No card has this code. */
+    UNKNOWN_CARD,
+    /** The card was revoked, or reported lost. */
+    CARD_REVOKED,
+    /** The amount exceeds the rest of the till's daily limit. */
+    TILL_LIMIT,
+    /** The order number belongs to a different sale. */
+    ORDER_TAKEN,
+    /** The shop has no sale with this order number. */
+    UNKNOWN_ORDER,
+    /** The refund is larger than what is left of the sale. */
+    REFUND_ABOVE_SALE,
     /** Any other code, also one that is newer than this library. */
     OTHER;
 

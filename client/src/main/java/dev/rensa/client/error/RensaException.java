@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@link NotFinalException}<td>accepted, and may still be paid; wait longer
  * <tr><td>{@link PaymentFailedException}<td>ended unpaid; a new attempt needs a new idempotency key
  * <tr><td>{@link PayoutIncompleteException}<td>some lines are open or unpaid
+ * <tr><td>{@link SaleNotFinalException}<td>a till's sale or refund is accepted, and may still be carried out
+ * <tr><td>{@link SaleFailedException}<td>a till's sale or refund has ended without effect
  * </table>
  */
 public abstract class RensaException extends RuntimeException {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonText {
 
     private static final JsonFactory FACTORY = new JsonFactory().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
-    private static final Set<String> SECRETS = Set.of("secret", "mnemonic", "passphrase");
+    private static final Set<String> SECRETS = Set.of("secret", "mnemonic", "passphrase", "link", "qr");
 
     private JsonText() {}
 
@@ -87,7 +87,8 @@ final class JsonText {
             out.writeStartObject();
             for (String name : object.names()) {
                 out.writeFieldName(name);
-                boolean hidden = hideSecrets && SECRETS.contains(name);
+                // The code of a card is secret, unlike that of a problem.
+                boolean hidden = hideSecrets && (SECRETS.contains(name) || (name.equals("code") && object.has("qr")));
                 write(out, hidden ? "(hidden)" : object.find(name).orElse(null), hideSecrets);
             }
             out.writeEndObject();

@@ -20,7 +20,11 @@ public record AccessKey(JsonObject json) {
         /** The same as a reader, and approving. */
         APPROVER,
         /** Everything. */
-        ADMIN
+        ADMIN,
+        /** Charging presented cards for one shop, and undoing its own sales. */
+        TILL,
+        /** Creating wallets and their cards. */
+        ENROLLER
     }
 
     /** Its id, which is no secret. */
@@ -41,6 +45,11 @@ public record AccessKey(JsonObject json) {
     /** The ids of the wallets to which it is limited; empty if it is not limited. */
     public List<String> walletIds() {
         return json.texts("wallets");
+    }
+
+    /** The id of the shop's wallet, if it is the key of a till. */
+    public Optional<String> shopWalletId() {
+        return json.findText("shop");
     }
 
     /** The key itself. Only the answer to its creation has it. */

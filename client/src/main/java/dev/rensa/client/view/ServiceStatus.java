@@ -37,6 +37,11 @@ public record ServiceStatus(JsonObject json) {
         return json.findNumber("rules").orElse(1) >= 2;
     }
 
+    /** Whether the network's rules include refunds. It is false while the wallet has no node to ask. */
+    public boolean hasRefunds() {
+        return json.findNumber("rules").orElse(1) >= 3;
+    }
+
     /** The time by which points expire. On a test network it can be ahead of the machine's clock. */
     public Optional<Instant> ledgerTime() {
         return json.find("ledgerTimeMillis").map(millis -> json.instant("ledgerTimeMillis"));

@@ -1,0 +1,92 @@
+package dev.rensa.client;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.errorprone.annotations.CheckReturnValue;
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.SaleFailedException;
+import dev.rensa.client.error.SaleNotFinalException;
+import dev.rensa.client.error.UnknownOutcomeException;
+import dev.rensa.client.error.WalletUnavailableException;
+import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.http.RetryPauses;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.view.ShopSale;
+import java.time.Duration;
+
+/** An immutable sale that is ready to be sent. Its order number is carried out once, however often it is sent. */
+@CheckReturnValue
+public final class TillOrder {
+
+    private final TillDesk till;
+    private final JsonObject body;
+
+    TillOrder(TillDesk till, JsonObject body) {
+        this.till = till;
+        this.body = body;
+    }
+
+    /** The customer pays with these points. */
+    public TillOrder spend(Quantity quantity) {
+        return with("quantity", quantity);
+    }
+
+    /** The customer gets these points, of the same asset, after the spending is final. */
+    public TillOrder earn(Quantity quantity) {
+        return with("earnQuantity", quantity);
+    }
+
+    /**
+     * Returns the present state as soon as the wallet has stored the sale. It may be open, or have failed.
+     *
+     * @throws RefusalException if the wallet refuses it; the order number stays free
+     * @throws WalletUnavailableException if the wallet cannot take it now
+     * @throws UnknownOutcomeException if it may have been accepted; send it again
+     */
+    @CanIgnoreReturnValue
+    public ShopSale send() {
+        return submit(Duration.ZERO);
+    }
+
+    /** Like {@link #sendAndWait(Duration)} with the client's wait time. */
+    @CanIgnoreReturnValue
+    public ShopSale sendAndWait() {
+        return sendAndWait(till.calls.waitTime);
+    }
+
+    /**
+     * Returns only a final sale. It also waits for the earned points, but a paid sale stands without them: {@link
+     * ShopSale#isEarned()} tells. It also throws what {@link #send()} throws.
+     *
+     * @throws SaleFailedException if it was accepted and has ended unpaid
+     * @throws SaleNotFinalException if it is still open after this time
+     */
+    @CanIgnoreReturnValue
+    public ShopSale sendAndWait(Duration limit) {
+        RetryPauses time = new RetryPauses(limit);
+        ShopSale accepted = submit(WalletCalls.hold(limit));
+        WalletCalls.Waited<ShopSale> waited =
+                till.await(accepted, time, sale -> sale.hasFailed() || (sale.isFinal() && !sale.isEarning()));
+        TillDesk.requireFinal("order " + accepted.order(), waited.last().json(), waited);
+        return new ShopSale(waited.last().json().with("repeated", accepted.isRepeated()));
+    }
+
+    private ShopSale submit(Duration hold) {
+        HttpCall call = till.call("POST", "sales").idempotencyKey(body.text("order"));
+        return till.calls.http.send(
+                call.body(body).waitFor(hold),
+                (json, repeated) ->
+                        new ShopSale(json.with("state", json.text("state")).with("repeated", repeated)));
+    }
+
+    private TillOrder with(String field, Quantity quantity) {
+        if (!body.findText("asset").orElse(quantity.asset()).equals(quantity.asset())) {
+            throw new IllegalArgumentException(
+                    "a sale has one asset, not " + body.text("asset") + " and " + quantity.asset());
+        }
+        return new TillOrder(
+                till,
+                body.with("asset", quantity.asset())
+                        .with(field, quantity.value().toPlainString()));
+    }
+}
