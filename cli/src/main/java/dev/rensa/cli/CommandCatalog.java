@@ -3,6 +3,7 @@ package dev.rensa.cli;
 import dev.rensa.cli.command.ApprovalCommands;
 import dev.rensa.cli.command.AssetCommands;
 import dev.rensa.cli.command.BalanceCommand;
+import dev.rensa.cli.command.CardCommands;
 import dev.rensa.cli.command.CheckoutCommands;
 import dev.rensa.cli.command.ClockCommand;
 import dev.rensa.cli.command.ContactCommands;
@@ -14,6 +15,7 @@ import dev.rensa.cli.command.PaymentCommands;
 import dev.rensa.cli.command.PayoutCommand;
 import dev.rensa.cli.command.ReceiptCommands;
 import dev.rensa.cli.command.StatementCommand;
+import dev.rensa.cli.command.TillCommands;
 import dev.rensa.cli.command.ValidatorCommands;
 import dev.rensa.cli.command.WalletCommands;
 import dev.rensa.cli.session.ArgumentTypes;
@@ -50,6 +52,8 @@ final class CommandCatalog {
             ReceiptCommands.class,
             AssetCommands.class,
             IssuerCommands.class,
+            CardCommands.class,
+            TillCommands.class,
             ContactCommands.class,
             KeyCommands.class,
             ApprovalCommands.class,

@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.session.ArgumentTypes;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
@@ -8,10 +9,16 @@ import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.AccessKeys;
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.request.NewTill;
 import dev.rensa.client.view.AccessKey;
+import dev.rensa.client.view.Asset;
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,14 +36,18 @@ public final class KeyCommands {
                 "Create a key, and write only its secret to standard output.",
                 "The first key must have the role admin. From then on every call needs a key, so do not lose it."
             },
-            footer = {"key create owner --role admin > owner.key", "key create \"till 1\" --wallet cafe > till-1.key"})
+            footer = {
+                "key create owner --role admin > owner.key",
+                "key create \"till 1\" --role till --shop bakery --asset POINT > till-1.key",
+                "key create payroll --wallet cafe > payroll.key"
+            })
     static void create(
             @Parameters(paramLabel = "NAME", description = "its name in the audit log") String name,
             @Option(
                             names = "--role",
                             defaultValue = "spender",
                             paramLabel = "ROLE",
-                            description = "reader, spender (default), approver or admin")
+                            description = "reader, spender (default), approver, till, enroller or admin")
                     AccessKey.Role role,
             @Option(
                             names = "--wallet",
@@ -44,9 +55,26 @@ public final class KeyCommands {
                             description = "the key sees and spends only these wallets")
                     @Nullable
                     List<String> wallets,
+            @ArgGroup(exclusive = false) @Nullable TillOptions till,
             @Mixin WalletSession session) {
+        if ((role == AccessKey.Role.TILL) != (till != null) || (till != null && wallets != null)) {
+            throw CommandFailure.usage("--role till, --shop and --asset belong together, and take no --wallet.");
+        }
+        AccessKey key = till == null
+                ? create(name, role, wallets, session)
+                : session.rensa().keys().create(name, till.read(session));
+        session.terminal().note("Created the key " + name + advice(key, wallets, till, session));
+        session.terminal().result(key.json());
+        session.terminal().saySecret(key.secret().orElseThrow());
+        if (session.terminal().hasLostOutput()) {
+            throw secretLost(key, session.terminal());
+        }
+    }
+
+    private static AccessKey create(
+            String name, AccessKey.Role role, @Nullable List<String> wallets, WalletSession session) {
         AccessKeys keys = session.rensa().keys();
-        AccessKey key = wallets == null
+        return wallets == null
                 ? keys.create(name, role)
                 : keys.create(
                         name,
@@ -55,16 +83,19 @@ public final class KeyCommands {
                                 .map(each -> session.names().wallet(each).id())
                                 .distinct()
                                 .toList());
-        session.terminal()
-                .note(
-                        "Created the key " + name + " (" + key.role() + " of "
-                                + (wallets == null ? "all wallets" : String.join(", ", wallets))
-                                + "). Its secret is shown only now; use it as RENSA_API_KEY. Every call to this wallet needs a key.");
-        session.terminal().result(key.json());
-        session.terminal().saySecret(key.secret().orElseThrow());
-        if (session.terminal().hasLostOutput()) {
-            throw secretLost(key, session.terminal());
+    }
+
+    private static String advice(
+            AccessKey key, @Nullable List<String> wallets, @Nullable TillOptions till, WalletSession session) {
+        String use = "). Its secret is shown only now; use it as RENSA_API_KEY";
+        if (till != null) {
+            return " (till of " + till.shop + use + ", or enter it at "
+                    + session.rensa().connection().url() + "/till.";
         }
+        String scope = key.role().equals("enroller")
+                ? ""
+                : " of " + (wallets == null ? "all wallets" : String.join(", ", wallets));
+        return " (" + key.role() + scope + use + ". Every call to this wallet needs a key.";
     }
 
     /** Errors often go to a log, so they show the secret only where its loss would lock everybody out. */
@@ -82,14 +113,19 @@ public final class KeyCommands {
         List<AccessKey> keys = listing.take(session.rensa().keys().list().stream());
         TextTable table = new TextTable().row("NAME", "ROLE", "WALLETS", "ID", "");
         for (AccessKey key : keys) {
-            String wallets = key.walletIds().size() == 1
-                    ? NameBook.of(session.rensa().wallets().get(key.walletIds().getFirst()))
-                    : key.walletIds().isEmpty()
-                            ? "all"
-                            : Display.count(key.walletIds().size(), "wallet");
-            table.row(key.name(), key.role(), wallets, key.id(), key.isRevoked() ? "revoked" : "");
+            table.row(key.name(), key.role(), walletsOf(key, session), key.id(), key.isRevoked() ? "revoked" : "");
         }
         listing.show("keys", keys.stream().map(AccessKey::json).toList(), table, session.terminal());
+    }
+
+    private static String walletsOf(AccessKey key, WalletSession session) {
+        List<String> ids = key.shopWalletId().map(List::of).orElse(key.walletIds());
+        if (ids.isEmpty()) {
+            return key.role().equals("enroller") ? "enrolled" : "all";
+        }
+        return ids.size() == 1
+                ? NameBook.of(session.rensa().wallets().get(ids.getFirst()))
+                : Display.count(ids.size(), "wallet");
     }
 
     @Command(name = "revoke", description = "Revoke a key.", footer = "key revoke \"till 1\"")
@@ -108,5 +144,44 @@ public final class KeyCommands {
         session.terminal()
                 .result(JsonObject.EMPTY.with("revoked", found.getFirst().id()));
         session.terminal().say("Revoked the key " + name + ".");
+    }
+
+    /** What the key of a till may do. */
+    static final class TillOptions {
+
+        @Option(names = "--shop", required = true, paramLabel = "WALLET", description = "the shop of a till")
+        String shop = "";
+
+        @Option(names = "--asset", required = true, paramLabel = "ASSET", description = "an asset that it accepts")
+        List<String> symbols = new ArrayList<>();
+
+        @Option(
+                names = "--max-charge",
+                paramLabel = "AMOUNT",
+                description = "what it may charge of each in a day (default: 100000)")
+        @Nullable
+        String maxCharge;
+
+        @Option(
+                names = "--max-earn",
+                paramLabel = "AMOUNT",
+                description = "what it may give of each in a day (default: 10000); 0 forbids it")
+        @Nullable
+        String maxEarn;
+
+        NewTill read(WalletSession session) {
+            NewTill till = NewTill.ofShop(session.names().wallet(shop).id());
+            for (String symbol : symbols) {
+                Asset asset = session.asset(symbol);
+                till = till.asset(asset.symbol());
+                till = maxCharge == null ? till : till.maxCharge(limit(maxCharge, asset));
+                till = maxEarn == null ? till : till.maxEarn(limit(maxEarn, asset));
+            }
+            return till;
+        }
+
+        private static Quantity limit(String text, Asset asset) {
+            return WalletSession.quantity(text.equals("0") ? BigDecimal.ZERO : ArgumentTypes.amount(text), asset);
+        }
     }
 }

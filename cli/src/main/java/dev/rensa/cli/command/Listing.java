@@ -23,7 +23,12 @@ final class Listing {
     }
 
     void show(String noun, List<JsonObject> items, TextTable table, Terminal terminal) {
-        terminal.result(JsonObject.EMPTY.with(noun, items).with("more", isCut));
+        show(JsonObject.EMPTY, noun, items, table, terminal);
+    }
+
+    /** The same, with further fields in the JSON. */
+    void show(JsonObject others, String noun, List<JsonObject> items, TextTable table, Terminal terminal) {
+        terminal.result(others.with(noun, items).with("more", isCut));
         if (!items.isEmpty()) {
             terminal.say(table);
         } else if (!isCut) {

@@ -44,6 +44,11 @@ public final class NameBook {
         return wallet.reference().orElse(wallet.label());
     }
 
+    /** Whether a text has the form of a wallet's id. */
+    public static boolean looksLikeId(String text) {
+        return ID.matcher(text).matches();
+    }
+
     /** The one wallet with this reference, label or id. */
     public RensaWallet wallet(String name) {
         List<RensaWallet> found = wallets(name);

@@ -1,0 +1,92 @@
+package dev.rensa.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Cards and sales when something goes wrong. This wallet has no status, assets or names, like one for a till's key. */
+class TillCommandsTest {
+
+    private static final String CHARGE = "charge 120 point --card 7K3M --order 7 --earn 5 --timeout 0";
+    private static final String SALE = "{'order':'7','symbol':'POINT','state':'%s','earnState':'%s','atMillis':0,"
+            + "'earnReasonCode':'cap-exceeded','spent':{'quantity':'120'},'earned':{'quantity':'5'}}";
+
+    private final ScriptedWallet wallet = new ScriptedWallet();
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    TillCommandsTest() throws IOException {}
+
+    @AfterEach
+    void stop() {
+        wallet.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        final   | final   | 0 | Final: order 7 spends 120 POINT and earns 5 POINT.
+        final   | failed  | 6 | could not be given (cap-exceeded). Do not charge it again.
+        final   | pending | 4 | The sale is paid, but its 5 POINT are not given yet.
+        pending | pending | 4 | Repeat the command unchanged
+        failed  | failed  | 1 | A new attempt needs a new --order.
+        """)
+    void shouldTellTheEndsOfASaleApart(String state, String earnState, int status, String sentence) {
+        wallet.on("POST /sales", 202, SALE.formatted(state, earnState));
+
+        CliRun run = run(CHARGE);
+
+        assertThat(run.status()).isEqualTo(status);
+        assertThat(written() + run.err()).contains(sentence);
+        assertThat(written().contains("Final:")).isEqualTo(state.equals("final"));
+    }
+
+    @Test
+    void shouldSayThatASaleIsARepetition() {
+        wallet.on("POST /sales", 202, SALE.formatted("final", "final")).replays = true;
+
+        run(CHARGE);
+
+        assertThat(written()).startsWith("Repeated:").contains("Nothing was charged again");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "refund 30 POINT --order 7",
+        "refund 30 --order 7 --idempotency-key r1",
+        "refund --order 7 --idempotency-key r1",
+        "key create one --role till",
+        "key create one --shop bakery --asset POINT",
+        "card lost hanako --to taro"
+    })
+    void shouldSendNothingForAnIncompleteCommand(String line) {
+        assertThat(run(line).status()).isEqualTo(2);
+        assertThat(wallet.sent).isEmpty();
+    }
+
+    @Test
+    void shouldEnrolACustomerAndWriteTheSecretOnlyToStandardOutput() {
+        wallet.on("GET /wallets", 403, "{'code':'role-missing'}")
+                .on("POST /wallets", "{'id':'h','label':'hanako','address':'rns1p','accounts':[]}")
+                .on("POST /wallets/h/cards", "{'id':'c','code':'7K3M','link':'card#s3cret','qr':''}");
+
+        String notes = run("card create hanako").err()
+                + run("card create hanako --link").err();
+
+        assertThat(written().lines()).containsExactly("7K3M", wallet.url() + "/card#s3cret");
+        assertThat(notes).doesNotContain("7K3M", "s3cret");
+    }
+
+    private CliRun run(String line) {
+        return CliRun.of(line, Map.of("RENSA_WALLET_URL", wallet.url(), "RENSA_API_KEY", "secret"), "", out);
+    }
+
+    private String written() {
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}
