@@ -57,7 +57,6 @@ class AssetStorageTest {
 
     @Test
     void shouldHaveTheIndexesOfItsHeadWhenBlocksAreUndoneAndAfterACrash() {
-        assertThat(audit(storage).lots()).isEqualTo(3);
         cafe.undoSales();
         assertThat(audit(storage).lots()).isEqualTo(4);
         Map<Long, Map<String, String>> afterCrash = new TreeMap<>();

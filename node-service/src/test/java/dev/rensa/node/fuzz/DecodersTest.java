@@ -52,6 +52,7 @@ class DecodersTest {
             "MempoolFile",
             "OwnVotes",
             "Records",
+            "SaleReversals",
             "ValidatorLab",
             "VotingConsensus");
 

@@ -6,6 +6,7 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.snapshot.SnapshotProgress.State;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.ReversalSum;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
@@ -48,7 +49,7 @@ class SnapshotSimulationTest {
 
     @Test
     void shouldJoinWithTheLotsIndexesAndTotalsOfAssets() {
-        World world = World.ofValidators(1, 1, RulesVersion.ASSETS);
+        World world = World.ofValidators(1, 1, RulesVersion.NEWEST);
         world.network().start();
         world.addNodes(1).payPointsEvery(2_000).runFor(50_000);
         world.settle();
@@ -63,7 +64,9 @@ class SnapshotSimulationTest {
         world.settle();
 
         assertThat(joiner.chain().baseHeight()).isGreaterThan(lastPoints);
-        assertThat(PointsTraffic.entries(joiner.chain())).isEqualTo(PointsTraffic.entries(source));
+        assertThat(PointsTraffic.entries(joiner.chain()))
+                .anyMatch(entry -> entry instanceof ReversalSum && !entry.isEmpty())
+                .isEqualTo(PointsTraffic.entries(source));
         assertThat(PointsTraffic.indexed(joiner.chain()))
                 .hasAtLeastOneElementOfType(Lot.class)
                 .isEqualTo(PointsTraffic.indexed(source));
