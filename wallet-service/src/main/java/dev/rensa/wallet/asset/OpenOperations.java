@@ -6,6 +6,8 @@ import dev.rensa.protocol.execution.LotChange;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the open transfers of one account will take from lots, and what they will issue. Their credits do not count, so
+ * What the open transfers of one account will take from lots, and what they will issue or refund. Their credits do not count, so
  * any of them can fail without uncovering another one. Not thread-safe.
  */
 public final class OpenOperations {
@@ -41,8 +43,8 @@ public final class OpenOperations {
 
     private void count(PublicKey sender, List<AssetOperation> operations, int sign) {
         for (AssetOperation operation : operations) {
-            if (operation instanceof Issue issue) {
-                change(issued, issue.asset(), sign * issue.amount());
+            if (operation instanceof Issue || operation instanceof Refund) {
+                change(issued, operation.asset(), sign * ((Movement) operation).amount());
             }
             for (LotChange change : LotChange.of(operation, sender)) {
                 if (change.change() < 0) {

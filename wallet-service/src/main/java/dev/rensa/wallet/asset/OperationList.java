@@ -11,6 +11,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
+import dev.rensa.protocol.transaction.AssetOperation.Reversal;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,6 +184,8 @@ public record OperationList(
                 && OperationView.holderOf(one).equals(OperationView.holderOf(other))
                 && one.memo().equals(other.memo())
                 && one.asset().equals(other.asset())
+                && (!(one instanceof Reversal mine && other instanceof Reversal theirs)
+                        || mine.sale().equals(theirs.sale()))
                 && (!(one instanceof Certify first && other instanceof Certify second)
                         || first.day().equals(second.day()));
     }

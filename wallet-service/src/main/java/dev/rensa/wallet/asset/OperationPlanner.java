@@ -20,6 +20,8 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
@@ -74,7 +76,8 @@ public final class OperationPlanner {
         this.initial = initial;
         this.open = open;
         this.state = new StateOverlay(initial.after(open));
-        this.context = new BlockContext(RulesVersion.ASSETS, initial.timeMillis(), initial.coinSymbol());
+        // The preparer has refused what the network's rules lack.
+        this.context = new BlockContext(RulesVersion.NEWEST, initial.timeMillis(), initial.coinSymbol());
         this.lots = new TreeSet<>(initial.lots().keySet());
         this.expired = new ArrayList<>(initial.expired());
     }
@@ -136,7 +139,8 @@ public final class OperationPlanner {
     private Optional<Rejection> plan(OperationList list, int index, List<AssetOperation> planned) {
         AssetOperation requested = list.requested().get(index);
         List<AssetOperation> parts = switch (requested) {
-            case Issue _ -> List.of(requested);
+            case Issue _, Revoke _ -> List.of(requested);
+            case Refund _ -> returnedLots(list, index);
             case Movement movement ->
                 fromLots(
                         movement,
@@ -156,6 +160,18 @@ public final class OperationPlanner {
             return Optional.of(shortage(movement, list.definition(requested.asset())));
         }
         return broken;
+    }
+
+    /** The lots of a refund were chosen from its sale, so only those that have expired change. */
+    private List<AssetOperation> returnedLots(OperationList list, int index) {
+        List<Refund> chosen = list.partsIn(list.plan()).get(index).stream()
+                .map(Refund.class::cast)
+                .toList();
+        if (chosen.isEmpty()) {
+            throw new IllegalArgumentException("the plan lacks the lots of a refund");
+        }
+        return List.copyOf(Redemption.living(
+                chosen, list.definition(chosen.getFirst().asset()).dayAt(initial.timeMillis())));
     }
 
     /** The number of lots that an operation may use, so that each later one still has room for one. */
@@ -249,17 +265,28 @@ public final class OperationPlanner {
     }
 
     private Rejection shortage(Movement requested, AssetDefinition definition) {
-        Set<LotKey> held = unexpired(requested, definition);
+        Set<LotKey> held = requested instanceof Revoke it
+                ? Set.of(new LotKey(it.holder(), it.asset(), it.lastDay()))
+                : unexpired(requested, definition);
         long available = total(held);
         String detail = OperationList.takesAll(requested)
                 ? "the holder has no " + definition.symbol() + " to reclaim"
                 : "it needs " + definition.format(requested.amount()) + ", but the "
-                        + (requested instanceof Reclaim ? "holder" : "account") + " has " + definition.format(available)
+                        + ownerOf(requested) + " has " + definition.format(available)
                         + " available";
         boolean isReserved = held.stream().anyMatch(lot -> open.debit(lot) > 0);
         return new Rejection(
                 RejectionReason.INSUFFICIENT_FUNDS,
                 detail + (isReserved ? "; more is reserved for open transfers" : ""));
+    }
+
+    private static String ownerOf(Movement requested) {
+        return switch (requested) {
+            case Revoke it ->
+                "holder's lot " + (it.lastDay().isNever() ? "without a last day" : "with the last day " + it.lastDay());
+            case Reclaim _ -> "holder";
+            default -> "account";
+        };
     }
 
     private Optional<Rejection> applyAll(List<AssetOperation> operations) {

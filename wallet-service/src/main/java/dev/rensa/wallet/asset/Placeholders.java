@@ -9,7 +9,7 @@ import dev.rensa.protocol.asset.Day;
  */
 public final class Placeholders {
 
-    /** The lot of a transfer, a redemption or a reclaim. The planner chooses the real ones. */
+    /** The lot of a transfer, a redemption, a reclaim or a refund. The wallet chooses the real ones. */
     public static final Day NO_LOT = Day.NEVER;
 
     /** The last day of an issue that is to get the default validity of its asset. No request can name this day. */

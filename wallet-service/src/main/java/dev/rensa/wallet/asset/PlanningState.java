@@ -11,6 +11,7 @@ import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.state.SymbolKey;
 import dev.rensa.protocol.state.SymbolState;
@@ -25,8 +26,10 @@ import java.util.NavigableMap;
  * @param timeMillis the ledger time
  * @param known whether the sender may send
  * @param maxBytes of one transaction on this network
- * @param assets those that exist. What has expired counts as redeemed, so a cap needs no calendar
- * @param lots of the sender, and of the holders from whom it reclaims
+ * @param assets those that exist, with totals from which refunds and revocations are subtracted
+ * @param details their guardians, and their sums of reversals. What has expired counts as revoked there, so a cap needs no
+ *     calendar
+ * @param lots of the sender, and of the holders from whom it reclaims or revokes
  * @param standings of the accounts that were asked for. Other accounts count as members that are not frozen
  * @param totals of the days to certify that are over
  * @param expired lots of the sender that can be cleared
@@ -39,6 +42,7 @@ public record PlanningState(
         String coinSymbol,
         int maxBytes,
         Map<AssetId, AssetState> assets,
+        Map<StateKey, StateEntry> details,
         NavigableMap<LotKey, Long> lots,
         Map<StandingKey, Standing> standings,
         Map<AssetDay, AssetTotals> totals,
@@ -66,7 +70,7 @@ public record PlanningState(
                         .findFirst()
                         .map(asset -> new SymbolState(symbol, asset.id()))
                         .orElse(symbol.absent());
-            default -> key.absent();
+            default -> details.getOrDefault(key, key.absent());
         };
     }
 

@@ -16,10 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The operations of one transaction that pay an account, reclaim from it, or name it as the shop.
+ * The operations of one transaction that pay an account, take from it, or name it as the shop.
  *
  * @param definitions of their assets
  */
@@ -36,7 +37,11 @@ public record ReceivedAssets(
         Map<PublicKey, List<AssetOperation>> concerned = new LinkedHashMap<>();
         for (AssetOperation operation : transaction.operations()) {
             if (operation instanceof Movement) {
-                Stream.concat(OperationView.holderOf(operation).stream(), OperationView.recipientOf(operation).stream())
+                Stream.of(
+                                OperationView.holderOf(operation),
+                                OperationView.recipientOf(operation),
+                                OperationView.shopOf(operation))
+                        .flatMap(Optional::stream)
                         .distinct()
                         .filter(account -> !account.equals(transaction.sender()))
                         .forEach(account -> concerned

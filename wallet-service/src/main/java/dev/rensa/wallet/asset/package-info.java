@@ -6,6 +6,9 @@
 /// **A policy gives a reclaim of everything a ceiling, not an amount.** The request is then recognised with any amount,
 /// and still succeeds if the holder spends a part meanwhile.
 ///
+/// **A refund gets its lots from its sale**, before it reaches the planner. The request stays one operation without a
+/// lot. It is then recognised with any lots, although a repetition finds another part of the sale left.
+///
 /// **The protocol's own rules check a plan**, on the entries that it reads (`PlanningState`). A dry run would give a
 /// signed transaction to a node before the wallet has stored it.
 ///

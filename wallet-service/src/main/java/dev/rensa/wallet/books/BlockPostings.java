@@ -91,8 +91,8 @@ final class BlockPostings {
             case AssetOperation.Send it -> new Parties(EntryKind.TRANSFER, sender, it.recipient());
             case AssetOperation.Redeem it -> new Parties(EntryKind.REDEEM, sender, it.shop());
             case AssetOperation.Reclaim it -> new Parties(EntryKind.RECLAIM, it.holder(), it.recipient());
-            case AssetOperation.Refund it -> new Parties(EntryKind.REDEEM, it.shop(), it.recipient());
-            case AssetOperation.Revoke it -> new Parties(EntryKind.ISSUE, it.holder(), sender);
+            case AssetOperation.Refund it -> new Parties(EntryKind.REFUND, it.shop(), it.recipient());
+            case AssetOperation.Revoke it -> new Parties(EntryKind.REVOKE, it.holder(), sender);
         };
         PublicKey other = change.change() < 0 ? parties.to() : parties.from();
         add(BookKey.of(change.lot()), parties.kind(), change.change(), other, transaction.id(), movement.memo());

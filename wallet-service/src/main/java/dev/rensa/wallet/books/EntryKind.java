@@ -17,7 +17,9 @@ public enum EntryKind {
     REDEEM(7),
     RECLAIM(8),
     /** What was left of a lot at the end of its last day. */
-    EXPIRY(9);
+    EXPIRY(9),
+    REFUND(10),
+    REVOKE(11);
 
     private static final List<EntryKind> ALL = List.of(values());
 

@@ -61,12 +61,21 @@ public final class Assets {
 
     /** Whether the network has assets. A switch of the rules counts at once. */
     public boolean exist() {
-        return hasAssets(nodes.ledger().orElse(null))
-                || hasAssets(nodes.ask(Node::status).ledger());
+        return rules(RulesVersion.ASSETS) >= RulesVersion.ASSETS;
+    }
+
+    /** The network's rules. A node is asked again if they are older than the wanted ones, so that a switch counts at once. */
+    public int rules(int wanted) {
+        int known = rulesOf(nodes.ledger().orElse(null));
+        return known >= wanted ? known : rulesOf(nodes.ask(Node::status).ledger());
+    }
+
+    private static int rulesOf(StatusView.@Nullable LedgerView ledger) {
+        return ledger == null ? RulesVersion.COIN : ledger.rules();
     }
 
     static boolean hasAssets(StatusView.@Nullable LedgerView ledger) {
-        return ledger != null && ledger.rules() >= RulesVersion.ASSETS;
+        return rulesOf(ledger) >= RulesVersion.ASSETS;
     }
 
     /** The definition of the asset with a symbol or an id. */

@@ -4,6 +4,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.OperationView;
+import dev.rensa.protocol.api.asset.TotalsView;
 import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
@@ -12,14 +13,19 @@ import dev.rensa.protocol.asset.AssetTotals;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.Guardian;
+import dev.rensa.protocol.state.GuardianKey;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.ReversalKey;
+import dev.rensa.protocol.state.ReversalSum;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.StandingKey;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
-import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.PlanningState;
@@ -47,6 +53,7 @@ final class PlanningStateReader {
     private final Node node;
     private final Network network;
     private final Map<AssetId, AssetState> assets = new HashMap<>();
+    private final Map<StateKey, StateEntry> details = new HashMap<>();
     private final NavigableMap<LotKey, Long> lots = new TreeMap<>();
     private final Map<StandingKey, Standing> standings = new HashMap<>();
     private final Map<PlanningState.AssetDay, AssetTotals> totals = new HashMap<>();
@@ -95,6 +102,7 @@ final class PlanningStateReader {
                 network.coinSymbol(),
                 network.maxTransactionBytes(),
                 assets,
+                details,
                 lots,
                 standings,
                 totals,
@@ -106,16 +114,19 @@ final class PlanningStateReader {
             AssetDefinition definition = Assets.verified(view, name, network.addressPrefix());
             PublicKey issuer =
                     Address.parse(view.issuer(), network.addressPrefix()).key();
-            long issued = view.totals().issued();
+            TotalsView sums = view.totals();
             AssetId id = definition.id();
-            assets.put(
-                    id,
-                    new AssetState(
-                            id,
-                            definition,
-                            issuer,
-                            issued,
-                            issued - view.totals().outstanding()));
+            assets.put(id, new AssetState(id, definition, issuer, sums.issued(), sums.redeemed()));
+            details.put(ReversalKey.total(id), new ReversalSum(ReversalKey.total(id), 0, sums.expired()));
+            String guardian = view.guardian();
+            if (guardian != null) {
+                GuardianKey key = new GuardianKey(id);
+                details.put(
+                        key,
+                        new Guardian(
+                                key,
+                                Address.parse(guardian, network.addressPrefix()).key()));
+            }
         });
     }
 
@@ -131,8 +142,8 @@ final class PlanningStateReader {
                 recipient.ifPresent(key -> standings.put(key, key.absent()));
                 continue;
             }
-            if (operation instanceof Reclaim reclaim) {
-                others.add(new StandingKey(reclaim.holder(), asset.id()));
+            if (operation instanceof Movement) {
+                OperationView.holderOf(operation).ifPresent(holder -> others.add(new StandingKey(holder, asset.id())));
             }
             if (asset.definition().is(AssetFlag.CONTROLLABLE)
                     || asset.definition().is(AssetFlag.MEMBERS_ONLY)) {

@@ -2,8 +2,14 @@ package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
+import dev.rensa.wallet.asset.PlanningState;
+import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.node.Assets;
@@ -25,12 +31,19 @@ public final class AssetOrders {
     private final Assets assets;
     private final WalletStore wallets;
     private final AssetPreparer preparer;
+    private final RefundPreparer refunds;
     private final TransferSubmitter submitter;
 
-    AssetOrders(Assets assets, WalletStore wallets, AssetPreparer preparer, TransferSubmitter submitter) {
+    AssetOrders(
+            Assets assets,
+            WalletStore wallets,
+            AssetPreparer preparer,
+            RefundPreparer refunds,
+            TransferSubmitter submitter) {
         this.assets = assets;
         this.wallets = wallets;
         this.preparer = preparer;
+        this.refunds = refunds;
         this.submitter = submitter;
     }
 
@@ -55,6 +68,24 @@ public final class AssetOrders {
             Companion companion) {
         PreparedTransfer prepared = prepare(from, operations, memo, idempotencyKey, actor);
         return submitter.accept(new PreparedTransfer(prepared.request().with(companion), prepared.sender()));
+    }
+
+    /** A refund as it is requested. The wallet chooses its lots. */
+    public static Refund refund(
+            AssetId asset, TransactionId sale, PublicKey shop, PublicKey recipient, long units, String memo) {
+        return new Refund(asset, recipient, shop, sale, Placeholders.NO_LOT, units, memo);
+    }
+
+    /** The lots that a refund of the issuer would return now, the earliest first. */
+    public List<Refund> lotsOf(Refund refund) {
+        preparer.requireRules(refund.kind());
+        AssetDefinition asset = assets.definition(refund.asset());
+        PlanningState state = assets.planningState(refund.recipient(), List.of(refund), false);
+        PublicKey issuer = Optional.ofNullable(state.assets().get(asset.id()))
+                .orElseThrow(
+                        () -> new NodeUnavailableException("the best node does not know " + asset.symbol() + " yet"))
+                .issuer();
+        return Redemption.living(refunds.lotsOf(issuer, refund, asset, List.of()), asset.dayAt(state.timeMillis()));
     }
 
     /** The account of an asset's present issuer, if this service has its key. */

@@ -4,10 +4,13 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.asset.LinePacker;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.Placeholders;
@@ -24,6 +27,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter.PreparedPayout;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalOperations;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -47,6 +51,7 @@ public final class AssetPreparer {
     private final AccountViews accounts;
     private final Assets assets;
     private final ValidityStore validities;
+    private final RefundPreparer refunds;
     private final FeeChoice fees;
     private final Deadlines deadlines;
 
@@ -55,6 +60,7 @@ public final class AssetPreparer {
             AccountViews accounts,
             Assets assets,
             ValidityStore validities,
+            RefundPreparer refunds,
             Fees fees,
             Deadlines deadlines) {
         this.nodes = nodes;
@@ -62,17 +68,21 @@ public final class AssetPreparer {
         this.assets = assets;
         this.validities = validities;
         this.fees = new FeeChoice(fees);
+        this.refunds = refunds;
         this.deadlines = deadlines;
     }
 
     public PreparedTransfer transfer(Account from, AssetDraft draft, @Nullable String key, String actor) {
+        draft.operations().forEach(each -> requireRules(each.kind()));
         Network network = nodes.requireNetwork();
         AccountView sender = accounts.get(from.key());
         PlanningState state = assets.planningState(from.key(), draft.operations(), true);
         List<AssetOperation> dated = withLastDays(draft.operations(), draft.definitions(), draft.validities(), state);
         long deadline = Objects.requireNonNullElse(draft.validUntilMillis(), deadlines.lastLedgerTime(state));
         Order order = new Order.Assets(
-                OperationList.of(draft.definitions(), dated, deadline).withValidities(draft.validities()),
+                refunds.withLots(
+                        from.key(),
+                        OperationList.of(draft.definitions(), dated, deadline).withValidities(draft.validities())),
                 fees.forAssets(draft.fee(), dated, network.minimumFee(), sender),
                 draft.memo());
         String hash = RequestHashes.of(from.index(), draft);
@@ -91,7 +101,9 @@ public final class AssetPreparer {
         AccountView sender = accounts.get(from.key());
         PlanningState state = assets.planningState(from.key(), shown.requested(), true);
         Order order = new Order.Assets(
-                awaiting.namesDeadline() ? shown : shown.withDeadline(deadlines.lastLedgerTime(state)),
+                refunds.withLots(
+                        from.key(),
+                        awaiting.namesDeadline() ? shown : shown.withDeadline(deadlines.lastLedgerTime(state))),
                 fees.forAssets(fee, shown.requested(), minimumFee, sender),
                 memo);
         return new PreparedTransfer(
@@ -123,6 +135,18 @@ public final class AssetPreparer {
         String hash = RequestHashes.ofAssetPayout(from.index(), lines);
         PlanningInput planning = new PlanningInput(state, network.minimumFee());
         return new PreparedPayout(new PayoutRequest(network.hash(), from, orders, key, hash, actor, planning), sender);
+    }
+
+    /** Refuses an operation that came with later rules than the network has. */
+    public void requireRules(OperationKind kind) {
+        int needed = RulesVersion.of(kind);
+        int rules = needed > RulesVersion.ASSETS ? assets.rules(needed) : needed;
+        if (rules < needed) {
+            throw new ProblemException(
+                    WalletProblem.RULES_TOO_OLD,
+                    "`" + kind.code() + "` needs rules " + needed + ", and this network has rules " + rules
+                            + ": upgrade all nodes, wallets and explorers, then switch with `rensa validators arm` (docs/upgrades.md)");
+        }
     }
 
     /** Gives issues without a last day that of their asset's default validity. */

@@ -5,8 +5,8 @@ import dev.rensa.protocol.asset.AssetDefinition;
 /**
  * What one request does with one asset.
  *
- * @param units the sum that it issues, transfers, redeems and reclaims, capped at 2⁶³ − 1
- * @param handsOver whether it names a new issuer
+ * @param units the sum that it issues, transfers, redeems, reclaims, refunds and revokes, capped at 2⁶³ − 1
+ * @param handsOver whether it names a new issuer, or a guardian, who can name one
  */
 public record AssetSpending(AssetDefinition definition, long units, boolean handsOver) {
 

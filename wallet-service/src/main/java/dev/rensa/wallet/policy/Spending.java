@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * A payment as a policy sees it.
  *
- * @param recipients those who receive coins or assets, shops, and new issuers
+ * @param recipients those who receive coins or assets, shops, new issuers and guardians
  * @param cost coins and fee, in mon
  * @param assets those for which the policy needs an entry
  */
@@ -42,7 +42,7 @@ public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending
                 .map(each -> new AssetSpending(
                         definitions.apply(each.asset()),
                         each instanceof AssetOperation.Movement it ? it.amount() : 0,
-                        each instanceof AssetOperation.HandOver));
+                        each instanceof AssetOperation.HandOver || each instanceof AssetOperation.Appoint));
         return new Spending(recipients, fee.mon(), byAsset(assets));
     }
 

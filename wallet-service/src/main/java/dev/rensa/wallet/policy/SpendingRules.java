@@ -74,8 +74,8 @@ public final class SpendingRules {
         if (spending.handsOver() && (most != null || limits.maxDay() != null)) {
             throw new ProblemException(
                     WalletProblem.TRANSFER_LIMIT,
-                    "a new issuer could issue more than this wallet's limits for " + asset.symbol()
-                            + ": ask an administrator to remove its `maxTransfer` and `maxDay` first");
+                    "a new issuer, whom a guardian can name too, could issue more than this wallet's limits for "
+                            + asset.symbol() + ": ask an administrator to remove its `maxTransfer` and `maxDay` first");
         }
         if (most != null && spending.units() > most) {
             throw new ProblemException(

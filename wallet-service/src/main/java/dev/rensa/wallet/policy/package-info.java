@@ -16,7 +16,8 @@
 ///
 /// **Assets are counted by id, and summed over the operations of a request.** The fee and each asset are one claim
 /// each, and one transaction counts them all. A new issuer can issue any amount, so handing over counts as more
-/// than every limit. Freezing needs no entry and counts only its fee, because a lost card cannot wait.
+/// than every limit, and so does appointing a guardian.
+/// Freezing needs no entry and counts only its fee, because a lost card cannot wait.
 ///
 /// **An approval of assets stores operations, not the request's text.** Symbols, default last days, the fee and
 /// the amount of a reclaim of everything are resolved once, so the approver sees what is signed.

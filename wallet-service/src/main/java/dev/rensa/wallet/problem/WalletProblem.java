@@ -50,6 +50,7 @@ public enum WalletProblem implements ProblemCode {
     PERMITS_EVERYBODY(409),
     REFERENCE_TAKEN(409),
     RESERVED_NAME(409),
+    RULES_TOO_OLD(409),
     TOO_MANY_ACCOUNTS(409),
     TOO_MANY_CONTACTS(409),
     TOO_MANY_KEYS(409),
@@ -68,7 +69,9 @@ public enum WalletProblem implements ProblemCode {
     IDEMPOTENCY_KEY_REUSED(422),
     INSUFFICIENT_FUNDS(422),
     INVALID_LINES(422),
+    NOT_A_SALE(422),
     RECIPIENT_NOT_ALLOWED(422),
+    REFUND_ABOVE_SALE(422),
     TOO_MANY_ROWS(422),
     TRANSFER_LIMIT(422),
 

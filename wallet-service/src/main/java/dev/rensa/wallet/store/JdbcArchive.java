@@ -52,10 +52,12 @@ public final class JdbcArchive implements Archive {
             "divergence",
             "transfer_operation",
             "received_operation",
-            "asset_validity");
+            "asset_validity",
+            "refunded_sale",
+            "mined_refund");
 
     /** Older backups end with one of these tables. */
-    private static final Set<String> EARLIER_ENDS = Set.of("webhook_delivery", "divergence");
+    private static final Set<String> EARLIER_ENDS = Set.of("webhook_delivery", "divergence", "asset_validity");
 
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;

@@ -1,11 +1,15 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.Redemption;
+import dev.rensa.wallet.asset.SaleRefunds;
+import dev.rensa.wallet.store.refund.RefundRows;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
@@ -59,6 +63,9 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
                         transaction.sender().toHex(),
                         Counterparties.first(transaction).toHex(),
                         TransferRows.encode(transaction)));
+        for (Transaction transaction : findings.unknown()) {
+            RefundRows.insert(sql, network, transaction);
+        }
         JdbcTransferFeed.append(
                 sql,
                 Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
@@ -113,6 +120,16 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
             transfer.transactions().forEach(each -> requests.put(each.id(), transfer.request()));
         }
         return requests;
+    }
+
+    @Override
+    public void noteSale(BlockHash network, Redemption sale, Map<TransactionId, Long> refunds) {
+        database.write(sql -> RefundRows.note(sql, network, sale, refunds));
+    }
+
+    @Override
+    public SaleRefunds refundsOf(BlockHash network, AssetId asset, TransactionId sale) {
+        return RefundRows.read(database, network, asset, sale);
     }
 
     @Override

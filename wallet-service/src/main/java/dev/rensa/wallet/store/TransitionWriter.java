@@ -2,6 +2,7 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.refund.RefundRows;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
@@ -33,6 +34,9 @@ final class TransitionWriter {
         }
         JdbcValidityStore.saveDefined(sql, changes);
         FormerTransactions.write(sql, transitions);
+        for (TransferRows.Change change : changes) {
+            RefundRows.follow(sql, change.after());
+        }
         JdbcReconciliationStore.forgetRecognised(sql, transitions);
         JdbcTransferFeed.append(sql, INSERT_EVENT, transitions, TransitionWriter::event);
     }

@@ -1,23 +1,32 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.wallet.asset.Redemption;
+import dev.rensa.wallet.asset.SaleRefunds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads what is needed to compare the database with the chain. {@link TransferStore} writes it. Thread-safe. Every
+ * Reads what is needed to compare the database with the chain. {@link TransferStore} writes most of it. Thread-safe. Every
  * method throws {@link DatabaseException} when the storage fails.
  */
 public interface ReconciliationStore {
 
     /** Finds the requests behind transactions, also behind replaced ones. Ended and packed transfers are left out. */
     Map<TransactionId, Transfer.Request> requestsOf(BlockHash network, List<Transaction> transactions);
+
+    /** Stores a sale that is to be refunded, and the refunds of it that a node has in its blocks. */
+    void noteSale(BlockHash network, Redemption sale, Map<TransactionId, Long> refunds);
+
+    /** A noted sale with its refunds, also those that blocks have got since. */
+    SaleRefunds refundsOf(BlockHash network, AssetId asset, TransactionId sale);
 
     /** How often a network was reset. A reset frees the idempotency keys. */
     long resets(BlockHash network);

@@ -156,9 +156,29 @@ class AssetPolicyApiTest {
         String handOver = "{'kind':'hand-over','asset':'%s','recipient':'%s'}".formatted(points, CARD);
         limit("{'asset':'%s','maxDay':'1000000'}".formatted(points)).statusCode(200);
         refused(operate(handOver), 422, "transfer-limit");
+        String appoint = handOver.replace("hand-over", "appoint");
+        refused(operate(appoint), 422, "transfer-limit");
+        refused(
+                operate("{'kind':'revoke','asset':'%s','holder':'%s','quantity':'1000001','lastDay':'never'}"
+                        .formatted(points, LOST)),
+                422,
+                "day-limit");
 
         limit("{'asset':'%s','approvalAbove':'100'}".formatted(points)).statusCode(200);
         operate(handOver).body("state", equalTo(Approval.WAITING));
+        operate(appoint).body("state", equalTo(Approval.WAITING));
+        String limited = json(
+                        ADMIN,
+                        "{'name':'one till','role':'spender','wallets':['%s']}"
+                                .formatted(get(cafe).getString("id")))
+                .post("/keys")
+                .path("secret");
+        refused(
+                json(limited, "{'operations':[" + appoint + "]}")
+                        .post(cafe + "/operations")
+                        .then(),
+                403,
+                "key-limited");
     }
 
     private void refusesWhatIsTooLate() {

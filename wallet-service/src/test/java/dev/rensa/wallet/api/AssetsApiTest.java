@@ -2,8 +2,11 @@ package dev.rensa.wallet.api;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -24,6 +27,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -63,7 +67,7 @@ class AssetsApiTest {
                             "walletId",
                             cafe,
                             "types",
-                            List.of("asset-received.final")))
+                            List.of("asset-received.final", "asset-transfer.final")))
                     .post("/webhooks")
                     .path("id");
             try {
@@ -74,6 +78,7 @@ class AssetsApiTest {
 
                 showsWhatWasPaid(redemption, payout);
                 tellsTheShop(shops);
+                undoesTheSale(redemption, shops);
             } finally {
                 given().delete("/webhooks/" + webhook);
             }
@@ -81,14 +86,11 @@ class AssetsApiTest {
     }
 
     private void tellsTheShop(FakeReceiver shops) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(45))
-                .until(() -> !shops.messages().isEmpty());
-        JsonPath message = JsonPath.from(shops.messages().getFirst().body());
+        JsonPath message = awaitMessage(shops, "asset-received.final", "redeem");
         String id = message.getString("data.id");
 
-        assertThat(shops.messages()).extracting(FakeReceiver.Message::id).containsOnly(id + "-final-0");
-        assertThat(message.getString("type")).isEqualTo("asset-received.final");
+        assertThat(shops.messages()).extracting(FakeReceiver.Message::id).contains(id + "-final-0");
+
         assertThat(message.getList("data.operations.kind")).containsExactly("redeem", "redeem");
         assertThat(message.getList("data.operations.quantity")).containsExactly("120", "10.5");
         assertThat(message.getString("data.requestId"))
@@ -96,6 +98,75 @@ class AssetsApiTest {
                 .isEqualTo(get("/wallets/" + cafe + "/received/" + id).getString("requestId"));
         assertThat(get("/transfers?asset=all&state=lost").getList("transfers.walletId"))
                 .doesNotContain(hanako);
+    }
+
+    private void undoesTheSale(String redemption, FakeReceiver shops) {
+        String sale = get("/transfers/" + redemption).getString("transactionId");
+        String refund = "{'kind':'refund','asset':'%s','sale':'%s'}".formatted(points, sale);
+        String appoint = "{'kind':'appoint','asset':'%s','recipient':'%s'}".formatted(points, STRANGER);
+        String revoke = "{'kind':'revoke','asset':'%s','holder':'%s','quantity':'5','lastDay':'%s'}"
+                .formatted(points, card, lastDayOfLine());
+        refusesBadReversals(refund, sale, revoke, appoint);
+
+        JsonPath paid = get("/transfers/" + AssetSteps.carryOut(cafe, chain, refund, revoke, appoint));
+
+        assertThat(paid.<String, Object>getMap("operations[0]"))
+                .containsAllEntriesOf(Map.of("recipient", card, "shop", shop, "sale", sale, "quantity", "120"));
+        assertThat(awaitMessage(shops, "asset-transfer.final", "refund").getList("data.operations"))
+                .isEqualTo(paid.getList("operations"));
+        assertThat(get("/wallets/" + hanako + "/received?asset=" + points).getList("received[0].operations.change"))
+                .containsExactly(120, -5);
+        assertThat(get("/assets/" + points).getString("guardian")).isEqualTo(STRANGER);
+        assertThat(given().get("/assets/" + points + "/statement.csv").asString())
+                .contains(
+                        "\"issued\",,495,",
+                        "\"shop\",\"" + shop + "\",0,\"cafe\"",
+                        "\"shop-refunded\",\"" + shop + "\",120,\"cafe\"");
+        AssetSteps.operate(cafe, "again", refund).statusCode(422).body("code", equalTo("refund-above-sale"));
+        WalletSteps.awaitBooks(hanako, chain);
+        assertThat(get("/wallets/" + hanako + "/statement?asset=" + points).getList("rows.kind"))
+                .containsExactly("issue", "redeem", "refund", "revoke");
+    }
+
+    private void refusesBadReversals(String refund, String sale, String revoke, String appoint) {
+        Map.of(
+                        refund.replace("}", ",'quantity':'121'}"), "refund-above-sale",
+                        refund.replace(sale, get("/transfers/" + opening).getString("transactionId")), "not-a-sale",
+                        refund.replace(sale, "ab".repeat(32)), "not-a-sale",
+                        refund.replace(sale, "4711"), "malformed-request",
+                        refund.replace("}", ",'recipient':'" + FROZEN + "'}"), "account-frozen",
+                        revoke.replace(lastDayOfLine(), "never"), "insufficient-funds",
+                        revoke.replace(points, yen), "not-controllable",
+                        appoint.replace(STRANGER, shop), "malformed-request")
+                .forEach((operation, code) -> AssetSteps.operate(cafe, "bad", operation)
+                        .body("code", equalTo(code))
+                        .body("operation", equalTo(0)));
+        AssetSteps.operate(hanako, "bad", refund).body("code", equalTo("not-issuer"));
+        chain.setRules(RulesVersion.ASSETS);
+        try {
+            Awaitility.await().until(() -> get("/status").getInt("rules") == RulesVersion.ASSETS);
+            for (String operation : List.of(refund, revoke, appoint)) {
+                AssetSteps.operate(cafe, "bad", operation)
+                        .statusCode(409)
+                        .body("detail", containsString("rensa validators arm"));
+            }
+        } finally {
+            chain.setRules(RulesVersion.NEWEST);
+        }
+    }
+
+    /** The first webhook of a type whose first operation has a kind. */
+    private static JsonPath awaitMessage(FakeReceiver receiver, String type, String kind) {
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(45))
+                .until(
+                        () -> receiver.messages().stream()
+                                .map(each -> JsonPath.from(each.body()))
+                                .filter(each -> type.equals(each.getString("type"))
+                                        && kind.equals(each.getString("data.operations[0].kind")))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     private void open() {
@@ -130,7 +201,7 @@ class AssetsApiTest {
                 .containsExactlyInAnyOrder(500, 1050);
         assertThat(get("/transfers/" + opening).getLong("fee"))
                 .isEqualTo(Amount.ofCoins(2).mon());
-        assertThat(get("/status").getInt("rules")).isEqualTo(2);
+        assertThat(get("/status").getInt("rules")).isEqualTo(3);
     }
 
     private void refusesBadInput() {

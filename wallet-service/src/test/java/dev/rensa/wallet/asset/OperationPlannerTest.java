@@ -140,6 +140,7 @@ class OperationPlannerTest {
                         "RNS",
                         maxBytes,
                         Map.of(POINT.id(), AssetState.of(POINT)),
+                        Map.of(),
                         lots,
                         Map.of(),
                         Map.of(),

@@ -55,7 +55,10 @@ public final class AssetBodies {
                         "unfreeze",
                         "reclaim",
                         "hand-over",
-                        "certify"
+                        "certify",
+                        "refund",
+                        "revoke",
+                        "appoint"
                     })
             @Nullable
             String kind,
@@ -68,16 +71,19 @@ public final class AssetBodies {
             String asset,
 
             @Schema(
-                    description = "Who receives, the shop of a redemption, or the new issuer",
+                    description =
+                            "Who receives, the shop of a redemption, the new issuer, or the guardian. A refund goes to its sale's payer when left out",
                     pattern = TextFormats.ADDRESS)
             @Nullable
             String recipient,
 
-            @Schema(description = "For admit, freeze, unfreeze and reclaim", pattern = TextFormats.ADDRESS) @Nullable
+            @Schema(description = "For admit, freeze, unfreeze, reclaim and revoke", pattern = TextFormats.ADDRESS)
+            @Nullable
             String holder,
 
             @Schema(
-                    description = "In the smallest unit. A reclaim without it takes everything",
+                    description =
+                            "In the smallest unit. A reclaim without it takes everything, and a refund the whole sale",
                     implementation = Long.class,
                     minimum = "1",
                     maximum = WalletInputs.MOST)
@@ -93,7 +99,7 @@ public final class AssetBodies {
             JsonNode quantity,
 
             @Schema(
-                    description = "For issue; by the asset's default validity when left out",
+                    description = "For issue; by the asset's default validity when left out. For revoke: the lot",
                     pattern = WalletInputs.LAST_DAY,
                     examples = "2027-03-31")
             @Nullable
@@ -104,7 +110,14 @@ public final class AssetBodies {
 
             @Schema(maxLength = Memo.MAX_BYTES) @Nullable String memo,
             @Nullable NewDefinition definition,
-            @Nullable NewValidity validity) {}
+            @Nullable NewValidity validity,
+
+            @Schema(
+                    description =
+                            "The id of the transaction that is undone: a redemption for refund, and optionally an issue for revoke",
+                    pattern = TextFormats.HASH)
+            @Nullable
+            String sale) {}
 
     /** What never changes about an asset. */
     public record NewDefinition(

@@ -143,7 +143,9 @@ public class AssetResource {
     @Compressed
     @Path("{asset}/statement")
     @RolesAllowed("reader")
-    @Operation(summary = "Returns an asset's statement with the redemptions per shop; by default of this month")
+    @Operation(
+            summary =
+                    "Returns an asset's statement with what each shop is owed after refunds; by default of this month")
     @APIResponse(responseCode = "200", description = "The statement")
     @APIResponse(responseCode = "404", description = "unknown-asset")
     @APIResponse(responseCode = "409", description = "no-assets")
@@ -175,7 +177,7 @@ public class AssetResource {
     @Compressed
     @Path("{asset}/shops")
     @RolesAllowed("reader")
-    @Operation(summary = "Lists an asset's redemptions per shop in a period, or those of one shop")
+    @Operation(summary = "Lists what each shop, or one shop, is owed for a period after refunds")
     @APIResponse(responseCode = "200", description = "A page of the sums")
     @APIResponse(responseCode = "404", description = "unknown-asset")
     @APIResponse(responseCode = "409", description = "no-assets or node-too-old")
@@ -206,6 +208,7 @@ public class AssetResource {
                 asset.timeMillis(),
                 AssetViews.ValidityView.of(validities.find(AssetId.fromHex(asset.id()))),
                 issuer.map(account -> account.wallet().value()).orElse(null),
-                issuer.map(Account::index).orElse(null));
+                issuer.map(Account::index).orElse(null),
+                asset.guardian());
     }
 }

@@ -17,13 +17,15 @@ public final class AssetViews {
      * An operation of a transfer or of a received payment. Only the fields of its kind are present.
      *
      * @param asset its id
-     * @param holder whose lots are reclaimed, or whose standing changes
-     * @param recipient who receives the amount, the shop of a redemption, or the new issuer
+     * @param holder whose lots are reclaimed or revoked, or whose standing changes
+     * @param recipient who receives the amount, the shop of a redemption, the new issuer, or the guardian
      * @param change what it adds to the account of the transfer or the payment; negative if it takes, and 0 for a shop
-     * @param lastDay of an issue or a received lot; absent if it never expires
-     * @param lots from which a transfer takes the amount
+     * @param lastDay of an issue, a revocation or a received lot; absent if it never expires
+     * @param lots from which it takes the amount, or to which a refund adds it
      * @param line its number in a payout
      * @param reasonCode why it is left out
+     * @param shop whose redemption a refund undoes
+     * @param sale id of the transaction that a refund or a revocation undoes
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletOperationView(
@@ -44,7 +46,9 @@ public final class AssetViews {
             String memo,
             @Nullable Integer line,
             @Nullable String reasonCode,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            @Nullable String shop,
+            @Nullable String sale) {}
 
     /**
      * An amount with one last day.
@@ -105,6 +109,7 @@ public final class AssetViews {
      * @param today the asset's day at the ledger time {@code timeMillis}
      * @param validity what this wallet service gives to an issue without a last day
      * @param issuerWalletId present if the issuer is an account here
+     * @param guardian address of the account that can replace the issuer; absent if there is none
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletAssetView(
@@ -117,7 +122,8 @@ public final class AssetViews {
             long timeMillis,
             ValidityView validity,
             @Nullable String issuerWalletId,
-            @Nullable Integer issuerAccount) {}
+            @Nullable Integer issuerAccount,
+            @Nullable String guardian) {}
 
     /**
      * Assets in the order of their symbols.

@@ -9,6 +9,7 @@ import dev.rensa.protocol.execution.LotChange;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.Placeholders;
@@ -117,7 +118,9 @@ public final class OperationPresenter {
                 amount,
                 amount == null ? null : definition.toQuantity(amount),
                 lots.isEmpty() ? null : change,
-                requested instanceof Issue || !account.equals(sender) ? plain.lastDay() : null,
+                requested instanceof Issue || requested instanceof Revoke || !account.equals(sender)
+                        ? plain.lastDay()
+                        : null,
                 lots.isEmpty() ? null : lots,
                 plain.definition(),
                 plain.day(),
@@ -125,7 +128,9 @@ public final class OperationPresenter {
                 plain.memo(),
                 remark.line(),
                 remark.code(),
-                remark.detail());
+                remark.detail(),
+                plain.shop(),
+                plain.sale());
     }
 
     /** A reclaim of everything has the amount of its lots. */

@@ -2,21 +2,25 @@ package dev.rensa.wallet.api.asset;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
 import dev.rensa.protocol.transaction.AssetOperation.HandOver;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
@@ -24,6 +28,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.asset.Placeholders;
+import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.Validity;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -37,6 +42,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -51,14 +58,21 @@ public final class OperationReader {
 
     private final PublicKey sender;
     private final String prefix;
-    private final Function<String, AssetDefinition> lookup;
+
+    private final Ledger ledger;
     private final Map<String, AssetDefinition> byName = new HashMap<>();
     private final Map<AssetId, Validity> validities = new HashMap<>();
 
-    public OperationReader(PublicKey sender, String prefix, Function<String, AssetDefinition> lookup) {
+    /** What the fields of a request refer to. Each method throws a {@link ProblemException} if it does not exist. */
+    public record Ledger(
+            Consumer<OperationKind> requireKind,
+            Function<String, AssetDefinition> asset,
+            BiFunction<AssetDefinition, TransactionId, Redemption> sale) {}
+
+    public OperationReader(PublicKey sender, String prefix, Ledger ledger) {
         this.sender = sender;
         this.prefix = prefix;
-        this.lookup = lookup;
+        this.ledger = ledger;
     }
 
     /** A problem names the operation that has it. */
@@ -73,12 +87,14 @@ public final class OperationReader {
             OperationKind kind = Optional.ofNullable(body)
                     .map(AssetBodies.NewOperation::kind)
                     .flatMap(OperationKind::ofCode)
-                    .filter(known -> known != OperationKind.CLEAR && RulesVersion.of(known) == RulesVersion.ASSETS)
-                    .orElseThrow(() -> in(
-                            index,
-                            "",
-                            ProblemException.malformed("the field `kind` must be one of define, issue, "
-                                    + "transfer, redeem, admit, freeze, unfreeze, reclaim, hand-over and certify")));
+                    .filter(known -> known != OperationKind.CLEAR)
+                    .orElseThrow(
+                            () -> in(
+                                    index,
+                                    "",
+                                    ProblemException.malformed(
+                                            "the field `kind` must be one of define, issue, "
+                                                    + "transfer, redeem, admit, freeze, unfreeze, reclaim, hand-over, certify, refund, revoke and appoint")));
             try {
                 operations.add(read(kind, Objects.requireNonNull(body), memo));
             } catch (ProblemException e) {
@@ -108,12 +124,13 @@ public final class OperationReader {
     }
 
     private AssetOperation read(OperationKind kind, AssetBodies.NewOperation body, String defaultMemo) {
+        ledger.requireKind().accept(kind);
         requireOnly(fieldsOf(kind), body);
         String memo = body.memo() == null ? defaultMemo : RequestReader.memo(body.memo());
         if (kind == OperationKind.DEFINE) {
             return new Define(define(required(body.definition(), "definition"), body.validity()), memo);
         }
-        AssetDefinition definition = byName.computeIfAbsent(required(body.asset(), "asset"), lookup);
+        AssetDefinition definition = byName.computeIfAbsent(required(body.asset(), "asset"), ledger.asset());
         AssetId asset = definition.id();
         LongSupplier units = () -> units(body.amount(), body.quantity(), definition);
         Supplier<PublicKey> recipient = () -> RequestReader.address(body.recipient(), "recipient", prefix);
@@ -134,9 +151,43 @@ public final class OperationReader {
             case ADMIT, FREEZE, UNFREEZE -> new SetStanding(kind, asset, holder.get(), memo);
             case HAND_OVER -> new HandOver(asset, recipient.get(), memo);
             case CERTIFY -> new Certify(asset, day(required(body.day(), "day"), "day"), Placeholders.NO_TOTALS, memo);
-            case DEFINE, CLEAR, REFUND, REVOKE, APPOINT ->
-                throw new IllegalArgumentException(kind + " names no asset here");
+            case REFUND -> {
+                Redemption sale = ledger.sale().apply(definition, sale(required(body.sale(), "sale")));
+                yield new Refund(
+                        asset,
+                        body.recipient() == null ? sale.payer() : recipient.get(),
+                        sale.shop(),
+                        sale.id(),
+                        Placeholders.NO_LOT,
+                        hasAmount ? units.getAsLong() : sale.amount(),
+                        memo);
+            }
+            case REVOKE ->
+                new Revoke(
+                        asset,
+                        holder.get(),
+                        sale(body.sale()),
+                        lastDay(required(body.lastDay(), "lastDay")),
+                        units.getAsLong(),
+                        memo);
+            case APPOINT -> new Appoint(asset, guardian(recipient.get()), memo);
+            case DEFINE, CLEAR -> throw new IllegalArgumentException(kind + " names no asset here");
         };
+    }
+
+    private PublicKey guardian(PublicKey named) {
+        if (named.equals(sender)) {
+            throw ProblemException.malformed(
+                    "an account cannot guard itself: name one whose recovery words stay offline");
+        }
+        return named;
+    }
+
+    private static TransactionId sale(@Nullable String text) {
+        if (text != null && !text.matches(TextFormats.HASH)) {
+            throw ProblemException.malformed("the field `sale` must be the id of a transaction, 64 hexadecimal digits");
+        }
+        return text == null ? Refund.NO_SALE : TransactionId.fromHex(text);
     }
 
     private static Set<String> fieldsOf(OperationKind kind) {
@@ -146,23 +197,35 @@ public final class OperationReader {
             case TRANSFER, REDEEM -> Set.of("asset", "recipient", "amount", "quantity");
             case RECLAIM -> Set.of("asset", "holder", "recipient", "amount", "quantity");
             case ADMIT, FREEZE, UNFREEZE, CLEAR -> Set.of("asset", "holder");
-            case HAND_OVER -> Set.of("asset", "recipient");
+            case HAND_OVER, APPOINT -> Set.of("asset", "recipient");
             case CERTIFY -> Set.of("asset", "day");
-            case REFUND, REVOKE, APPOINT -> Set.of();
+            case REFUND -> Set.of("asset", "sale", "recipient", "amount", "quantity");
+            case REVOKE -> Set.of("asset", "holder", "amount", "quantity", "lastDay", "sale");
         };
     }
 
     private static void requireOnly(Set<String> fields, AssetBodies.NewOperation body) {
         new TreeMap<>(Map.of(
-                        "asset", body.asset() != null,
-                        "recipient", body.recipient() != null,
-                        "holder", body.holder() != null,
-                        "amount", RequestReader.isGiven(body.amount()),
-                        "quantity", RequestReader.isGiven(body.quantity()),
-                        "lastDay", body.lastDay() != null,
-                        "day", body.day() != null,
-                        "definition", body.definition() != null,
-                        "validity", body.validity() != null))
+                        "asset",
+                        body.asset() != null,
+                        "recipient",
+                        body.recipient() != null,
+                        "holder",
+                        body.holder() != null,
+                        "amount",
+                        RequestReader.isGiven(body.amount()),
+                        "quantity",
+                        RequestReader.isGiven(body.quantity()),
+                        "lastDay",
+                        body.lastDay() != null,
+                        "day",
+                        body.day() != null,
+                        "sale",
+                        body.sale() != null,
+                        "definition",
+                        body.definition() != null,
+                        "validity",
+                        body.validity() != null))
                 .forEach((field, isGiven) -> {
                     if (isGiven && !fields.contains(field)) {
                         throw ProblemException.malformed("this kind has no field `" + field + "`");

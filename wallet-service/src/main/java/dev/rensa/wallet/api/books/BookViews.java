@@ -79,7 +79,9 @@ public final class BookViews {
                         "transfer",
                         "redeem",
                         "reclaim",
-                        "expiry"
+                        "expiry",
+                        "refund",
+                        "revoke"
                     })
             String kind,
 

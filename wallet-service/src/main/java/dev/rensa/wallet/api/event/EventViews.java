@@ -39,7 +39,7 @@ public final class EventViews {
      * @param version steps of this payment so far
      * @param blockAtMillis the block's own time
      * @param transactionId of assets, whose {@code id} differs from it
-     * @param operations of assets: those that pay the account, reclaim from it, or name it as the shop
+     * @param operations of assets: those that pay the account, take from it, or name it as the shop
      * @param requestId if this service sent it too: the same for each payment of one request to one account, also after a
      *     restore of the ledger
      */

@@ -22,6 +22,7 @@ import dev.rensa.wallet.payment.AssetDraft;
 import dev.rensa.wallet.payment.AssetPreparer;
 import dev.rensa.wallet.payment.PayoutSubmitter.PreparedPayout;
 import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.payment.RefundPreparer;
 import dev.rensa.wallet.policy.Approval;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -37,11 +38,13 @@ final class AssetRequestReader {
     private final Nodes nodes;
     private final AssetLookup lookup;
     private final AssetPreparer preparer;
+    private final RefundPreparer refunds;
 
-    AssetRequestReader(Nodes nodes, AssetLookup lookup, AssetPreparer preparer) {
+    AssetRequestReader(Nodes nodes, AssetLookup lookup, AssetPreparer preparer, RefundPreparer refunds) {
         this.nodes = nodes;
         this.lookup = lookup;
         this.preparer = preparer;
+        this.refunds = refunds;
     }
 
     /**
@@ -56,7 +59,10 @@ final class AssetRequestReader {
 
     PreparedTransfer operations(Wallet wallet, AssetBodies.NewOperations body, @Nullable String key, String actor) {
         Account from = WalletLookup.payingAccount(wallet, RequestReader.index(body.account()));
-        OperationReader reader = new OperationReader(from.key(), prefix(), lookup::named);
+        OperationReader reader = new OperationReader(
+                from.key(),
+                prefix(),
+                new OperationReader.Ledger(preparer::requireRules, lookup::named, refunds::redemption));
         lookup.requireAssets();
         String memo = RequestReader.memo(body.memo());
         List<AssetOperation> operations = reader.read(body.operations(), memo);

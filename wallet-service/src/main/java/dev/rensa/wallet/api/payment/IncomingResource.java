@@ -13,6 +13,7 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.wallet.api.asset.AssetViews;
@@ -187,6 +188,17 @@ public class IncomingResource {
             case ISSUE -> new Issue(asset, to, lastDay, amount, view.memo());
             case REDEEM -> new Redeem(asset, to, lastDay, amount, view.memo());
             case RECLAIM -> new Reclaim(asset, key(view.holder()), to, lastDay, amount, view.memo());
+            case REFUND ->
+                new Refund(
+                        asset,
+                        to,
+                        key(view.shop()),
+                        Optional.ofNullable(view.sale())
+                                .map(TransactionId::fromHex)
+                                .orElse(Refund.NO_SALE),
+                        lastDay,
+                        amount,
+                        view.memo());
             default -> new Send(asset, to, lastDay, amount, view.memo());
         });
     }

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.payment;
 
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.asset.AssetBodies;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.RequestReader;
@@ -75,11 +77,11 @@ public class OperationResource {
                                             oneOf = {PaymentViews.TransferView.class, PaymentViews.ApprovalView.class
                                             })))
     @APIResponse(responseCode = "400", description = "too-many-decimals, invalid-definition, invalid-address, …")
-    @APIResponse(responseCode = "409", description = "no-assets or watch-only")
+    @APIResponse(responseCode = "409", description = "no-assets, rules-too-old or watch-only")
     @APIResponse(
             responseCode = "422",
             description = "unknown-asset, insufficient-funds, account-frozen, not-member, not-issuer, cap-exceeded, "
-                    + "last-day-passed, symbol-taken, idempotency-key-reused, asset-not-allowed, "
+                    + "last-day-passed, symbol-taken, not-guardian, not-a-sale, refund-above-sale, idempotency-key-reused, asset-not-allowed, "
                     + WalletProblem.LIMIT_CODES + ", …")
     @APIResponse(responseCode = "423", description = "locked")
     public Response createOperations(
@@ -87,7 +89,20 @@ public class OperationResource {
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull AssetBodies.NewOperations body) {
         Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
+        requireNoAppointmentByLimitedKey(body);
         PreparedTransfer transfer = reader.operations(wallet, body, key, caller.actor());
         return responses.of(transfers.submit(transfer, () -> approvalBodies.ofAssets(transfer.request())));
+    }
+
+    /** A guardian outlasts the key that appointed it, and no administrator can remove it. */
+    private void requireNoAppointmentByLimitedKey(AssetBodies.NewOperations body) {
+        if (caller.scope().isLimited()
+                && body.operations() != null
+                && body.operations().stream()
+                        .anyMatch(each ->
+                                each != null && OperationKind.APPOINT.code().equals(each.kind()))) {
+            throw new ProblemException(
+                    WalletProblem.KEY_LIMITED, "this key is limited to some wallets, so it cannot appoint a guardian");
+        }
     }
 }

@@ -25,7 +25,7 @@ public final class ReceivedViews {
      * @param confirmations blocks from its block to the tip, inclusive; absent if the payment was undone
      * @param atMillis the block's own time
      * @param transactionId of assets, whose {@code id} differs from it
-     * @param operations of assets: those that pay the account, reclaim from it, or name it as the shop
+     * @param operations of assets: those that pay the account, take from it, or name it as the shop
      * @param requestId if this service sent it too. It stays the same if the request is paid again after a restore
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

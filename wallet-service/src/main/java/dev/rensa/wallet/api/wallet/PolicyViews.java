@@ -56,7 +56,7 @@ public final class PolicyViews {
             @Size(max = Policy.MAX_ASSETS) @Nullable List<@NotNull @Valid AssetLimitsView> assets) {}
 
     /**
-     * What a wallet may issue, transfer, redeem and reclaim of one asset, as decimal texts. What is left out is not
+     * What a wallet may issue, transfer, redeem, reclaim, refund and revoke of one asset, as decimal texts. What is left out is not
      * limited.
      *
      * @param asset a symbol or an id in a request; the id in a response

@@ -4,7 +4,6 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
-import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.transfer.LostTransfer;
@@ -21,10 +20,21 @@ import java.util.stream.Stream;
 
 /**
  * Says which lost transfers must wait for others. Most need not: the ledger refuses a payment that comes too early, and
- * accepts it later. Only a freeze and a reclaim take something from another sender's account. They and the other
- * operations on that account therefore keep the order of their lost blocks.
+ * accepts it later. Only a freeze, a reclaim and a revocation take something from another sender's account. They and the
+ * other operations on that account therefore keep the order of their lost blocks. So do a hand-over and the operations
+ * that need the issuer, because a guardian takes those rights from another sender.
  */
 final class ReplayOrder {
+    /** Stands for the issuer's rights, whoever has them. No account has this key. */
+    private static final PublicKey ISSUER = PublicKey.ZERO;
+
+    private static final Set<OperationKind> OF_ANYONE = Set.of(
+            OperationKind.DEFINE,
+            OperationKind.TRANSFER,
+            OperationKind.REDEEM,
+            OperationKind.CLEAR,
+            OperationKind.CERTIFY);
+
     /** A transfer waits only for lower ranks. Ranks never fall with the nonce, so no transfers wait in a circle. */
     private final Map<TransferId, Long> ranks = new HashMap<>();
 
@@ -76,18 +86,23 @@ final class ReplayOrder {
     }
 
     private static Stream<StandingKey> controlled(Transfer transfer) {
-        return transfer.paidOperations().stream()
-                .filter(each -> each instanceof Reclaim || each.kind() == OperationKind.FREEZE)
-                .map(each -> new StandingKey(OperationList.counterparty(each, transfer.sender()), each.asset()));
+        return transfer.paidOperations().stream().flatMap(each -> switch (each.kind()) {
+            case RECLAIM, REVOKE, FREEZE ->
+                Stream.of(new StandingKey(OperationList.counterparty(each, transfer.sender()), each.asset()));
+            case HAND_OVER -> Stream.of(new StandingKey(ISSUER, each.asset()));
+            default -> Stream.empty();
+        });
     }
 
     private static Stream<StandingKey> used(Transfer transfer) {
         return transfer.paidOperations().stream()
-                .filter(Movement.class::isInstance)
                 .flatMap(each -> accounts(each, transfer.sender()).map(key -> new StandingKey(key, each.asset())));
     }
 
     private static Stream<PublicKey> accounts(AssetOperation operation, PublicKey sender) {
-        return Stream.concat(Stream.of(sender), OperationList.counterparties(operation, sender).stream());
+        Stream<PublicKey> moving = operation instanceof Movement
+                ? Stream.concat(Stream.of(sender), OperationList.counterparties(operation, sender).stream())
+                : Stream.empty();
+        return OF_ANYONE.contains(operation.kind()) ? moving : Stream.concat(moving, Stream.of(ISSUER));
     }
 }

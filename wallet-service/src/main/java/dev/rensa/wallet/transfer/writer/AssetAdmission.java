@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -8,20 +9,25 @@ import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.OperationPlanner;
 import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.asset.PlanningState;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Chooses the lots of new requests, and refuses those that the ledger would refuse. Owned by the writer thread. */
 final class AssetAdmission {
 
     private final Recognition recognition;
+    private final Function<Transfer, Optional<Problem>> excessRefund;
 
-    AssetAdmission(Recognition recognition) {
+    AssetAdmission(Recognition recognition, Function<Transfer, Optional<Problem>> excessRefund) {
+        this.excessRefund = excessRefund;
         this.recognition = recognition;
     }
 
@@ -48,7 +54,7 @@ final class AssetAdmission {
         }
     }
 
-    private static List<Transfer> planUnpaid(
+    private List<Transfer> planUnpaid(
             List<Transfer> requested, PlanningState planningState, OpenOperations open, Predicate<Transfer> isPaid) {
         OperationPlanner planner = new OperationPlanner(planningState, open);
         List<Transfer> planned = new ArrayList<>(requested.size());
@@ -64,6 +70,9 @@ final class AssetAdmission {
                         RejectionReason.EXPIRED,
                         "`validUntilMillis` has passed; the ledger time is " + planningState.timeMillis()));
             }
+            excessRefund.apply(transfer).ifPresent(problem -> {
+                throw new TransferRefusedException(WalletProblem.REFUND_ABOVE_SALE, problem);
+            });
             OperationPlanner.Plan plan = planner.plan(operations);
             if (!plan.obstacles().isEmpty()) {
                 throw new TransferRefusedException(

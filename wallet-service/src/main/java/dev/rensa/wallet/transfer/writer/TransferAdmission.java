@@ -14,8 +14,10 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +29,19 @@ final class TransferAdmission {
     private final TransferJournal journal;
     private final AccountLeases leases;
     private final Recognition recognition;
+    private final RefundLimit refunds;
     private final TransferStore store;
 
-    TransferAdmission(TransferJournal journal, AccountLeases leases, Recognition recognition, TransferStore store) {
+    TransferAdmission(
+            TransferJournal journal,
+            AccountLeases leases,
+            Recognition recognition,
+            RefundLimit refunds,
+            TransferStore store) {
         this.journal = journal;
         this.leases = leases;
         this.recognition = recognition;
+        this.refunds = refunds;
         this.store = store;
     }
 
@@ -99,7 +108,7 @@ final class TransferAdmission {
         }
         List<Transfer> admitted = planning == null
                 ? requested
-                : new AssetAdmission(recognition)
+                : new AssetAdmission(recognition, each -> refunds.excess(each, () -> openOf(sender)))
                         .plan(requested, planning.state(), reservedLots(queue, planning.state()), isBehind);
 
         if (here) {
@@ -118,6 +127,15 @@ final class TransferAdmission {
         return offered.stream()
                 .map(each -> AssetAdmission.withLeastFee(each, minimumFee))
                 .toList();
+    }
+
+    private Collection<Transfer> openOf(PublicKey sender) {
+        return leases.holds(sender)
+                ? journal.open().all()
+                : Stream.concat(
+                                store.open(journal.network(), sender).stream(),
+                                journal.foreignSpending().of(sender).stream())
+                        .toList();
     }
 
     private OpenOperations reservedLots(AccountQueue queue, PlanningState planningState) {

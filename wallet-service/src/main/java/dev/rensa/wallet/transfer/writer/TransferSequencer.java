@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.VaultException;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /** Assigns nonces to transfers and signs them. Owned by the writer thread. */
@@ -23,12 +25,19 @@ public final class TransferSequencer {
     private final TransferJournal journal;
     private final AccountLeases leases;
     private final Recognition recognition;
+    private final RefundLimit refunds;
     private final Signer signer;
 
-    TransferSequencer(TransferJournal journal, AccountLeases leases, Recognition recognition, Signer signer) {
+    TransferSequencer(
+            TransferJournal journal,
+            AccountLeases leases,
+            Recognition recognition,
+            RefundLimit refunds,
+            Signer signer) {
         this.journal = journal;
         this.leases = leases;
         this.recognition = recognition;
+        this.refunds = refunds;
         this.signer = signer;
     }
 
@@ -49,6 +58,19 @@ public final class TransferSequencer {
                 .toList();
         List<Transfer> reserved = new ArrayList<>();
         for (Transfer transfer : recognition.adopt(ready)) {
+            Optional<Problem> excess = refunds.excess(
+                    transfer,
+                    () -> journal.open().all().stream()
+                            .filter(each -> each.nonce() != null)
+                            .toList());
+            if (excess.isPresent()) {
+                journal.end(
+                        transfer,
+                        TransferState.FAILED,
+                        excess.get().code(),
+                        excess.get().detail());
+                continue;
+            }
             long nonce = journal.open().queue(transfer.sender()).takeNonce();
             reserved.add(journal.step(transfer, transfer.reserved(nonce, journal.now()), "assigned nonce " + nonce));
         }

@@ -20,6 +20,7 @@ public record WriterState(
             ReconciliationStore reconciliation,
             Signer signer) {
         Recognition recognition = new Recognition(journal, reconciliation, signer);
+        RefundLimit refunds = new RefundLimit(journal.network(), reconciliation);
         TransferLoader loader = new TransferLoader(journal, leases, store);
         loader.loadAll();
         return new WriterState(
@@ -27,8 +28,8 @@ public record WriterState(
                 leases,
                 loader,
                 recognition,
-                new TransferAdmission(journal, leases, recognition, store),
-                new TransferSequencer(journal, leases, recognition, signer));
+                new TransferAdmission(journal, leases, recognition, refunds, store),
+                new TransferSequencer(journal, leases, recognition, refunds, signer));
     }
 
     public OpenTransfers open() {

@@ -25,10 +25,12 @@ import dev.rensa.wallet.payment.CoinPreparer;
 import dev.rensa.wallet.payment.Deadlines;
 import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.payment.RefundPreparer;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
+import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Payout;
@@ -228,9 +230,17 @@ class ReleasedFormsTest {
         Nodes nodes = bench.nodes();
         Assets assets = new Assets(nodes);
         ValidityStore validities = new JdbcValidityStore(bench.database());
+        RefundPreparer refunds =
+                new RefundPreparer(nodes, bench.store(), new JdbcReconciliationStore(bench.database()));
         AssetPreparer preparer = new AssetPreparer(
-                nodes, new AccountViews(nodes, clock), assets, validities, new Fees(nodes, clock), deadlines());
-        return new AssetRequestReader(nodes, new AssetLookup(assets), preparer);
+                nodes,
+                new AccountViews(nodes, clock),
+                assets,
+                validities,
+                refunds,
+                new Fees(nodes, clock),
+                deadlines());
+        return new AssetRequestReader(nodes, new AssetLookup(assets), preparer, refunds);
     }
 
     private Deadlines deadlines() {
