@@ -40,3 +40,8 @@ export async function getFromNode(path, fallback) {
     throw failure;
   }
 }
+
+/** Whether the rules have refunds, revocations and guardians. */
+export function hasRefunds() {
+  return known.rules >= 3;
+}

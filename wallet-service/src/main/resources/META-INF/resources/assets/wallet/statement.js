@@ -18,6 +18,8 @@ const KINDS = {
   transfer: "rowTransfer",
   redeem: "rowRedeem",
   reclaim: "rowReclaim",
+  refund: "rowRefund",
+  revoke: "rowRevoke",
   expiry: "rowExpiry",
 };
 

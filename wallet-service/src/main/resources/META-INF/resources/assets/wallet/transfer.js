@@ -7,7 +7,7 @@ import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
 import { clicks } from "./forms.js";
 import { amountProblem, parseCoins, sentence, show, showAll } from "./money.js";
 import { getNamed, labelOf } from "./names.js";
-import { hasAssets, symbol } from "./network.js";
+import { hasAssets, hasRefunds, symbol } from "./network.js";
 import { confirmationsText, isDone, isOpen, isUnpaid, showState, stateName } from "./states.js";
 
 const STEPS = ["requested", "reserved", "signed", "submitted", "mined", "final"];
@@ -127,6 +127,12 @@ function facts(transfer) {
   }
   if (transfer.transactionId) {
     all.push([say("transactionId"), (element) => fillCode(element, transfer.transactionId)]);
+  }
+  const redeemed = transfer.operations?.find(({ kind }) => kind === "redeem");
+  if (redeemed && transfer.state === "final" && hasRefunds()) {
+    const link = Object.assign(document.createElement("a"), { href: `#/assets/${redeemed.symbol}/refund/${transfer.transactionId}` });
+    setText(link, say("refund"));
+    all.push([say("issuerTasks"), (element) => element.replaceChildren(link)]);
   }
   if (transfer.nonce !== undefined) {
     all.push([say("nonce"), text(transfer.nonce)]);

@@ -6,6 +6,7 @@ import { fillFacts } from "../facts.js";
 import { clicks, forgiveEdits, submits } from "../forms.js";
 import { sentence, show, unitsToExact } from "../money.js";
 import { getNamed } from "../names.js";
+import { hasRefunds } from "../network.js";
 import { loadAssetPage, pathOf, requireAssets } from "./catalog.js";
 import { fillAssets } from "./holdings.js";
 import { addressFact, textFact } from "./order.js";
@@ -55,14 +56,22 @@ export async function assetView(symbol) {
   return { root: parts.root, refresh, poll: refresh };
 }
 
-function showAsset(parts, { definition, totals, issuer, issuerWalletId }) {
+function showAsset(parts, { definition, totals, issuer, guardian, issuerWalletId }) {
   const { symbol, decimals, controllable, membersOnly } = definition;
   setText(parts.name, definition.name);
   setText(parts.symbol, symbol);
   for (const total of ["outstanding", "issued", "redeemed", "expired"]) {
     show(parts[total], unitsToExact(totals[total], decimals), symbol);
   }
-  const possible = { admit: membersOnly, freeze: controllable, unfreeze: controllable, reclaim: controllable };
+  const possible = {
+    admit: membersOnly,
+    freeze: controllable,
+    unfreeze: controllable,
+    reclaim: controllable,
+    refund: hasRefunds(),
+    revoke: hasRefunds() && controllable,
+    appoint: hasRefunds() && !guardian,
+  };
   for (const link of parts.root.querySelectorAll("[data-task]")) {
     link.href = `#${pathOf(symbol)}/${link.dataset.task}`;
     link.closest("li, .button").hidden = !issuerWalletId || possible[link.dataset.task] === false;
@@ -70,7 +79,11 @@ function showAsset(parts, { definition, totals, issuer, issuerWalletId }) {
   parts.many.href = `#/wallets/${encodeURIComponent(issuerWalletId)}/issue/${symbol}`;
   parts.statement.href = `#${pathOf(symbol)}/statement`;
   parts.many.hidden = parts.tasks.hidden = parts.validity.hidden = !issuerWalletId;
-  fillFacts(parts.facts, [addressFact(say("issuer"), issuer), ...fixedFacts(definition, definition.cap && unitsToExact(definition.cap, decimals))]);
+  fillFacts(parts.facts, [
+    addressFact(say("issuer"), issuer),
+    guardian ? addressFact(say("guardian"), guardian) : textFact(say("guardian"), say("noGuardian")),
+    ...fixedFacts(definition, definition.cap && unitsToExact(definition.cap, decimals)),
+  ]);
 }
 
 /** What can never change about an asset. */

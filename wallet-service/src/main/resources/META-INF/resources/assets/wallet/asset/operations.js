@@ -18,6 +18,9 @@ const WORDS = {
   reclaim: ["didReclaim", "toReclaim"],
   "hand-over": ["didHandOver", "toHandOver"],
   certify: ["didCertify", "toCertify"],
+  refund: ["didRefund", "toRefund"],
+  revoke: ["didRevoke", "toRevoke"],
+  appoint: ["didAppoint", "toAppoint"],
 };
 
 /** The same operations, marked as not carried out. */
@@ -26,17 +29,26 @@ export function asRequested(operations) {
 }
 
 /** What an operation does, and its sign for the reader's balance: 1, -1, or 0 if that does not change. */
-function read({ kind, holder, recipient, symbol, day, requested }, received) {
+function read({ kind, holder, recipient, shop, symbol, day, requested }, received) {
   if (received) {
     const sender = partyOf(received.sender);
     if (kind === "reclaim") {
       return holder === received.recipient ? [say("gotReclaimed", sender), -1] : [say("gotMoved", partyOf(holder)), 1];
     }
+    if (kind === "refund") {
+      return recipient === received.recipient ? [say("gotRefund", partyOf(shop)), 1] : [say("didRefund", partyOf(recipient)), 0];
+    }
+    if (kind === "revoke") {
+      return [say("gotRevoked", sender), -1];
+    }
     return kind === "redeem" ? [say("gotRedeemed", sender), 0] : [say("fromWhom", sender), 1];
+  }
+  if (kind === "refund" && !recipient) {
+    return [say("refund"), 0];
   }
   const parties = [holder, recipient].filter(Boolean).map(partyOf);
   const spends = ["transfer", "redeem"].includes(kind);
-  const values = spends || ["issue", "reclaim"].includes(kind) ? parties : [symbol, day ? dayText(day) : parties[0]];
+  const values = spends || ["issue", "reclaim", "refund", "revoke"].includes(kind) ? parties : [symbol, day ? dayText(day) : parties[0]];
   return [say(WORDS[kind][requested ? 1 : 0], ...values), spends ? -1 : 0];
 }
 

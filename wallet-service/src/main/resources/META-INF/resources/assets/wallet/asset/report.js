@@ -1,8 +1,8 @@
-// An asset's statement of a period, with redemptions per shop, its CSV, and its proof.
+// An asset's statement of a period, with what each shop is owed, its CSV, and its proof.
 import { explainReason, freshName, post, query, saveAnswer } from "../api.js";
 import { dayText, offerMonths, plusDays } from "../days.js";
 import { follow } from "../delivery.js";
-import { announce, copy, fillList, say, setText } from "../dom.js";
+import { announce, copy, fillList, say, setOptional, setText } from "../dom.js";
 import { clicks, submits } from "../forms.js";
 import { sentence, show, unitsToExact } from "../money.js";
 import { getNamed, partyOf } from "../names.js";
@@ -54,19 +54,25 @@ function showStatement(parts, statement) {
   setText(parts.closed, say(closed ? "periodClosed" : "periodOpen"));
   parts.closed.className = `chip ${closed ? "good" : "warn"}`;
   show(parts.opening, amount(opening.outstanding), definition.symbol);
-  show(parts.issued, amount(issued), definition.symbol, "+");
+  show(parts.issued, amount(issued), definition.symbol, amount(issued) < 0n ? "" : "+");
   show(parts.redeemed, -amount(redeemed), definition.symbol);
   show(parts.expired, -amount(expired), definition.symbol);
   show(parts.closing, amount(closing.outstanding), definition.symbol);
-  const shops = [...statement.shops, ...(amount(statement.unlisted) > 0n ? [{ redeemed: statement.unlisted }] : [])];
-  fillList(parts.shops, shops, ({ shop }) => shop ?? "", () => copy("item-fact"), (item, { shop, redeemed: units }) => {
+  const text = (units) => sentence(amount(units), definition.symbol);
+  const reversed = [["issuedAfter", statement.revoked], ["redeemedAfter", statement.refunded]].filter(([, units]) => amount(units) > 0n);
+  setOptional(parts.reversed, reversed.map(([words, units]) => say(words, text(units))).join("\n"));
+  const others = { redeemed: statement.unlisted, refunded: statement.unlistedRefunds };
+  const isCut = amount(others.redeemed) !== 0n || amount(others.refunded) !== 0n;
+  const shops = [...statement.shops, ...(isCut ? [others] : [])];
+  fillList(parts.shops, shops, ({ shop }) => shop ?? "", () => copy("item-shop"), (item, { shop, redeemed: owed, refunded }) => {
     setText(item.name, shop ? partyOf(shop) : say("otherShops"));
     item.name.title = shop ?? "";
-    setText(item.value, sentence(amount(units), definition.symbol));
+    setOptional(item.refunds, amount(refunded) > 0n && say("afterRefunds", text(refunded)));
+    setText(item.value, text(owed));
   });
   parts.shops.hidden = shops.length === 0;
   parts.noShops.hidden = shops.length > 0;
-  parts.shopForm.hidden = amount(statement.unlisted) === 0n;
+  parts.shopForm.hidden = !isCut;
   setText(parts.shopSum, "");
   parts.proof.hidden = !closed;
   parts.notOver.hidden = closed;

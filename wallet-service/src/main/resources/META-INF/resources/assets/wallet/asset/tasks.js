@@ -1,6 +1,6 @@
 // The tasks of an asset's issuer. They share one form, of which each shows the fields that it needs.
 import { dayText } from "../days.js";
-import { copy, say, setText } from "../dom.js";
+import { copy, say, setText, shortened } from "../dom.js";
 import { focusInvalid, forgiveEdits, judge, memoProblem, submits } from "../forms.js";
 import { offerRecipients, readRecipient } from "../recipients.js";
 import { loadAsset, pathOf } from "./catalog.js";
@@ -15,10 +15,14 @@ const TASKS = {
   unfreeze: { title: "unfreeze", help: "unfreezeHelp", holder: "account" },
   reclaim: { title: "reclaim", help: "reclaimHelp", holder: "reclaimFrom", recipient: "reclaimTo" },
   "hand-over": { title: "handOver", help: "handOverHelp", recipient: "newIssuer" },
+  refund: { title: "refund", help: "refundHelp" },
+  revoke: { title: "revokeIssue", help: "revokeIssueHelp", holder: "account" },
+  appoint: { title: "appoint", help: "appointHelp", recipient: "guardian" },
 };
 const PARTIES = ["holder", "recipient"];
 
-export async function taskView(symbol, kind) {
+/** @param sale the transaction that a refund undoes, if the reader came from it */
+export async function taskView(symbol, kind, sale = "") {
   const parts = copy("view-task");
   const asset = await loadAsset(symbol);
   if (!asset.issuerWalletId) {
@@ -39,6 +43,12 @@ export async function taskView(symbol, kind) {
     offerRecipients(parts[party], asset.issuer, kind === "issue" ? parts.amount : null);
   }
   offerLastDay(parts, asset);
+  if (kind === "revoke") {
+    // A revocation names an existing lot, so the default validity is no choice.
+    parts.expiry.remove(0);
+    parts.lastDay.hidden = false;
+  }
+  parts.sale.value = sale;
   forgiveEdits(parts.form);
   const order = orderOf(parts, asset.id);
   submits(parts.form, parts.error, () => review(parts, asset, kind, order));
@@ -75,12 +85,19 @@ async function review(parts, asset, kind, order) {
     operation[party] = await readRecipient(parts[party]);
     facts.push(addressFact(say(task[party]), operation[party]));
   }
-  if (kind === "issue" || (kind === "reclaim" && parts.amount.value.trim())) {
+  if (kind === "refund") {
+    operation.sale = parts.sale.value.trim().toLowerCase();
+    judge(parts.sale, /^[0-9a-f]{64}$/.test(operation.sale) ? "" : say("refundSaleWrong"));
+    facts.push(textFact(say("refundSale"), shortened(operation.sale)));
+  }
+  const namesLot = kind === "issue" || kind === "revoke";
+  const mayTakeAll = kind === "reclaim" || kind === "refund";
+  if (namesLot || (mayTakeAll && parts.amount.value.trim())) {
     operation.quantity = readQuantity(parts.amount, asset.definition);
-  } else if (kind === "reclaim") {
+  } else if (mayTakeAll) {
     facts.push(textFact(say("amount"), say("allOf", operation.asset)));
   }
-  if (kind === "issue") {
+  if (namesLot) {
     const expiry = readLastDay(parts, asset);
     operation.lastDay = expiry?.lastDay;
     facts.push(textFact(say("expiry"), expiry?.text));
