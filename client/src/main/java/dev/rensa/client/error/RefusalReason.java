@@ -77,7 +77,13 @@ public enum RefusalReason {
     ORDER_TAKEN,
     /** The shop has no sale with this order number. */
     UNKNOWN_ORDER,
-    /** The refund is larger than what is left of the sale. */
+    /** The network's rules do not have this operation yet. */
+    RULES_TOO_OLD,
+    /** The asset has a guardian, and only that account may do this. */
+    NOT_GUARDIAN,
+    /** A refund names a transaction that is no final redemption of its asset. */
+    NOT_A_SALE,
+    /** The refunds of a sale would exceed it. */
     REFUND_ABOVE_SALE,
     /** Any other code, also one that is newer than this library. */
     OTHER;

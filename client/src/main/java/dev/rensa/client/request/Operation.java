@@ -25,7 +25,7 @@ public record Operation(JsonObject json) {
         return move("issue", quantity, recipient);
     }
 
-    /** Creates an amount that can be spent up to a last day. A refund is an issue with the old last day. */
+    /** Creates an amount that can be spent up to a last day.  */
     public static Operation issue(Quantity quantity, String recipient, LocalDate lastDay) {
         return issue(quantity, recipient).with("lastDay", lastDay.toString());
     }
@@ -70,7 +70,43 @@ public record Operation(JsonObject json) {
         return of("reclaim", asset).with("holder", holder).with("recipient", recipient);
     }
 
-    /** Names a new issuer. The sender loses all rights of an issuer. */
+    /**
+     * Undoes a whole redemption. Its payer gets the amount back with its last days, and the shop is no longer owed it.
+     * What has expired meanwhile is valid until the end of today. Only the issuer may, and it needs rules 3.
+     *
+     * @param sale the id of the redemption's transaction
+     */
+    public static Operation refund(String asset, String sale) {
+        return of("refund", asset).with("sale", sale);
+    }
+
+    /** Undoes a part of a redemption. The wallet refuses refunds that together exceed it. */
+    public static Operation refund(Quantity quantity, String sale) {
+        return refund(quantity.asset(), sale).with("quantity", quantity.value().toPlainString());
+    }
+
+    /** Undoes an issue of a controllable asset: destroys an amount of the lot with this last day. It needs rules 3. */
+    public static Operation revoke(Quantity quantity, String holder, LocalDate lastDay) {
+        return revokeForever(quantity, holder).with("lastDay", lastDay.toString());
+    }
+
+    /** The same for an amount that never expires. */
+    public static Operation revokeForever(Quantity quantity, String holder) {
+        return of("revoke", quantity.asset())
+                .with("quantity", quantity.value().toPlainString())
+                .with("holder", holder)
+                .with("lastDay", "never");
+    }
+
+    /**
+     * Names the guardian, who can hand the asset over if the issuer's key is stolen. The issuer names the first one.
+     * Afterwards only the guardian may. It needs rules 3.
+     */
+    public static Operation appoint(String asset, String guardian) {
+        return of("appoint", asset).with("recipient", guardian);
+    }
+
+    /** Names a new issuer. The present one loses all rights. Only the issuer and the guardian may. */
     public static Operation handOver(String asset, String issuer) {
         return of("hand-over", asset).with("recipient", issuer);
     }
@@ -83,6 +119,11 @@ public record Operation(JsonObject json) {
     /** A memo instead of the request's. Everybody in the network can read it. */
     public Operation memo(String memo) {
         return with("memo", memo);
+    }
+
+    /** For a refund: who gets the amount instead of the payer, for example after a lost key. */
+    public Operation recipient(String address) {
+        return with("recipient", address);
     }
 
     private static Operation of(String kind, String asset) {

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.json.JsonObject;
+import java.time.LocalDate;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,16 @@ public final class PayoutEntry {
     /** A memo that everybody in the network can read. */
     public PayoutEntry memo(String memo) {
         return new PayoutEntry(json.with("memo", memo), asset);
+    }
+
+    /** For an issue: a last day instead of the payout's. */
+    public PayoutEntry lastDay(LocalDate lastDay) {
+        return new PayoutEntry(json.with("lastDay", lastDay.toString()), asset);
+    }
+
+    /** For an issue: this amount never expires, whatever the payout's last day is. */
+    public PayoutEntry forever() {
+        return new PayoutEntry(json.with("lastDay", "never"), asset);
     }
 
     /** For coins: a fee instead of the wallet's choice. */

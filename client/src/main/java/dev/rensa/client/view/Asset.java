@@ -63,6 +63,11 @@ public record Asset(JsonObject json) {
         return json.text("issuer");
     }
 
+    /** The address of the account that can replace its issuer. */
+    public Optional<String> guardian() {
+        return json.findText("guardian");
+    }
+
     /** The issuer's wallet, if this wallet service has it. */
     public Optional<String> issuerWalletId() {
         return json.findText("issuerWalletId");

@@ -40,14 +40,24 @@ public record AssetReport(JsonObject json) {
         return Totals.of(json.object("closing"), json.object("definition"));
     }
 
-    /** What was issued in the period. */
+    /** What was issued in the period, less {@link #revoked()}. It can be negative. */
     public Quantity issued() {
         return quantity(json, "issued");
     }
 
-    /** What was redeemed in the period. */
+    /** What was redeemed in the period, less {@link #refunded()}. It can be negative. */
     public Quantity redeemed() {
         return quantity(json, "redeemed");
+    }
+
+    /** What was refunded in the period, also for earlier sales. */
+    public Quantity refunded() {
+        return quantityOrZero(json, "refunded");
+    }
+
+    /** What was revoked in the period, also of earlier issues. */
+    public Quantity revoked() {
+        return quantityOrZero(json, "revoked");
     }
 
     /** What expired in the period. */
@@ -55,16 +65,35 @@ public record AssetReport(JsonObject json) {
         return quantity(json, "expired");
     }
 
-    /** The redemptions by the address of the shop, the largest first. */
+    /** What each shop is owed, by its address: the redemptions less the refunds. The largest comes first. */
     public Map<String, Quantity> shops() {
-        Map<String, Quantity> shops = new LinkedHashMap<>();
-        json.list("shops", shop -> shop).forEach(shop -> shops.put(shop.text("shop"), quantity(shop, "redeemed")));
-        return Collections.unmodifiableMap(shops);
+        return byShop("redeemed");
+    }
+
+    /** The refunds that are subtracted from {@link #shops()}, for the same shops. */
+    public Map<String, Quantity> refundsByShop() {
+        return byShop("refunded");
     }
 
     /** The part of the redemptions that {@link #shops()} lacks. */
     public Quantity unlisted() {
         return quantity(json, "unlisted");
+    }
+
+    /** The part of the refunds that {@link #refundsByShop()} lacks. */
+    public Quantity unlistedRefunds() {
+        return quantityOrZero(json, "unlistedRefunds");
+    }
+
+    private Map<String, Quantity> byShop(String field) {
+        Map<String, Quantity> shops = new LinkedHashMap<>();
+        json.list("shops", shop -> shop).forEach(shop -> shops.put(shop.text("shop"), quantityOrZero(shop, field)));
+        return Collections.unmodifiableMap(shops);
+    }
+
+    /** Wallets before release 0.4 have no fields for refunds. */
+    private Quantity quantityOrZero(JsonObject owner, String field) {
+        return quantity(owner.has(field) ? owner : owner.with(field, 0), field);
     }
 
     private Quantity quantity(JsonObject owner, String field) {

@@ -38,14 +38,24 @@ public record OperationDetails(JsonObject json) {
                 .map(units -> Quantity.ofUnits(json.number("change"), json.integer("decimals"), symbol()));
     }
 
-    /** Who receives the amount, the shop of a redemption, or the new issuer. */
+    /** Who receives the amount, the shop of a redemption, the new issuer, or the guardian. */
     public Optional<String> recipient() {
         return json.findText("recipient");
     }
 
-    /** Whose amount is reclaimed, or who is admitted, frozen or unfrozen. */
+    /** Whose amount is reclaimed or revoked, or who is admitted, frozen or unfrozen. */
     public Optional<String> holder() {
         return json.findText("holder");
+    }
+
+    /** The shop whose redemption a refund undoes. */
+    public Optional<String> shop() {
+        return json.findText("shop");
+    }
+
+    /** The id of the transaction that a refund or a revocation undoes. */
+    public Optional<String> sale() {
+        return json.findText("sale");
     }
 
     /** The last day on which the amount can be spent; empty if it never expires, or comes from several lots. */

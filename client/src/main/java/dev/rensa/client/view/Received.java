@@ -50,7 +50,7 @@ public record Received(JsonObject json) {
     }
 
     /** The operations that concern the account, one for each lot; empty for coins. Check their kind: they include
-     * redemptions at a shop, and what an issuer reclaims from the account. */
+     * redemptions and refunds at a shop, and what an issuer reclaims or revokes. */
     public List<OperationDetails> operations() {
         return json.list("operations", OperationDetails::new);
     }

@@ -5,9 +5,10 @@ import dev.rensa.client.json.JsonObject;
 import java.util.List;
 
 /**
- * What was redeemed at one shop in a period of days.
+ * What one shop is owed for a period of days.
  *
  * @param shop its address
+ * @param redeemed less what was refunded in the period. It can be negative
  * @param isClosed whether the period is over, so that the sum never changes
  * @param isComplete whether the node has all redemptions of the period. One that joined from a snapshot lacks earlier
  *     ones. Pay a shop only by a complete sum

@@ -6,8 +6,8 @@ import dev.rensa.client.json.JsonObject;
 /**
  * The figures of an asset up to some time: issued = redeemed + expired + outstanding.
  *
- * @param issued everything that the issuer has created
- * @param redeemed what holders have spent at shops
+ * @param issued everything that the issuer has created, less what it has revoked
+ * @param redeemed what holders have spent at shops, less what was refunded
  * @param expired what was not spent by its last day
  * @param outstanding what holders can still spend
  */
