@@ -1,6 +1,6 @@
 # Hands commands to the command line, the Java program of the module cli.
 
-CLI_COMMANDS='wallet pay payout redeem faucet balance history statement payment receipt asset issue freeze unfreeze admit reclaim card charge earn refund sales contact key approval validators clock completion'
+CLI_COMMANDS='wallet pay payout move-in redeem faucet balance history statement payment receipt asset issue freeze unfreeze admit reclaim revoke guardian card charge earn refund sales contact key approval validators clock completion'
 # The other commands of ./rensa, for completion.
 CLI_OTHER_COMMANDS='up demo logs kill start down reset genesis validator-key verify backup restore node images native kind publish install test fuzz bench chart release jdk help'
 

@@ -7,9 +7,11 @@ import dev.rensa.cli.command.CardCommands;
 import dev.rensa.cli.command.CheckoutCommands;
 import dev.rensa.cli.command.ClockCommand;
 import dev.rensa.cli.command.ContactCommands;
+import dev.rensa.cli.command.GuardianCommands;
 import dev.rensa.cli.command.HistoryCommand;
 import dev.rensa.cli.command.IssuerCommands;
 import dev.rensa.cli.command.KeyCommands;
+import dev.rensa.cli.command.MoveInCommand;
 import dev.rensa.cli.command.PayCommands;
 import dev.rensa.cli.command.PaymentCommands;
 import dev.rensa.cli.command.PayoutCommand;
@@ -45,6 +47,7 @@ final class CommandCatalog {
             WalletCommands.class,
             PayCommands.class,
             PayoutCommand.class,
+            MoveInCommand.class,
             BalanceCommand.class,
             HistoryCommand.class,
             StatementCommand.class,
@@ -54,6 +57,7 @@ final class CommandCatalog {
             IssuerCommands.class,
             CardCommands.class,
             TillCommands.class,
+            GuardianCommands.class,
             ContactCommands.class,
             KeyCommands.class,
             ApprovalCommands.class,

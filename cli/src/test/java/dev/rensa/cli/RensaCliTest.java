@@ -421,7 +421,7 @@ class RensaCliTest {
         assertThat(run("completion").out()).contains("--idempotency-key", "complete -F");
         Path checkout = Path.of(System.getProperty("rensa.root"));
         for (String file : List.of("rensa", "docs/cli.md", "scripts/cli.sh")) {
-            assertThat(Files.readString(checkout.resolve(file)).split("[^a-z]+"))
+            assertThat(Files.readString(checkout.resolve(file)).split("[^a-z-]+"))
                     .as(file)
                     .containsAll(names);
         }

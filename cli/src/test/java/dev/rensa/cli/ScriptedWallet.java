@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /** A wallet service on loopback that gives prepared answers and records what it is asked to change. */
 final class ScriptedWallet implements AutoCloseable {
@@ -23,6 +24,7 @@ final class ScriptedWallet implements AutoCloseable {
     final List<Sent> sent = new CopyOnWriteArrayList<>();
 
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<String, Consumer<byte[]>> actions = new ConcurrentHashMap<>();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     ScriptedWallet() throws IOException {
@@ -47,12 +49,20 @@ final class ScriptedWallet implements AutoCloseable {
         return this;
     }
 
+    /** Runs an action when a request that is not a GET arrives, with its body. */
+    ScriptedWallet after(String request, Consumer<byte[]> action) {
+        actions.put(request, action);
+        return this;
+    }
+
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             exchange.getResponseHeaders().set("Idempotency-Replayed", String.valueOf(replays));
             String path =
                     exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
-            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            byte[] content = exchange.getRequestBody().readAllBytes();
+            String body = new String(content, StandardCharsets.UTF_8);
+            actions.getOrDefault(path, _ -> {}).accept(content);
             if (!path.startsWith("GET")) {
                 sent.add(new Sent(
                         path,

@@ -1,20 +1,26 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.Sending;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.client.RensaWallet;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.DefaultValidity;
 import dev.rensa.client.request.NewAsset;
 import dev.rensa.client.request.Operation;
 import dev.rensa.client.view.Asset;
+import dev.rensa.client.view.OperationDetails;
+import dev.rensa.client.view.Payment;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,7 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Defines and describes assets. */
-@Command(name = "asset", description = "Create, list and hand over assets, such as points.")
+@Command(name = "asset", description = "Create and manage assets, such as points.")
 public final class AssetCommands {
 
     private AssetCommands() {}
@@ -32,7 +38,7 @@ public final class AssetCommands {
             name = "create",
             description = {
                 "Define an asset, for a fee of one coin.",
-                "Only its validity and its issuer can be changed later."
+                "Only its validity, its issuer and its guardian can be changed later."
             },
             footer = {
                 "asset create POINT --issuer cafe --valid-months 6 --controllable",
@@ -84,6 +90,9 @@ public final class AssetCommands {
                         .row("name", asset.name())
                         .row("id", asset.id())
                         .row("issuer", session.names().nameOf(asset.issuer()))
+                        .row(
+                                "guardian",
+                                asset.guardian().map(session.names()::nameOf).orElse("none"))
                         .row("decimals", asset.decimals())
                         .row("today", asset.today() + " in " + Display.zone(asset.offset()))
                         .row(
@@ -143,14 +152,98 @@ public final class AssetCommands {
         }
         sending.session()
                 .terminal()
-                .confirm("Make " + address + " the issuer of " + asset.symbol()
-                        + "? Only that account can give it back.");
+                .confirm("Make " + address + " the issuer of " + asset.symbol() + "? Only that account"
+                        + (asset.guardian().isPresent() ? " or the guardian" : "") + " can give it back.");
         IssuerCommands.perform(
                 asset,
                 Operation.handOver(asset.symbol(), address),
                 "",
                 sending,
                 "hands " + asset.symbol() + " over to " + to);
+    }
+
+    @Command(
+            name = "appoint",
+            description = {
+                "Name the guardian, who can recover the asset if the issuer's key is stolen.",
+                "The issuer cannot undo this. `guardian create` makes an address whose words no service has."
+            },
+            footer = "asset appoint POINT --guardian ADDRESS")
+    static void appoint(
+            @Parameters(paramLabel = "ASSET", description = "its symbol") String symbol,
+            @Option(names = "--guardian", required = true, paramLabel = "ADDRESS", description = PayCommands.PARTY)
+                    String guardian,
+            @Mixin Sending sending) {
+        WalletSession session = sending.session();
+        Asset asset = session.asset(symbol);
+        String address = session.names().address(guardian);
+        if (asset.guardian().filter(address::equalsIgnoreCase).isPresent()) {
+            session.terminal().result(asset.json());
+            session.terminal().say(guardian + " is the guardian of " + asset.symbol() + " already.");
+            return;
+        }
+        IssuerCommands.perform(
+                asset,
+                Operation.appoint(asset.symbol(), address),
+                "",
+                sending,
+                "appoints " + guardian + " as the guardian of " + asset.symbol());
+    }
+
+    @Command(
+            name = "refund",
+            description = {
+                "Undo a redemption, wholly or in part.",
+                "The payer gets the points back with their last days, and the shop is no longer owed them."
+            },
+            footer = {"asset refund POINT --sale ID", "asset refund POINT --sale ID --amount 30"})
+    static void refund(
+            @Parameters(paramLabel = "ASSET", description = "its symbol") String symbol,
+            @Option(
+                            names = "--sale",
+                            required = true,
+                            paramLabel = "ID",
+                            description = "the id of the redemption's payment, or of its transaction")
+                    String sale,
+            @Option(names = "--amount", paramLabel = "AMOUNT", description = "only this part") @Nullable
+                    BigDecimal amount,
+            @Option(names = "--to", paramLabel = "NAME", description = "who gets them (default: the payer)") @Nullable
+                    String to,
+            @Option(names = "--memo", defaultValue = "", paramLabel = "TEXT", description = PayCommands.MEMO)
+                    String memo,
+            @Mixin Sending sending) {
+        WalletSession session = sending.session();
+        Asset asset = session.asset(symbol);
+        String transaction = transactionOf(sale, session);
+        Operation refund = amount == null
+                ? Operation.refund(asset.symbol(), transaction)
+                : Operation.refund(WalletSession.quantity(amount, asset), transaction);
+        RensaWallet issuer = sending.issuer(asset);
+        Payment payment = sending.send(issuer.perform(
+                        to == null ? refund : refund.recipient(session.names().address(to)))
+                .memo(memo)
+                .account(asset.issuerAccount()));
+        OperationDetails done = payment.operations().getFirst();
+        session.terminal().result(payment.json());
+        sending.tell(
+                payment,
+                NameBook.of(issuer) + " refunds "
+                        + done.quantity().map(Display::amount).orElseThrow() + " to "
+                        + done.recipient().map(session.names()::nameOf).orElseThrow());
+    }
+
+    private static String transactionOf(String sale, WalletSession session) {
+        if (sale.matches("[0-9a-fA-F]{64}")) {
+            return sale.toLowerCase(Locale.ROOT);
+        }
+        Payment payment = session.rensa().payments().get(sale);
+        return payment.transactionId()
+                .filter(_ -> payment.isFinal())
+                .orElseThrow(() -> new CommandFailure(
+                        ExitStatus.REFUSED,
+                        "not-a-sale",
+                        "Payment " + sale + " is " + payment.state().code()
+                                + ". Only a final redemption can be refunded."));
     }
 
     private static String describe(JsonObject validity) {
@@ -213,7 +306,7 @@ public final class AssetCommands {
         @Option(names = "--members-only", description = "only admitted accounts may hold it")
         boolean membersOnly;
 
-        @Option(names = "--controllable", description = "the issuer may freeze and reclaim")
+        @Option(names = "--controllable", description = "the issuer may freeze, reclaim and revoke")
         boolean controllable;
 
         NewAsset asset(String symbol) {

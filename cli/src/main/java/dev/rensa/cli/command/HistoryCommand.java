@@ -31,7 +31,7 @@ public final class HistoryCommand {
     @Command(
             name = "history",
             description = {
-                "List what a wallet has sent and received, newest first.",
+                "List what a wallet has sent and received, and its freezes, newest first.",
                 "Without a wallet, it lists what all wallets have sent."
             },
             footer = {
@@ -59,14 +59,37 @@ public final class HistoryCommand {
         List<Received> received = wallet != null && filters.permitReceived()
                 ? listing.take(wallet.received(where).all())
                 : List.of();
-        List<HistoryLine> lines = listing.take(HistoryLine.merge(sent, received).stream());
+        List<HistoryLine> payments = HistoryLine.merge(
+                sent.stream().map(HistoryLine::of).toList(),
+                received.stream().map(HistoryLine::of).toList());
+        List<HistoryLine> standings =
+                wallet != null && filters.permitStandings() && session.status().hasAssets()
+                        ? standings(wallet, where, period.isGiven(), listing.limit, session)
+                        : List.of();
+        List<HistoryLine> lines = listing.take(HistoryLine.merge(payments, standings).stream());
         boolean withIds = wantsIds || filters.lost;
-        TextTable table =
-                new TextTable(2).row("TIME", "WHAT", "AMOUNT", "", "FROM", "TO", "STATE", "MEMO", withIds ? "ID" : "");
+        String lastDay = lines.stream().anyMatch(line -> line.hasLastDays(session)) ? "LAST DAY" : "";
+        TextTable table = new TextTable(2)
+                .row("TIME", "WHAT", "AMOUNT", "", "FROM", "TO", "STATE", "MEMO", lastDay, withIds ? "ID" : "");
         if (!session.terminal().wantsJson()) {
             lines.forEach(line -> line.addTo(table, zone, withIds, session));
         }
         listing.show("payments", lines.stream().map(HistoryLine::json).toList(), table, session.terminal());
+    }
+
+    /**
+     * A freeze is no received payment, so it is found among the requests that name the wallet's first account. The others
+     * of these requests are lines of the list too, so older ones than the limit would not be shown.
+     */
+    private static List<HistoryLine> standings(
+            RensaWallet wallet, Where where, boolean hasPeriod, int limit, WalletSession session) {
+        Function<Where, List<Payment>> read = what ->
+                session.rensa().payments().sent(what).all().limit(limit + 1L).toList();
+        Where naming = where.counterparty(wallet.address());
+        return (hasPeriod ? byBlockTime(naming, read) : read.apply(naming))
+                .stream()
+                        .flatMap(payment -> HistoryLine.ofStanding(payment, wallet).stream())
+                        .toList();
     }
 
     /** Wallets before release 0.4 refuse the parameter, and select by the time of the request. */
@@ -121,6 +144,10 @@ public final class HistoryCommand {
             where = lost ? where.lost() : where;
             where = party == null ? where : where.counterparty(session.names().address(party));
             return key == null ? where : where.idempotencyKey(key);
+        }
+
+        boolean permitStandings() {
+            return key == null && !lost && party == null && state != PaymentState.ORPHANED;
         }
 
         boolean permitReceived() {

@@ -126,6 +126,40 @@ public final class IssuerCommands {
         sending.tell(payment, NameBook.of(issuer) + " moves " + moved + " from " + from + " to " + to);
     }
 
+    @Command(
+            name = "revoke",
+            description = {
+                "Undo an issue, for example when goods are returned.",
+                "The points are destroyed, and no longer count as issued. The asset must be controllable."
+            },
+            footer = "revoke 300 POINT --from hanako --last-day 2027-03-31")
+    static void revoke(
+            @Parameters(index = "0", paramLabel = "AMOUNT", description = "such as 300") BigDecimal amount,
+            @Parameters(index = "1", paramLabel = "ASSET", description = ASSET) String symbol,
+            @Option(
+                            names = "--from",
+                            required = true,
+                            paramLabel = "NAME",
+                            description = "the holder: " + PayCommands.PARTY)
+                    String from,
+            @Option(
+                            names = "--last-day",
+                            required = true,
+                            paramLabel = "DAY",
+                            description = "of the issued points, or never; history shows it")
+                    String lastDay,
+            @Option(names = "--memo", defaultValue = "", paramLabel = "TEXT", description = PayCommands.MEMO)
+                    String memo,
+            @Mixin Sending sending) {
+        Asset asset = sending.session().asset(symbol);
+        Quantity quantity = WalletSession.quantity(amount, asset);
+        String holder = sending.session().names().address(from);
+        Operation revoke = lastDay.equals("never")
+                ? Operation.revokeForever(quantity, holder)
+                : Operation.revoke(quantity, holder, ArgumentTypes.day(lastDay));
+        perform(asset, revoke, memo, sending, "revokes " + Display.amount(quantity) + " of " + from);
+    }
+
     /** Takes a phrase that follows the issuer's name. */
     static void perform(Asset asset, Operation operation, String memo, Sending sending, String what) {
         RensaWallet issuer = sending.issuer(asset);

@@ -17,6 +17,13 @@ final class LastDayOption {
     @Nullable
     String text;
 
+    /** Refuses a mistyped day before anything is changed. */
+    void check() {
+        if (text != null && !text.equals("never")) {
+            var _ = ArgumentTypes.day(text);
+        }
+    }
+
     Operation issue(Quantity quantity, String recipient) {
         return switch (text) {
             case null -> Operation.issue(quantity, recipient);

@@ -74,9 +74,9 @@ public final class PaymentCommands {
                 .orElse("transfer");
         return switch (kind) {
             case "transfer" -> "Ask its recipient to pay it back.";
-            case "redeem" -> "Only the issuer can give the amount back.";
-            case "issue", "reclaim" ->
-                "If the asset is controllable, " + terminal.command("reclaim") + " moves the amount.";
+            case "redeem" -> "Only the issuer can give the amount back, with " + terminal.command("asset refund") + ".";
+            case "issue" -> "If the asset is controllable, " + terminal.command("revoke") + " undoes it.";
+            case "reclaim" -> "If the asset is controllable, " + terminal.command("reclaim") + " moves the amount.";
             case "freeze" -> terminal.command("unfreeze") + " ends the freeze.";
             default -> "";
         };
@@ -107,6 +107,9 @@ public final class PaymentCommands {
                             + part.to()
                                     .map(to -> " to " + session.names().nameOf(to))
                                     .orElse(""));
+            if (!part.lastDays().isEmpty()) {
+                table.row("last day", part.lastDays());
+            }
             if (!part.memo().isEmpty()) {
                 table.row("memo", part.memo());
             }

@@ -5,16 +5,29 @@ import dev.rensa.cli.terminal.Display;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.OperationDetails;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The coins of a payment, or one of its operations, for a row of a table.
  *
  * @param amount empty if it moves nothing
+ * @param lastDays of the lots that it uses; empty if none of them expires
  */
-record PaymentPart(String kind, String amount, String symbol, Optional<String> from, Optional<String> to, String memo) {
+record PaymentPart(
+        String kind,
+        String amount,
+        String symbol,
+        Optional<String> from,
+        Optional<String> to,
+        String memo,
+        String lastDays) {
+
+    /** A row names the last days of so many lots. The JSON has all. */
+    private static final int MAX_LOTS = 3;
 
     /** Takes a sent, received or proven payment. Clearing expired lots is left out, because it changes no balance. */
     static List<PaymentPart> of(JsonObject payment, WalletSession session) {
@@ -35,10 +48,12 @@ record PaymentPart(String kind, String amount, String symbol, Optional<String> f
                 session.coinSymbol(),
                 sender,
                 payment.findText("recipient"),
-                payment.findText("memo").orElse("")));
+                payment.findText("memo").orElse(""),
+                ""));
     }
 
     static PaymentPart of(OperationDetails operation, Optional<String> sender) {
+        boolean takesFromHolder = Set.of("reclaim", "revoke").contains(operation.kind());
         return new PaymentPart(
                 operation.kind(),
                 operation
@@ -46,8 +61,24 @@ record PaymentPart(String kind, String amount, String symbol, Optional<String> f
                         .map(quantity -> Display.number(quantity.value()))
                         .orElse(""),
                 operation.symbol(),
-                operation.kind().equals("reclaim") ? operation.holder() : sender,
-                operation.recipient().or(operation::holder),
-                operation.memo());
+                takesFromHolder ? operation.holder() : operation.shop().or(() -> sender),
+                takesFromHolder ? operation.recipient() : operation.recipient().or(operation::holder),
+                operation.memo(),
+                lastDays(operation));
+    }
+
+    private static String lastDays(OperationDetails operation) {
+        List<JsonObject> lots = operation.json().list("lots", lot -> lot);
+        if (lots.size() < 2) {
+            return (lots.isEmpty() ? operation.json() : lots.getFirst())
+                    .findText("lastDay")
+                    .orElse("");
+        }
+        String first = lots.stream()
+                .limit(MAX_LOTS)
+                .map(lot -> lot.findText("lastDay").orElse("never") + " ("
+                        + Display.number(new BigDecimal(lot.text("quantity"))) + ")")
+                .collect(Collectors.joining(", "));
+        return lots.size() > MAX_LOTS ? first + " and " + (lots.size() - MAX_LOTS) + " more" : first;
     }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.command.PayoutTable.Line;
 import dev.rensa.cli.session.Explainer;
 import dev.rensa.cli.session.Intent;
 import dev.rensa.cli.session.NameBook;
@@ -8,27 +9,22 @@ import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
-import dev.rensa.cli.terminal.ProgressLine;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.PayoutOrder;
 import dev.rensa.client.RensaWallet;
-import dev.rensa.client.amount.Coins;
 import dev.rensa.client.error.PayoutIncompleteException;
 import dev.rensa.client.error.RensaException;
-import dev.rensa.client.error.UnknownOutcomeException;
-import dev.rensa.client.error.WalletUnavailableException;
-import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
-import dev.rensa.client.request.PayoutEntry;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PayoutSummary;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,14 +35,10 @@ import picocli.CommandLine.Parameters;
 @Command(addMethodSubcommands = false) // It is also the holder of its options.
 public final class PayoutCommand {
 
-    /** The wallet's limit. */
-    private static final int MAX_BYTES = 6 << 20;
-
-    private static final int PREVIEW_LINES = 20;
-
     @Parameters(
             paramLabel = "FILE",
-            description = "CSV or .xlsx with the columns recipient, coins (of an asset: quantity) and optionally memo")
+            description =
+                    "CSV or .xlsx with the columns recipient, coins (of an asset: quantity) and optionally memo and lastDay")
     Path file = Path.of("");
 
     @Option(names = "--from", paramLabel = "WALLET", description = "who pays; not needed with --issue")
@@ -60,7 +52,7 @@ public final class PayoutCommand {
     @Option(names = "--issue", description = "issue the amounts, instead of passing on what the wallet has")
     boolean issue;
 
-    @Option(names = "--charset", paramLabel = "NAME", description = "of a CSV file, such as Shift_JIS (default: UTF-8)")
+    @Option(names = "--charset", paramLabel = "NAME", description = PayoutTable.CHARSET)
     @Nullable
     String charset;
 
@@ -68,21 +60,6 @@ public final class PayoutCommand {
     boolean onlyPreview;
 
     PayoutCommand() {}
-
-    /** A row of the table, with the address that its recipient stands for. */
-    private record Row(long line, String recipient, String address, BigDecimal amount, JsonObject json) {
-
-        String memo() {
-            return json.findText("memo").orElse("");
-        }
-
-        PayoutEntry entry(@Nullable Asset asset) {
-            PayoutEntry entry = asset == null
-                    ? PayoutEntry.of(Coins.of(amount), address)
-                    : PayoutEntry.of(WalletSession.quantity(amount, asset), address);
-            return json.has("fee") ? entry.memo(memo()).fee(Coins.ofMon(json.number("fee"))) : entry.memo(memo());
-        }
-    }
 
     @Command(
             name = "payout",
@@ -104,37 +81,65 @@ public final class PayoutCommand {
         if (issue ? symbol == null : lastDay.text != null) {
             throw CommandFailure.usage("--last-day needs --issue, and --issue needs --asset.");
         }
-        byte[] table = UserFiles.read(file, MAX_BYTES, terminal);
+        byte[] content = UserFiles.read(file, PayoutTable.MAX_BYTES, terminal);
         Asset asset = symbol == null || (!issue && session.isCoin(symbol)) ? null : session.asset(symbol);
         RensaWallet payer = payer(asset, sending);
-        List<Row> rows = resolve(parse(table, payer, asset, session), session);
-        BigDecimal sum = rows.stream().map(Row::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
+        PayoutTable table =
+                PayoutTable.read(file, content, PayoutTable.reading(payer, asset, charset, "remarks"), session);
+        List<Line> rows = payable(table, asset, session);
+        Function<Line, String> address = line -> session.names().address(line.recipient());
+        List<String> remarks = table.remarks(rows, address.andThen(text -> text.toLowerCase(Locale.ROOT)));
+        BigDecimal sum = PayoutTable.sum(rows);
         String what = NameBook.of(payer) + (issue ? " issues " : " pays ") + Display.number(sum) + " "
                 + (asset == null ? session.coinSymbol() : asset.symbol()) + " in " + Display.count(rows.size(), "line");
-        PayoutOrder order = payer.payout(
-                        rows.stream().map(row -> row.entry(asset)).toList())
+        PayoutOrder order = payer.payout(rows.stream()
+                        .map(row -> row.entry(address.apply(row), asset))
+                        .toList())
                 .idempotencyKey(sending.key());
         order = issue && asset != null ? lastDay.issuing(order).account(asset.issuerAccount()) : order;
         session.intends(new Intent.Payout(payer, asset == null ? null : asset.symbol(), issue));
         if (onlyPreview) {
-            terminal.say(preview(rows, rows.size()));
+            List<JsonObject> lines = rows.stream()
+                    .map(row -> row.json().with("address", address.apply(row)))
+                    .toList();
+            terminal.say(PayoutTable.preview(rows, rows.size()));
+            remarks.forEach(terminal::say);
             terminal.say("Nothing was paid. Without --preview, " + what + ".");
             terminal.result(JsonObject.EMPTY
                     .with("quantity", sum.toPlainString())
-                    .with(
-                            "lines",
-                            rows.stream()
-                                    .map(row -> row.json().with("address", row.address()))
-                                    .toList()));
+                    .with("lines", lines)
+                    .with("remarks", remarks));
             return;
         }
-        preview(rows, PREVIEW_LINES).lines().forEach(terminal::note);
+        PayoutTable.preview(rows, PayoutTable.MAX_SHOWN).lines().forEach(terminal::note);
+        remarks.forEach(terminal::note);
         terminal.confirm(what + ". Go on?");
+        terminal.result(pay(order, payer, rows, what, sending).json());
+    }
 
-        PayoutSummary payout = send(order, payer, rows, sending);
-        terminal.result(payout.json());
-        sending.headline(payout.finalLines() == payout.lines(), what, payout.isRepeated() ? payout.createdAt() : null);
-        terminal.say("  payout " + payout.id() + ", idempotency key " + payout.idempotencyKey());
+    private List<Line> payable(PayoutTable table, @Nullable Asset asset, WalletSession session) {
+        table.checkEach(
+                line -> {
+                    if (!line.isZero()) {
+                        requireLivingDay(line, asset);
+                        session.names().address(line.recipient());
+                    }
+                },
+                session.terminal());
+        List<Line> rows = table.lines().stream().filter(line -> !line.isZero()).toList();
+        if (rows.isEmpty()) {
+            throw new CommandFailure(ExitStatus.USAGE, "invalid-lines", "All amounts of " + file + " are 0.");
+        }
+        return rows;
+    }
+
+    private void requireLivingDay(Line line, @Nullable Asset asset) {
+        if (!issue && !line.lastDay().isEmpty()) {
+            throw CommandFailure.usage("A last day needs --issue. A transfer keeps the last days of its points.");
+        }
+        if (asset != null && line.hasExpired(asset.today())) {
+            throw CommandFailure.usage("The last day " + line.lastDay() + " has passed.");
+        }
     }
 
     private RensaWallet payer(@Nullable Asset asset, Sending sending) {
@@ -147,72 +152,15 @@ public final class PayoutCommand {
         return sending.issuer(asset);
     }
 
-    private List<JsonObject> parse(byte[] table, RensaWallet payer, @Nullable Asset asset, WalletSession session) {
-        HttpCall call = HttpCall.of("POST", "wallets", payer.id(), "previews", "payouts")
-                .query("asset", asset == null ? null : asset.symbol())
-                .query("charset", charset)
-                .body(table, "application/octet-stream")
-                .repeatable();
-        try {
-            return table.length == 0
-                    ? List.of()
-                    : session.rensa().connection().json(call).list("lines", line -> line);
-        } catch (UnknownOutcomeException e) {
-            // The call is a POST, but changes nothing.
-            throw new WalletUnavailableException("it did not read the table", "", e);
-        }
+    /** Sends a payout and shows its outcome. Takes a phrase such as {@code cafe pays 3 RNS in 2 lines}. */
+    static PayoutSummary pay(PayoutOrder order, RensaWallet payer, List<Line> rows, String what, Sending sending) {
+        PayoutSummary payout = send(order, payer, rows, sending);
+        sending.headline(payout.finalLines() == payout.lines(), what, payout.isRepeated() ? payout.createdAt() : null);
+        sending.session().terminal().say("  payout " + payout.id() + ", idempotency key " + payout.idempotencyKey());
+        return payout;
     }
 
-    private List<Row> resolve(List<JsonObject> lines, WalletSession session) {
-        List<Row> rows = new ArrayList<>();
-        List<String> wrong = new ArrayList<>();
-        try (ProgressLine progress = session.terminal().progress("Reading " + file)) {
-            for (int index = 0; index < lines.size() && wrong.size() < PREVIEW_LINES; index++) {
-                progress.show("Finding recipient " + (index + 1) + " of " + lines.size());
-                try {
-                    rows.add(row(lines.get(index), session));
-                } catch (CommandFailure e) {
-                    wrong.add("  line " + lines.get(index).number("line") + ": " + e.getMessage());
-                }
-            }
-        }
-        if (!wrong.isEmpty() || rows.isEmpty()) {
-            String message = lines.isEmpty()
-                    ? file + " has no lines below its headings."
-                    : "Nothing was paid. Correct " + file + ":";
-            throw new CommandFailure(ExitStatus.USAGE, "invalid-lines", message).listing(wrong);
-        }
-        return rows;
-    }
-
-    private static Row row(JsonObject line, WalletSession session) {
-        if (line.has("problem")) {
-            throw CommandFailure.usage(Display.sentence(line.text("problem")));
-        }
-        String recipient = line.text("recipient");
-        return new Row(
-                line.number("line"),
-                recipient,
-                session.names().address(recipient),
-                new BigDecimal(line.text("quantity")),
-                line);
-    }
-
-    private static TextTable preview(List<Row> rows, int limit) {
-        boolean hasFees = rows.stream().anyMatch(row -> row.json().has("fee"));
-        TextTable table = new TextTable(0, 2, 3).row("LINE", "TO", "AMOUNT", hasFees ? "FEE" : "", "MEMO");
-        rows.stream()
-                .limit(limit)
-                .forEach(row -> table.row(
-                        row.line(),
-                        row.recipient(),
-                        Display.number(row.amount()),
-                        row.json().has("fee") ? Coins.ofMon(row.json().number("fee")) : "",
-                        row.memo()));
-        return rows.size() > limit ? table.row("…", "--preview shows all") : table;
-    }
-
-    private static PayoutSummary send(PayoutOrder order, RensaWallet payer, List<Row> rows, Sending sending) {
+    private static PayoutSummary send(PayoutOrder order, RensaWallet payer, List<Line> rows, Sending sending) {
         try {
             PayoutSummary payout = sending.guarded(progress -> sending.waits()
                     ? order.sendAndWait(
@@ -231,7 +179,7 @@ public final class PayoutCommand {
         }
     }
 
-    private static List<String> unpaid(PayoutSummary payout, RensaWallet payer, List<Row> rows) {
+    private static List<String> unpaid(PayoutSummary payout, RensaWallet payer, List<Line> rows) {
         TextTable table = new TextTable();
         try {
             List<Payment> lines = payout.unpaidLines() == 0
@@ -241,7 +189,7 @@ public final class PayoutCommand {
                 Payment line = lines.get(index);
                 if (line.state().isUnpaid()) {
                     table.row(
-                            "line " + rows.get(index).line(),
+                            "line " + rows.get(index).number(),
                             rows.get(index).recipient(),
                             line.reason().orElse(line.state().code()));
                 }

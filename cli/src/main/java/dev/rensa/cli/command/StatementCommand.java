@@ -13,6 +13,7 @@ import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.PaymentOrder;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Asset;
@@ -23,6 +24,7 @@ import dev.rensa.client.view.WalletReport;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -150,7 +152,13 @@ public final class StatementCommand {
         AssetReport report = session.rensa().assets().statement(asset.symbol(), days.first(), days.last());
         terminal.say(asset.symbol() + " from " + days + " (" + Display.zone(asset.offset()) + ")");
         terminal.say(figures(report.opening(), report.closing()));
-        if (report.redeemed().value().signum() > 0) {
+        if (isAny(report.revoked())) {
+            terminal.say("Issued is what is left after " + Display.amount(report.revoked()) + " were revoked.");
+        }
+        if (isAny(report.refunded())) {
+            terminal.say("Redeemed is what is left after " + Display.amount(report.refunded()) + " were refunded.");
+        }
+        if (isAny(report.redeemed()) || isAny(report.refunded())) {
             showShops(report, session);
         }
         if (!report.isClosed()) {
@@ -164,29 +172,50 @@ public final class StatementCommand {
     }
 
     private static void showShops(AssetReport report, WalletSession session) {
-        TextTable shops = new TextTable(1);
+        boolean hasRefunds = isAny(report.refunded());
+        TextTable shops =
+                hasRefunds ? new TextTable(1, 2, 3).row("SHOP", "REDEEMED", "REFUNDED", "OWED") : new TextTable(1);
+        Map<String, Quantity> refunds = report.refundsByShop();
         report.shops()
-                .forEach((address, redeemed) ->
-                        shops.row(session.names().nameOf(address), Display.number(redeemed.value())));
-        boolean isCut = report.unlisted().value().signum() > 0;
+                .forEach((address, owed) -> addShop(
+                        shops, session.names().nameOf(address), owed, hasRefunds ? refunds.get(address) : null));
+        boolean isCut = isAny(report.unlisted()) || isAny(report.unlistedRefunds());
         if (isCut) {
-            shops.row("other shops", Display.number(report.unlisted().value()));
+            addShop(shops, "other shops", report.unlisted(), hasRefunds ? report.unlistedRefunds() : null);
         }
-        session.terminal().say("Redeemed at");
+        session.terminal().say(hasRefunds ? "Owed to the shops" : "Redeemed at");
         session.terminal().say(shops);
         if (isCut) {
             session.terminal().say("The list lacks some redemptions. Ask for the sum of one shop with --shop.");
         }
     }
 
+    /** Takes no refunds if the period has none. */
+    private static void addShop(TextTable table, String name, Quantity owed, @Nullable Quantity refunded) {
+        if (refunded == null) {
+            table.row(name, Display.number(owed.value()));
+        } else {
+            table.row(
+                    name,
+                    Display.number(owed.plus(refunded).value()),
+                    Display.number(refunded.value()),
+                    Display.number(owed.value()));
+        }
+    }
+
+    private static boolean isAny(Quantity quantity) {
+        return quantity.value().signum() != 0;
+    }
+
     private static void ofShop(Asset asset, String address, PeriodOptions.Days days, WalletSession session) {
         Terminal terminal = session.terminal();
         ShopSum sum = session.rensa().assets().shop(asset.symbol(), address, days.first(), days.last());
-        terminal.say(
-                "Redeemed at " + session.names().nameOf(address) + " from " + days + " (" + Display.zone(asset.offset())
-                        + "): " + Display.number(sum.redeemed().value()) + " " + asset.symbol());
+        terminal.say("Redeemed at " + session.names().nameOf(address) + ", less refunds, from " + days + " ("
+                + Display.zone(asset.offset()) + "): "
+                + Display.number(sum.redeemed().value()) + " " + asset.symbol());
         if (!sum.isComplete()) {
-            terminal.say("The node lacks earlier redemptions of this period, so the sum may be too low.");
+            terminal.say(
+                    "The node lacks earlier redemptions and refunds of this period, so the sum may be too low or too high.");
         }
         if (!sum.isClosed()) {
             terminal.say(NOT_OVER);

@@ -49,6 +49,10 @@ public final class NameBook {
         return ID.matcher(text).matches();
     }
 
+    public static boolean isAddress(String text) {
+        return ADDRESS.matcher(text).matches();
+    }
+
     /** The one wallet with this reference, label or id. */
     public RensaWallet wallet(String name) {
         List<RensaWallet> found = wallets(name);

@@ -85,6 +85,8 @@ final class RefusalAdvice {
             case "watch-only" -> terminal.command("wallet import") + " adds a wallet with its recovery words.";
             case "account-frozen" -> "The issuer can end that with " + terminal.command("unfreeze") + ".";
             case "not-member" -> "The issuer can change that with " + terminal.command("admit") + ".";
+            case "not-guardian" -> terminal.command("guardian appoint") + " does that with the guardian's words.";
+            case "not-a-sale" -> terminal.command("history --ids") + " shows the ids of payments.";
             case "not-transferable" -> withoutTransfer();
             case "not-controllable" -> "Only an asset that was created with --controllable permits this.";
             case "symbol-taken" -> terminal.command("asset list") + " shows the symbols that are in use.";

@@ -80,7 +80,7 @@ public final class Sending {
                             && !earlier.state().isUnpaid())
                     .filter(earlier -> earlier.operations().stream()
                             .map(OperationDetails::kind)
-                            .anyMatch(Set.of("issue", "reclaim")::contains))
+                            .anyMatch(Set.of("issue", "reclaim", "refund", "revoke")::contains))
                     .findFirst()
                     .ifPresent(earlier -> {
                         throw CommandFailure.usage("A former issuer of " + asset.symbol()

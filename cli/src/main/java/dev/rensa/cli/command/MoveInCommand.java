@@ -1,0 +1,259 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.command.PayoutTable.Line;
+import dev.rensa.cli.session.Explainer;
+import dev.rensa.cli.session.Intent;
+import dev.rensa.cli.session.NameBook;
+import dev.rensa.cli.session.Sending;
+import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.ProgressLine;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.UserFiles;
+import dev.rensa.client.PayoutOrder;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RefusalReason;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.request.NewWallet;
+import dev.rensa.client.request.Operation;
+import dev.rensa.client.request.PayoutEntry;
+import dev.rensa.client.view.Asset;
+import dev.rensa.client.view.PayoutSummary;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Moves customers in from another system. Each step can be repeated: a wallet is found by its reference, only a wallet
+ * that never had a card gets one, and the balances are one payout with a fixed key.
+ */
+@Command(addMethodSubcommands = false) // It is also the holder of its options.
+public final class MoveInCommand {
+
+    /** The most operations of one request. */
+    private static final int ADMITTED_AT_ONCE = 100;
+
+    /** What a spreadsheet makes of a long number. Many customers then have the same one. */
+    private static final Pattern SHORTENED = Pattern.compile("[0-9][.,][0-9]+[eE]\\+[0-9]+");
+
+    @Parameters(
+            paramLabel = "FILE",
+            description = "CSV or .xlsx with the columns customer and balance, and optionally lastDay, name and memo")
+    Path file = Path.of("");
+
+    @Option(names = "--asset", required = true, paramLabel = "ASSET", description = "what the balances are issued in")
+    String symbol = "";
+
+    @Option(
+            names = "--cards",
+            paramLabel = "FILE",
+            description = "give each customer a card, and add the codes to this CSV file")
+    @Nullable
+    Path cardsFile;
+
+    @Option(
+            names = "--public-url",
+            paramLabel = "URL",
+            description = "where customers reach the wallet service, for the cards' links (default: its URL)")
+    @Nullable
+    URI publicUrl;
+
+    @Option(names = "--charset", paramLabel = "NAME", description = PayoutTable.CHARSET)
+    @Nullable
+    String charset;
+
+    @Option(names = "--preview", description = "show all lines, and change nothing")
+    boolean onlyPreview;
+
+    /** The first line of each customer, by the reference. */
+    private final Map<String, Line> customers = new LinkedHashMap<>();
+
+    /** The wallets that exist so far, by their references. */
+    private final Map<String, RensaWallet> wallets = new LinkedHashMap<>();
+
+    MoveInCommand() {}
+
+    @Command(
+            name = "move-in",
+            description = {
+                "Create customers, cards and balances from another system's table.",
+                "It shows the lines and asks first, unless you add --yes. After an interruption, repeat the same command."
+                        + " A further table for the same asset needs its own --idempotency-key."
+            },
+            footer = {
+                "move-in members.csv --asset POINT --preview",
+                "move-in members.csv --asset POINT --cards cards.csv"
+            })
+    static void moveIn(@Mixin MoveInCommand options, @Mixin LastDayOption lastDay, @Mixin Sending sending) {
+        options.run(lastDay, sending);
+    }
+
+    private void run(LastDayOption lastDay, Sending sending) {
+        WalletSession session = sending.session();
+        Terminal terminal = session.terminal();
+        byte[] content = UserFiles.read(file, PayoutTable.MAX_BYTES, terminal);
+        Optional<CardFile> cards = Optional.ofNullable(cardsFile)
+                .map(each -> CardFile.checked(
+                        each, publicUrl == null ? session.rensa().connection().url() : publicUrl));
+        lastDay.check();
+        Asset asset = session.asset(symbol);
+        // A key that depends on the content would issue everything again after one line is corrected.
+        sending.defaultKey("move-in-" + asset.symbol());
+        RensaWallet issuer = sending.issuer(asset);
+        PayoutTable table =
+                PayoutTable.read(file, content, PayoutTable.reading(issuer, asset, charset, "customers"), session);
+        table.checkEach(line -> findCustomer(line, session), terminal);
+        List<Line> balances = table.lines().stream()
+                .filter(line -> !line.isZero() && !line.hasExpired(asset.today()))
+                .toList();
+        String issues = NameBook.of(issuer) + " issues " + Display.number(PayoutTable.sum(balances)) + " "
+                + asset.symbol() + " in " + Display.count(balances.size(), "line");
+        if (!confirm(table, balances, asset, issues, terminal)) {
+            return;
+        }
+
+        int created = createWallets(session);
+        terminal.say("Created " + Display.count(created, "wallet") + " for "
+                + Display.count(customers.size(), "customer") + ".");
+        int given = cards.map(each -> each.giveTo(wallets.values(), session)).orElse(0);
+        JsonObject result = JsonObject.EMPTY
+                .with("customers", customers.size())
+                .with("wallets", created)
+                .with("cards", given);
+        if (asset.isMembersOnly()) {
+            admit(issuer, asset, sending);
+        }
+        if (!balances.isEmpty()) {
+            List<PayoutEntry> entries = balances.stream()
+                    .map(line -> line.entry(addressOf(line), asset))
+                    .toList();
+            PayoutOrder order = lastDay.issuing(issuer.payout(entries)).account(asset.issuerAccount());
+            session.intends(new Intent.Payout(issuer, asset.symbol(), true));
+            result = result.with(
+                    "payout", issue(order, issuer, balances, issues, sending).json());
+        }
+        terminal.result(result);
+    }
+
+    /** Only a reference names a customer. A label may be another customer's. */
+    private void findCustomer(Line line, WalletSession session) {
+        String reference = line.recipient();
+        if (SHORTENED.matcher(reference).matches()) {
+            throw CommandFailure.usage(
+                    "A spreadsheet has shortened the number " + reference + ". Export the column as text.");
+        }
+        if (NameBook.isAddress(reference)) {
+            throw CommandFailure.usage("A customer needs a number or a name. "
+                    + session.terminal().command("payout") + " pays addresses.");
+        }
+        Line first = customers.putIfAbsent(reference, line);
+        if (first == null) {
+            session.rensa().wallets().find(reference).ifPresent(wallet -> wallets.put(reference, wallet));
+        } else if (line.json().has("name") && !nameOf(line).equals(nameOf(first))) {
+            throw CommandFailure.usage(
+                    "Line " + first.number() + " has another name for the customer " + reference + ".");
+        }
+    }
+
+    /** Shows the table, and tells whether to go on. */
+    private boolean confirm(PayoutTable table, List<Line> balances, Asset asset, String issues, Terminal terminal) {
+        List<String> remarks = new ArrayList<>(table.remarks(balances, Line::recipient));
+        List<Line> expired = table.lines().stream()
+                .filter(line -> !line.isZero() && line.hasExpired(asset.today()))
+                .toList();
+        PayoutTable.remark("Skipped lines, whose last day has passed", PayoutTable.numbers(expired))
+                .ifPresent(remarks::add);
+        List<String> known = wallets.entrySet().stream()
+                .map(each -> each.getKey() + " (" + each.getValue().label() + ")")
+                .toList();
+        PayoutTable.remark("Customers that have a wallet already", known).ifPresent(remarks::add);
+        String what = Display.count(customers.size(), "customer") + " will have a wallet"
+                + (cardsFile == null ? " but no card" : " and a card") + ", and " + issues;
+        if (onlyPreview) {
+            terminal.say(PayoutTable.preview(table.lines(), table.lines().size()));
+            remarks.forEach(terminal::say);
+            terminal.say("Nothing was changed. Without --preview, " + what + ".");
+            terminal.result(JsonObject.EMPTY
+                    .with("customers", customers.size())
+                    .with("quantity", PayoutTable.sum(balances).toPlainString())
+                    .with("lines", table.lines().stream().map(Line::json).toList())
+                    .with("remarks", remarks));
+            return false;
+        }
+        PayoutTable.preview(table.lines(), PayoutTable.MAX_SHOWN).lines().forEach(terminal::note);
+        remarks.forEach(terminal::note);
+        terminal.confirm(what + ". Go on?");
+        return true;
+    }
+
+    private int createWallets(WalletSession session) {
+        List<Line> missing = customers.values().stream()
+                .filter(line -> !wallets.containsKey(line.recipient()))
+                .toList();
+        try (ProgressLine progress = session.terminal().progress("Creating wallets")) {
+            for (Line line : missing) {
+                progress.show("Creating wallet " + (wallets.size() + 1) + " of " + customers.size());
+                try {
+                    NewWallet wallet = NewWallet.labelled(nameOf(line)).reference(line.recipient());
+                    wallets.put(line.recipient(), session.rensa().wallets().create(wallet));
+                } catch (RefusalException e) {
+                    throw new Explainer(session)
+                            .explain(e)
+                            .listing(List.of("  It stopped at line " + line.number()
+                                    + ", and has issued nothing. Repeat the command to go on."));
+                }
+            }
+        }
+        return missing.size();
+    }
+
+    /** An admission can be repeated without harm, so it needs no fixed key. */
+    private void admit(RensaWallet issuer, Asset asset, Sending sending) {
+        try (var _ = sending.session().terminal().progress("Admitting the members")) {
+            wallets.values().stream()
+                    .map(wallet -> Operation.admit(asset.symbol(), wallet.address()))
+                    .gather(Gatherers.windowFixed(ADMITTED_AT_ONCE))
+                    .forEach(some ->
+                            issuer.perform(some).account(asset.issuerAccount()).sendAndWait(sending.timeout()));
+        }
+    }
+
+    private static PayoutSummary issue(
+            PayoutOrder order, RensaWallet issuer, List<Line> lines, String what, Sending sending) {
+        try {
+            return PayoutCommand.pay(order.idempotencyKey(sending.key()), issuer, lines, what, sending);
+        } catch (RefusalException e) {
+            if (e.reason() != RefusalReason.IDEMPOTENCY_KEY_REUSED) {
+                throw e;
+            }
+            throw new CommandFailure(
+                    ExitStatus.REFUSED,
+                    e.code(),
+                    "No balance was issued now, because other lines were moved in with the key " + sending.key()
+                            + ". Put only the balances that are still missing into a table, and give it a new --idempotency-key.");
+        }
+    }
+
+    private String addressOf(Line line) {
+        return Objects.requireNonNull(wallets.get(line.recipient())).address();
+    }
+
+    private static String nameOf(Line line) {
+        return line.json().findText("name").orElse(line.recipient());
+    }
+}

@@ -1,0 +1,218 @@
+package dev.rensa.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation.HandOver;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.Transaction;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Moving in, undoing sales, closing a month, and recovering an asset. */
+class IssuerTasksTest {
+
+    private static final String ID = "ab".repeat(32);
+    private static final String NETWORK = "cd".repeat(32);
+    private static final String CAFE =
+            "{'id':'c','label':'cafe','reference':'cafe','address':'rns1pcafe','accounts':[]}";
+    private static final String CUSTOMER =
+            "{'id':'w%1$s','label':'%2$s','reference':'%1$s','address':'rns1p%1$s','accounts':[{'address':'rns1p%1$s'}]}";
+    private static final String DEFINITION = "'definition':{'symbol':'POINT','decimals':0,'utcOffsetMinutes':0}";
+    private static final String POINT =
+            "{'id':'" + ID + "','issuer':'rns1pcafe','issuerWalletId':'c','today':'2026-12-26'," + DEFINITION + "}";
+    private static final String PREVIEW = "POST /wallets/c/previews/payouts";
+    private static final String PAYOUTS = "POST /wallets/c/payouts";
+
+    @TempDir
+    Path folder;
+
+    private ScriptedWallet wallet;
+
+    @BeforeEach
+    void withACafeAndACustomer() throws IOException {
+        String hanako = CUSTOMER.formatted("1", "=Hanako");
+        wallet = new ScriptedWallet()
+                .on("GET /status", "{'network':{'coinSymbol':'RNS'},'rules':3}")
+                .on("GET /contacts", "{'contacts':[]}")
+                .on("GET /names", "{'wallets':[]}")
+                .on("GET /names?addresses=rns1pcafe", "{'wallets':[" + CAFE + "]}")
+                .on("GET /wallets", "{'wallets':[]}")
+                .on("GET /wallets?reference=1", "{'wallets':[" + hanako + "]}")
+                .on("GET /wallets?label=Hanako", "{'wallets':[" + hanako + "]}")
+                .on("GET /wallets/c", CAFE)
+                .on("GET /transfers", "{'transfers':[]}")
+                .on("GET /assets/POINT", POINT)
+                .on(PAYOUTS, "{'id':'o1','walletId':'c','idempotencyKey':'k','lines':1,'states':{'final':1}}");
+    }
+
+    @AfterEach
+    void stop() {
+        wallet.close();
+    }
+
+    @Test
+    void shouldPointOutWhatATableRepeatsIgnoresAndSkipsAndSendEachLastDay() {
+        wallet.on(PREVIEW, """
+                {'ignoredColumns':['Rank'],'lines':[{'line':2,'recipient':'1','quantity':'5','lastDay':'2027-03-31'},
+                {'line':3,'recipient':'nobody','quantity':'0'},{'line':4,'recipient':'1','quantity':'5','lastDay':'never'},
+                {'line':5,'recipient':'Hanako','quantity':'5','lastDay':'2027-03-31'}]}""");
+
+        assertThat(run("payout pom.xml --asset POINT --issue --yes"))
+                .contains("is paid: 2 = 5.", "Ignored columns: Rank.", "amount is 0: 3.");
+        assertThat(wallet.sent.getLast().body().list("lines", line -> line.text("lastDay")))
+                .containsExactly("2027-03-31", "never", "2027-03-31");
+        wallet.on("GET /wallets?reference=cafe", "{'wallets':[" + CAFE + "]}");
+        assertThat(run("payout pom.xml --asset POINT --from cafe --yes")).contains("line 2: A last day needs --issue");
+    }
+
+    @Test
+    void shouldFinishAnInterruptedMoveWithoutASecondCardOrBalance() throws IOException {
+        Path cards = folder.resolve("cards.csv");
+        String command = "move-in pom.xml --asset POINT --yes --public-url https://cafe.example --cards " + cards;
+        String card = "{'id':'k','code':'%s','link':'card#s'}";
+        wallet.on(PREVIEW, """
+                        {'lines':[{'line':2,'recipient':'1','quantity':'5'},{'line':3,'recipient':'2','name':'Taro','quantity':'0'},
+                        {'line':4,'recipient':'1','quantity':'9','lastDay':'2026-12-25'}]}""")
+                .on("POST /wallets", CUSTOMER.formatted("2", "Taro"))
+                .on("GET /wallets/w1/cards", "{'cards':[]}")
+                .on("GET /wallets/w2/cards", "{'cards':[]}")
+                .on("POST /wallets/w1/cards", card.formatted("ONE"))
+                .on("POST /wallets/w2/cards", 500, "{'code':'storage-failure'}")
+                .on("POST /wallets/w2/cards/lost", card.formatted("TWO"));
+        assertThat(run(command)).contains("last day has passed: 4.", "wallet already: 1 (=Hanako).", "answer was lost");
+        wallet.on("GET /wallets?reference=2", "{'wallets':[" + CUSTOMER.formatted("2", "Taro") + "]}")
+                .on("GET /wallets/w1/cards", "{'cards':[{'id':'k'}]}")
+                .on("GET /wallets/w2/cards", "{'cards':[{'id':'k'}]}");
+        Files.writeString(cards, "\"TW", StandardOpenOption.APPEND);
+        wallet.sent.clear();
+
+        assertThat(run(command)).contains("Created 0 wallets", "Final: cafe issues 5 POINT in 1 line");
+
+        assertThat(wallet.sent)
+                .extracting(ScriptedWallet.Sent::target)
+                .containsExactly(PREVIEW, "POST /wallets/w2/cards/lost", PAYOUTS);
+        assertThat(wallet.sent.getLast().idempotencyKey()).isEqualTo("move-in-POINT");
+        assertThat(Files.readString(cards).replace("\"", "").lines().skip(1))
+                .containsExactly(
+                        "1,'=Hanako,ONE,https://cafe.example/card#s", "2,Taro,TWO,https://cafe.example/card#s");
+        wallet.on(PAYOUTS, 422, "{'code':'idempotency-key-reused'}");
+        assertThat(run(command)).contains("Added 0 cards", "No balance was issued now");
+    }
+
+    @Test
+    void shouldCreateNobodyIfCustomersMayHaveBeenMixedUp() {
+        wallet.on(PREVIEW, """
+                {'lines':[{'line':2,'recipient':'7','name':'Aiko','quantity':'5'},{'line':3,'recipient':'7','name':'Ren','quantity':'5'},
+                {'line':4,'recipient':'1.23457E+12','quantity':'5'}]}""");
+
+        assertThat(run("move-in pom.xml --asset POINT --yes"))
+                .contains("line 3: Line 2 has another name", "line 4: A spreadsheet has shortened");
+        assertThat(run("move-in pom.xml --asset POINT --yes --cards pom.xml")).contains("is no table of cards");
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsOnly(PREVIEW);
+    }
+
+    @Test
+    void shouldRefundTheTransactionOfAPaymentAndRevokeANamedLot() {
+        wallet.on("GET /transfers/p0", "{'id':'p0','state':'final','transactionId':'" + ID + "'}")
+                .on(
+                        "POST /wallets/c/operations",
+                        "{'id':'p1','state':'final','fee':0,'operations':[{'symbol':'POINT','quantity':'120','recipient':'rns1pcafe'}]}");
+
+        assertThat(run("asset refund POINT --sale p0")).startsWith("Final: cafe refunds 120 POINT to cafe.");
+        run("revoke 5 POINT --from 1 --last-day 2027-03-31");
+
+        assertThat(wallet.sent)
+                .map(sent -> sent.body()
+                        .list("operations", JsonObject::toJson)
+                        .getFirst()
+                        .replace("\"", ""))
+                .containsExactly(
+                        "{kind:refund,asset:POINT,sale:" + ID + "}",
+                        "{kind:revoke,asset:POINT,quantity:5,holder:rns1p1,lastDay:2027-03-31}");
+    }
+
+    @Test
+    void shouldShowWhatAShopIsOwedAlsoIfThatIsNegative() {
+        wallet.on("GET /assets/POINT/statement", """
+                {%s,'opening':{'issued':400,'redeemed':150,'expired':0,'outstanding':250},
+                'closing':{'issued':400,'redeemed':20,'expired':0,'outstanding':380},'redeemed':-130,'refunded':150,'unlisted':0,
+                'shops':[{'shop':'rns1pcafe','redeemed':-130,'refunded':150}]}""".formatted(DEFINITION));
+
+        assertThat(run("statement POINT").replaceAll(" +", " "))
+                .contains("redeemed +130", "150 POINT were refunded", "cafe 20 150 -130");
+    }
+
+    @Test
+    void shouldShowTheFreezesOfAHolderAndTheLastDaysOfAPayment() {
+        String transfers =
+                "{'transfers':[{'id':'p','walletId':'%s','state':'final','createdAtMillis':%d,'operations':[%s]}]}";
+        wallet.on("GET /wallets/w1/received", "{'received':[]}")
+                .on("GET /wallets/w1/transfers", transfers.formatted("w1", 1, """
+                        {'kind':'redeem','symbol':'POINT','quantity':'7','lots':[{'lastDay':'2027-03-31','quantity':'5'},{'quantity':'2'}]}"""))
+                .on("GET /transfers?asset=all&counterparty=rns1p1", transfers.formatted("c", 2, """
+                        {'kind':'freeze','symbol':'POINT','holder':'rns1p1'},{'kind':'unfreeze','symbol':'POINT','holder':'rns1p2'}"""));
+
+        assertThat(run("history 1"))
+                .containsSubsequence("LAST DAY", " freeze", "redeem", "2027-03-31 (5), never (2)")
+                .doesNotContain("unfreeze");
+    }
+
+    @Test
+    void shouldSignAHandOverWithTheGuardiansWordsAndShowThemToNobody() throws IOException {
+        Path words = folder.resolve("words");
+        String said = run("guardian create --save-words " + words);
+        String guardian = said.lines().findFirst().orElseThrow();
+        Address heir = new Address("rns", PublicKey.fromHex("11".repeat(32)));
+        String command =
+                "guardian hand-over point --yes --to " + heir + " --words " + words + " --node-url " + wallet.url();
+        String guarded = POINT.replace("'today'", "'guardian':'" + guardian + "','today'");
+        List<Transaction> submitted = new CopyOnWriteArrayList<>();
+        wallet.on(
+                        "GET /status",
+                        "{'nodeKey':'n','role':'validator','addressPrefix':'rns','networkHash':'" + NETWORK
+                                + "','ledger':{'timeMillis':1}}")
+                .on("GET /accounts/" + guardian, "{'balance':0,'pendingNextNonce':3}")
+                .on("GET /fees", "{'minimumFee':0}")
+                .on("POST /transactions", "{}")
+                .after("POST /transactions", body -> {
+                    submitted.add(Transaction.decode(body));
+                    wallet.on("GET /assets/POINT", guarded.replace("rns1pcafe", heir.toString()));
+                });
+        assertThat(run(command)).contains("has no guardian");
+        wallet.on("GET /assets/POINT", guarded);
+
+        assertThat(run(command)).startsWith("Final: " + heir + " is the issuer of POINT.");
+        assertThat(run(command)).contains("already");
+
+        assertThat(said).doesNotContain(Files.readString(words).strip());
+        assertThat(submitted).singleElement().isInstanceOfSatisfying(AssetTransaction.class, signed -> {
+            assertThat(signed.isSignedFor(BlockHash.fromHex(NETWORK))).isTrue();
+            assertThat(new Address("rns", signed.sender()) + " " + signed.nonce())
+                    .isEqualTo(guardian + " 3");
+            assertThat(signed.operations()).containsExactly(new HandOver(AssetId.fromHex(ID), heir.key(), ""));
+        });
+    }
+
+    /** Its output, and then its notes and errors. */
+    private String run(String line) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        CliRun run = CliRun.of(line, Map.of("RENSA_WALLET_URL", wallet.url()), "", out);
+        return out.toString(StandardCharsets.UTF_8) + run.err();
+    }
+}
