@@ -5,6 +5,7 @@ import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
 import static dev.rensa.wallet.fixture.AssetSteps.move;
 import static io.restassured.RestAssured.when;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 
 import com.microsoft.playwright.Locator;
@@ -139,6 +140,27 @@ class AssetPageTest extends PageTestBase {
         button(page, "Show").click();
         assertThat(page.locator("[data-part=closing]")).hasText("380 " + points);
         Chromium.requireAccessible(page);
+
+        undoesAPartOfTheSale(page, guest, points, lastDay);
+    }
+
+    private void undoesAPartOfTheSale(Page page, String guest, String points, LocalDate lastDay) {
+        page.navigate("/#/transfers/"
+                + when().get("/wallets/" + guest + "/transfers?asset=all").path("transfers[0].id"));
+        link(page, "Refund a redemption").click();
+        page.getByLabel("Amount").fill("20");
+        Chromium.requireAccessible(page);
+        button(page, "Review").click();
+        confirm(page, "Confirm");
+        assertThat(page.locator("[data-part=operations]")).containsText("refunded to Regular");
+        when().get("/wallets/" + guest + "/assets?asset=" + points)
+                .then()
+                .body("assets[0].lots.amount", contains(140, 260))
+                .body("assets[0].lots[0].lastDay", equalTo(lastDay.toString()));
+
+        look(page, "/assets/" + points + "/statement", "Statement", "closing-en-phone");
+        assertThat(page.locator("[data-part=shops]"))
+                .containsText("Corner café after refunds of 20 %s100 %1$s".formatted(points));
     }
 
     @Test
