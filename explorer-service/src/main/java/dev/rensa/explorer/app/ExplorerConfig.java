@@ -93,6 +93,9 @@ public interface ExplorerConfig {
     @Range(max = 1_000_000)
     int passports();
 
+    /** How long the index keeps blocks and their transactions, at least a day. By default it keeps all. */
+    Optional<@DurationMin(days = 1) Duration> window();
+
     /** Retention time of events, blocks of all branches and passports, 1 minute to 60 days. */
     @WithDefault("24h")
     @DurationMin(minutes = 1)

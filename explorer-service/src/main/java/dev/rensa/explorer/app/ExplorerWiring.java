@@ -25,6 +25,7 @@ import dev.rensa.explorer.observe.RestObservedNode;
 import dev.rensa.explorer.passport.PassportCache;
 import dev.rensa.explorer.quorum.ValidatorReports;
 import dev.rensa.explorer.store.ExplorerDatabase;
+import dev.rensa.explorer.store.IndexWindow;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.tree.Reorganisation;
@@ -212,6 +213,12 @@ class ExplorerWiring {
             LOG.error("Could not read the stored history of blocks", e);
             return List.of();
         }
+    }
+
+    @Produces
+    @Singleton
+    IndexWindow window(ExplorerConfig config) {
+        return new IndexWindow(config.window().orElse(null));
     }
 
     @Produces

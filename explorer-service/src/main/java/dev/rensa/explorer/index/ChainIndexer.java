@@ -160,6 +160,9 @@ public final class ChainIndexer {
         List<Block> page = keep < head.height() ? run.page(client, keep + 1) : List.of();
         if (page.isEmpty() || !page.getFirst().header().parent().equals(cursor.hash())) {
             keep = commonHeight(cursor, head.height(), client);
+            if (keep < store.oldestHeight()) {
+                return startAgain(report);
+            }
             page = keep < head.height() ? run.page(client, keep + 1) : List.of();
         }
         if (page.isEmpty() && keep < head.height()) {
@@ -190,6 +193,16 @@ public final class ChainIndexer {
         return !done;
     }
 
+    /** The blocks that would have to be taken back are deleted. A node that ends below them may only be catching up. */
+    private boolean startAgain(Report report) {
+        if (report.head().height() < store.oldestHeight()) {
+            throw new NodeUnavailableException(
+                    "node " + report.status().name() + " ends below the oldest block of the index");
+        }
+        rebuild();
+        return mayRebuild(report);
+    }
+
     /** A fork is also at or below the cursor, so a node whose blocks start above the cursor cannot help. */
     private static void requireNextBlock(Report report, IndexCursor cursor) throws BelowBaseException {
         if (cursor.height() < report.baseHeight()) {
@@ -198,7 +211,7 @@ public final class ChainIndexer {
     }
 
     private static String lackOf(Report report) {
-        return "node " + report.status().name() + " joined from a snapshot and does not have the blocks up to height "
+        return "node " + report.status().name() + " does not have the blocks up to height "
                 + report.baseHeight()
                 + "; add a node that has every block (rensa.sync.mode=full) to rensa.explorer.nodes";
     }
@@ -312,8 +325,10 @@ public final class ChainIndexer {
     }
 
     private boolean isShared(long height, ObservedNode client) {
-        // Block 0 identifies the network, so it is always shared.
-        return height == 0 || client.hashAt(height).equals(store.hashAt(height));
+        // Block 0 identifies the network, so it is always shared. Deleted blocks cannot be compared.
+        return height == 0
+                || height < store.oldestHeight()
+                || client.hashAt(height).equals(store.hashAt(height));
     }
 
     private List<ConnectedBlock> connect(List<Block> page, long keep, IndexCursor cursor) {

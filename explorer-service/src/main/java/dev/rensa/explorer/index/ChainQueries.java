@@ -18,6 +18,9 @@ public interface ChainQueries {
 
     Optional<IndexCursor> cursor();
 
+    /** The height of the first block that the index keeps: 0, unless it has a window. */
+    long oldestHeight();
+
     Optional<IndexedBlock> block(BlockHash hash);
 
     Optional<IndexedBlock> blockAt(long height);
@@ -67,6 +70,6 @@ public interface ChainQueries {
     /** Some transactions with a memo that begins with a text, newest first. */
     List<IndexedTransaction> withMemoPrefix(String prefix, int limit);
 
-    /** The height of the last block that is dated before a time; −1 if block 0 is not. */
+    /** The height of the last block that is dated before a time; the height below the oldest block if that is not. */
     long heightBefore(long timeMillis);
 }

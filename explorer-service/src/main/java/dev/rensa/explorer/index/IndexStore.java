@@ -16,6 +16,9 @@ public interface IndexStore {
     /** Empty before the first network. */
     Optional<IndexCursor> cursor();
 
+    /** See {@link ChainQueries#oldestHeight}. */
+    long oldestHeight();
+
     /** Hash of the indexed block at a height; empty above the cursor. */
     Optional<BlockHash> hashAt(long height);
 

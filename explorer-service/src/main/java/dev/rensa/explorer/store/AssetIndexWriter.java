@@ -155,6 +155,19 @@ final class AssetIndexWriter {
     }
 
     private void remove(long height) throws SQLException {
+        for (var asset : deleteRows(height).changes().entrySet()) {
+            lots.remove(asset.getKey(), height, asset.getValue());
+        }
+    }
+
+    /** Deletes what only an old block needs. Its transactions must still be stored. */
+    void forget(long height) throws SQLException {
+        for (var asset : deleteRows(height).changes().entrySet()) {
+            lots.forgetBefore(asset.getKey(), height, asset.getValue().keySet());
+        }
+    }
+
+    private BlockRows deleteRows(long height) throws SQLException {
         BlockRows rows = rowsOf(
                 height,
                 sql.query(
@@ -162,10 +175,8 @@ final class AssetIndexWriter {
                         row -> Transaction.decode(row.getBytes(1)),
                         Place.of(height, 0),
                         Place.of(height + 1, 0)));
-        for (Map.Entry<String, Map<LotKey, Long>> asset : rows.changes().entrySet()) {
-            lots.remove(asset.getKey(), height, asset.getValue());
-        }
         write(rows, (table, columns) -> "DELETE FROM " + table + " WHERE " + columns.replace(",", " = ? AND") + " = ?");
+        return rows;
     }
 
     private BlockRows rowsOf(long height, List<Transaction> transactions) throws SQLException {

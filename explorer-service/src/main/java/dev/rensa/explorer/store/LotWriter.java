@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Keeps lots and holdings within one write of the index. */
 final class LotWriter {
@@ -73,6 +74,29 @@ final class LotWriter {
                 changes.keySet(),
                 lot -> Sql.values(key(symbol, lot), key(symbol, lot)));
         addToHoldings(symbol, changes, -1);
+    }
+
+    /** Deletes the amounts that these lots had before a height. */
+    void forgetBefore(String symbol, long height, Set<LotKey> lots) throws SQLException {
+        sql.batch(
+                "DELETE FROM lot_history WHERE holder = ? AND symbol = ? AND last_day = ? AND height < ?",
+                lots,
+                lot -> Sql.values(key(symbol, lot), height));
+    }
+
+    /** Deletes the lots that had expired at a time. */
+    void forgetExpired(long timeMillis) throws SQLException {
+        String expired = "FROM lot WHERE symbol = ? AND last_day < ?";
+        for (AssetDay asset : assets("WHERE today_end_millis > ?", timeMillis)) {
+            List<Object> before = List.of(
+                    asset.definition().symbol(),
+                    asset.definition().dayAt(timeMillis).number());
+            sql.updateWithFreshPlan(
+                    "DELETE FROM lot_history WHERE (holder, symbol, last_day) IN (SELECT holder, symbol, last_day "
+                            + expired + ")",
+                    before);
+            sql.updateWithFreshPlan("DELETE " + expired, before);
+        }
     }
 
     private void addToHoldings(String symbol, Map<LotKey, Long> changes, int sign) throws SQLException {

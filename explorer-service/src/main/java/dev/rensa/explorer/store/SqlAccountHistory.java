@@ -60,7 +60,7 @@ public final class SqlAccountHistory implements AccountHistory {
                     found.getFirst(),
                     height.getFirst(),
                     entries.stream().limit(limit).toList(),
-                    entries.size() <= limit));
+                    entries.size() <= limit && sql.number(SqlChainQueries.OLDEST) == 0));
         });
     }
 

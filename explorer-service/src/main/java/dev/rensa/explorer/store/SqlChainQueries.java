@@ -32,6 +32,8 @@ public final class SqlChainQueries implements ChainQueries {
     static final String TRANSACTIONS = "SELECT " + Rows.TRANSACTION_COLUMNS
             + " FROM transfer t JOIN block b ON b.height = t.place >> " + Place.POSITION_BITS + " ";
 
+    static final String OLDEST = "SELECT MIN(height) FROM block";
+
     private static final String MINERS = """
         SELECT miner, COUNT(*) AS blocks, SUM((subsidy + fees) >> 32) AS rewards_high,
             SUM((subsidy + fees) & 4294967295) AS rewards_low, MAX(height) AS last_height
@@ -86,6 +88,11 @@ public final class SqlChainQueries implements ChainQueries {
         Optional<StoredGenesis> read = known(network).or(() -> database.snapshot(StoredGenesis::read));
         read.ifPresent(genesis -> readGenesis = genesis);
         return read;
+    }
+
+    @Override
+    public long oldestHeight() {
+        return database.number(OLDEST);
     }
 
     @Override
@@ -234,15 +241,13 @@ public final class SqlChainQueries implements ChainQueries {
     public long heightBefore(long timeMillis) {
         return database.snapshot(sql -> {
             // The steps do not depend on the tip, so an answer stays the same where times of blocks can go back.
+            long blocks = sql.number("SELECT height + 1 FROM index_cursor");
+            long oldest = sql.number(OLDEST);
+            String isBefore = "SELECT COUNT(*) FROM block WHERE height = ? AND timestamp_millis < ?";
             long count = 0;
-            for (long step = Long.highestOneBit(sql.number("SELECT height + 1 FROM index_cursor"));
-                    step > 0;
-                    step /= 2) {
-                count += step
-                        * sql.number(
-                                "SELECT COUNT(*) FROM block WHERE height = ? AND timestamp_millis < ?",
-                                count + step - 1,
-                                timeMillis);
+            for (long step = Long.highestOneBit(blocks); step > 0; step /= 2) {
+                long height = count + step - 1;
+                count += height < oldest ? step : step * sql.number(isBefore, height, timeMillis);
             }
             return count - 1;
         });

@@ -37,12 +37,14 @@ public final class SqlIndexStore implements IndexStore {
     private final Database database;
     private final ChainQueries queries;
     private final WriterLease lease;
+    private final IndexWindow window;
 
     /** A store that writes while it holds the lease. */
-    public SqlIndexStore(Database database, ChainQueries queries, WriterLease lease) {
+    public SqlIndexStore(Database database, ChainQueries queries, WriterLease lease, IndexWindow window) {
         this.database = database;
         this.queries = queries;
         this.lease = lease;
+        this.window = window;
     }
 
     @Override
@@ -53,6 +55,11 @@ public final class SqlIndexStore implements IndexStore {
     @Override
     public Optional<IndexCursor> cursor() {
         return queries.cursor();
+    }
+
+    @Override
+    public long oldestHeight() {
+        return queries.oldestHeight();
     }
 
     @Override
@@ -116,6 +123,12 @@ public final class SqlIndexStore implements IndexStore {
             AccountChanges changes = new AccountChanges();
             blocks.forEach(block -> sum(block, changes));
             changes.add(sql);
+            window.prune(
+                    sql,
+                    blocks.getLast().block().header().timestampMillis(),
+                    blocks.stream()
+                            .mapToInt(it -> 1 + it.block().transactions().size())
+                            .sum());
             return true;
         });
     }

@@ -3,6 +3,7 @@ package dev.rensa.explorer.tree;
 import dev.rensa.explorer.observe.Head;
 import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.explorer.observe.ObservedNode;
+import dev.rensa.service.node.BelowBaseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -83,6 +84,11 @@ final class DeepForks {
     }
 
     private static boolean isShared(long height, ObservedNode one, ObservedNode other) {
-        return one.hashAt(height).equals(other.hashAt(height));
+        try {
+            return one.hashAt(height).equals(other.hashAt(height));
+        } catch (BelowBaseException e) {
+            // A fork below a deleted header is shown at the oldest one that both nodes have.
+            return true;
+        }
     }
 }

@@ -101,7 +101,10 @@ class PageRenderer {
                 wallet.url().map(URI::toString).orElse(null),
                 clock.hasAssets(),
                 reader.aheadMillis(),
-                clock.nowMillis());
+                clock.nowMillis(),
+                genesis.flatMap(_ -> chain.windowStart())
+                        .map(it -> it.header().timestampMillis())
+                        .orElse(null));
         return preferences.respond(
                 status,
                 page.setLocale(preferences.locale()).data("shell", shell).render());

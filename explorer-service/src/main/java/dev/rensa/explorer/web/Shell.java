@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param assets whether the network's rules have assets
  * @param aheadMillis how far a lab has moved the ledger's clock
  * @param ledgerMillis the time of the ledger
+ * @param windowStartMillis the time of the oldest block; absent if the index has deleted none
  */
 public record Shell(
         String lang,
@@ -38,7 +39,8 @@ public record Shell(
         @Nullable String wallet,
         boolean assets,
         long aheadMillis,
-        long ledgerMillis) {
+        long ledgerMillis,
+        @Nullable Long windowStartMillis) {
 
     /** The public name of an address; null if it has none. */
     public @Nullable String nameOf(String account) {

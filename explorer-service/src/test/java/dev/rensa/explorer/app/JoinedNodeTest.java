@@ -47,7 +47,7 @@ class JoinedNodeTest {
                 .body("state", equalTo("waiting"))
                 .body("height", equalTo(0))
                 .body("detail", allOf(containsString("node-1"), containsString("snapshot")));
-        assertThat(get("/").asString()).contains("The index stays at 0 of 30", "node node-1 joined from a snapshot");
+        assertThat(get("/").asString()).contains("The index stays at 0 of 30", "node node-1 does not have the blocks");
         get("/api/tx/" + UNKNOWN).then().statusCode(404).body("detail", containsString("block 0 of 30"));
 
         given().baseUri(config.nodes().orElseThrow().getLast().toString())

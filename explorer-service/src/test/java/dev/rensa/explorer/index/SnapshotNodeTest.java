@@ -78,7 +78,7 @@ class SnapshotNodeTest {
         assertThat(progress.state()).isEqualTo(State.WAITING);
         assertThat(progress.height()).isZero();
         assertThat(progress.targetHeight()).isEqualTo(300);
-        assertThat(progress.detail()).contains("block 1 ", "node-1", "snapshot", "height 200", "rensa.explorer.nodes");
+        assertThat(progress.detail()).contains("block 1 ", "node-1", "height 200", "rensa.explorer.nodes");
         assertThat(indexer.obstacle()).contains(progress.detail());
     }
 

@@ -3,6 +3,7 @@ package dev.rensa.explorer.index;
 import dev.rensa.explorer.fixture.ExplorerPostgres;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.store.ExplorerDatabase;
+import dev.rensa.explorer.store.IndexWindow;
 import dev.rensa.explorer.store.SqlAccountHistory;
 import dev.rensa.explorer.store.SqlAssetLookups;
 import dev.rensa.explorer.store.SqlChainQueries;
@@ -33,6 +34,7 @@ public final class TestDatabase {
 
     private final DataSource real;
     private final DataSource dataSource;
+    private IndexWindow window = IndexWindow.ALL;
     private boolean commitsFail;
     private boolean answersGetLost;
     private boolean away;
@@ -102,7 +104,13 @@ public final class TestDatabase {
 
     IndexStore store(Duration lease, LongSupplier nanoClock) {
         Database database = new ExplorerDatabase(dataSource);
-        return new SqlIndexStore(database, new SqlChainQueries(database), new WriterLease(database, lease, nanoClock));
+        return new SqlIndexStore(
+                database, new SqlChainQueries(database), new WriterLease(database, lease, nanoClock), window);
+    }
+
+    /** Applies to the stores that are made afterwards. */
+    public void keepBlocks(Duration length) {
+        window = new IndexWindow(length);
     }
 
     public HistoryStore history() {

@@ -44,6 +44,8 @@ public enum ExplorerProblem implements ProblemCode {
     NO_TEST_COINS(409),
     STORY_UNDER_WAY(409),
 
+    HISTORY_DELETED(410),
+
     INDEX_UNAVAILABLE(503),
     NO_CHAIN_YET(503),
     NO_NODE_ANSWERS(503),

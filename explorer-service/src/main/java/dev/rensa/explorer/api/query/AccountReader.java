@@ -85,14 +85,15 @@ public class AccountReader {
                 : assets.unlessCoin(choice.asset())
                         .map(it -> EntryFilter.ofAsset(it.definition().symbol()))
                         .orElse(EntryFilter.COINS);
+        long before = period.hasStart() ? queries.heightBefore(period.fromMillis()) : -1;
+        long last = period.hasEnd() ? queries.heightBefore(period.untilMillis()) : EntryFilter.HIGHEST;
+        chain.requireKept(period.hasStart() ? before : last);
         return filter.with(
                         choice.memo(),
                         other == null
                                 ? null
                                 : Inputs.account(other, chain.cursor().genesis().addressPrefix()))
-                .between(
-                        period.hasStart() ? queries.heightBefore(period.fromMillis()) + 1 : 0,
-                        period.hasEnd() ? queries.heightBefore(period.untilMillis()) : EntryFilter.HIGHEST);
+                .between(before + 1, last);
     }
 
     /** The symbols of the assets in an account's newest operations. */

@@ -100,7 +100,12 @@ public class AccountStatements {
         Book book = book(address, choice.asset());
         BookPeriod period = choice.period();
         Moment tip = after(chain.tipHeight());
-        Moment start = before(period.fromMillis(), tip);
+        Long fromMillis = period.hasStart()
+                ? Long.valueOf(period.fromMillis())
+                : chain.windowStart()
+                        .map(it -> it.header().timestampMillis() + 1)
+                        .orElse(null);
+        Moment start = before(fromMillis == null ? period.fromMillis() : fromMillis, tip);
         Moment end = before(period.untilMillis(), tip);
         Moment first = after == null ? start : resumed(after, start, end);
         EntryFilter filter =
@@ -114,7 +119,7 @@ public class AccountStatements {
                 book.id(),
                 book.symbol(),
                 book.decimals(),
-                period.hasStart() ? period.fromMillis() : null,
+                fromMillis,
                 period.hasEnd() ? period.untilMillis() : null,
                 period.zone().equals(ZoneOffset.UTC) ? "UTC" : period.zone().getId(),
                 period.untilMillis() <= tip.timeMillis(),
@@ -154,12 +159,14 @@ public class AccountStatements {
     }
 
     private long balance(Book book, Moment moment) {
-        if (moment.height() < 0) {
-            return 0;
-        }
-        return book.asset()
-                .map(it -> lots.balance(book.key(), it, moment.height(), moment.timeMillis()))
-                .orElseGet(() -> history.balance(book.key(), moment.height()));
+        long balance = moment.height() < 0
+                ? 0
+                : book.asset()
+                        .map(it -> lots.balance(book.key(), it, moment.height(), moment.timeMillis()))
+                        .orElseGet(() -> history.balance(book.key(), moment.height()));
+        // This comes last, because the window may have moved meanwhile.
+        chain.requireKept(moment.height());
+        return balance;
     }
 
     private Moment resumed(String after, Moment start, Moment end) {

@@ -109,6 +109,7 @@ public class ChainReader {
     private List<BlockInfo> page(long start, int limit) {
         IndexCursor cursor = cursor();
         requireIndexed(start, cursor);
+        requireKept(start);
         return page(cursor, start, limit);
     }
 
@@ -122,7 +123,27 @@ public class ChainReader {
         IndexCursor cursor = cursor();
         return queries.blockAt(height)
                 .map(new ChainViews(cursor, queries)::block)
-                .orElseThrow(() -> aboveTip(height, cursor));
+                .orElseThrow(() -> {
+                    requireKept(height);
+                    return aboveTip(height, cursor);
+                });
+    }
+
+    /** The first block of the index, if it has deleted older ones. */
+    public Optional<IndexedBlock> windowStart() {
+        long oldest = queries.oldestHeight();
+        return oldest == 0 ? Optional.empty() : queries.blockAt(oldest);
+    }
+
+    /** Rejects a request that needs a deleted block, or the balances after one. */
+    void requireKept(long height) {
+        long oldest = queries.oldestHeight();
+        if (oldest > 0 && height < oldest) {
+            throw new ProblemException(
+                    ExplorerProblem.HISTORY_DELETED,
+                    "This explorer has deleted its history before block " + oldest
+                            + ". Ask for a later time, or ask an explorer that keeps all blocks.");
+        }
     }
 
     /** A block on the canonical chain, or a recent one on any branch. */
@@ -260,6 +281,9 @@ public class ChainReader {
                         ? "No transaction " + id
                                 + " is on the chain or in a mempool. It may have expired, been replaced,"
                                 + " or never reached a node."
+                                + windowStart()
+                                        .map(it -> " Blocks before " + it.height() + " are deleted here.")
+                                        .orElse("")
                         : "No transaction " + id + " is in a mempool or in the indexed part of the chain. The index has"
                                 + " block " + progress.height() + " of " + progress.targetHeight()
                                 + ", so a later block may hold it: ask again once /api/index is `current`.");

@@ -179,7 +179,7 @@ public class NetworkReader {
                 indexer.progress(), queries.cursor().map(IndexCursor::height).orElse(-1L));
     }
 
-    private static StatusInfo.IndexInfo index(IndexProgress progress, long height) {
+    private StatusInfo.IndexInfo index(IndexProgress progress, long height) {
         return new StatusInfo.IndexInfo(
                 name(progress.state()),
                 height,
@@ -188,7 +188,8 @@ public class NetworkReader {
                 progress.share(),
                 progress.transactionsPerSecond(),
                 progress.remainingSeconds(),
-                progress.detail());
+                progress.detail(),
+                queries.oldestHeight());
     }
 
     private static NodeInfo node(

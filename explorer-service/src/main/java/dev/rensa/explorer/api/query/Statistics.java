@@ -84,7 +84,7 @@ public class Statistics {
     /** Who mined the newest so many blocks, 1 to 10,000; most first. */
     public List<MinerInfo> miners(int count) {
         IndexCursor cursor = chain.cursor();
-        long from = Math.max(1, cursor.height() - count + 1);
+        long from = Math.max(Math.max(1, queries.oldestHeight()), cursor.height() - count + 1);
         long blocks = Math.max(1, cursor.height() - from + 1);
         return queries.miners(from, MAX_MINERS).stream()
                 .map(miner -> {

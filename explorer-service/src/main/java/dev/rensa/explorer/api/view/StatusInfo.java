@@ -40,6 +40,7 @@ public record StatusInfo(
      * @param transactionsPerSecond indexed lately while catching up, otherwise 0
      * @param remainingSeconds until it has caught up at that speed, −1 if unknown
      * @param detail a human-readable message
+     * @param oldestHeight of the first block that the index keeps; 0 unless it has deleted older ones
      */
     public record IndexInfo(
             String state,
@@ -49,5 +50,6 @@ public record StatusInfo(
             double progress,
             long transactionsPerSecond,
             long remainingSeconds,
-            String detail) {}
+            String detail,
+            long oldestHeight) {}
 }

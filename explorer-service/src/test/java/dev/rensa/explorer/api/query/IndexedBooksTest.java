@@ -8,9 +8,11 @@ import static dev.rensa.explorer.fixture.TestNetwork.GENESIS;
 import static dev.rensa.explorer.fixture.TestNetwork.address;
 import static dev.rensa.explorer.fixture.TestNetwork.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rensa.explorer.api.view.AccountHistoryInfo;
+import dev.rensa.explorer.api.view.AccountStatementInfo;
 import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
 import dev.rensa.explorer.api.view.AssetInfo;
 import dev.rensa.explorer.fixture.Cafe;
@@ -45,17 +47,22 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.groups.Tuple;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the index answers about assets, memos and past balances. */
 class IndexedBooksTest {
@@ -284,6 +291,58 @@ class IndexedBooksTest {
                                 .balance(address(BOB), null, null, height, null)
                                 .amount()))
                 .containsExactly(0L, 0L, 5L, 11L, 26L, 35L, 45L);
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = "POINT")
+    void shouldGiveTheSameStatementWithinAWindowAndRefuseAnEarlierOne(@Nullable String asset) {
+        EntryChoice kept = EntryChoice.period(asset, "2026-01-21", "2026-01", null);
+        EntryChoice deleted = EntryChoice.period(asset, "2026-01-15", null, null);
+        index(CAFE);
+        AccountStatementInfo whole = statements.statement(address(ALICE), kept, null, 9);
+
+        database.keepBlocks(Duration.ofDays(10));
+        index(CAFE.withAt(CAFE.tip().header().timestampMillis() + 1));
+
+        assertThat(database.queries().oldestHeight()).isEqualTo(3);
+        assertThat(statements.statement(address(ALICE), kept, null, 9))
+                .usingRecursiveComparison()
+                .ignoringFields("height")
+                .isEqualTo(whole);
+        assertThat(statements
+                        .statement(address(ALICE), EntryChoice.period(asset, null, null, null), null, 9)
+                        .rows())
+                .isEqualTo(whole.rows());
+        assertThat(accounts.balances(address(ALICE), 9).whole()).isFalse();
+        assertThat(List.<ThrowingCallable>of(
+                        () -> statements.statement(address(ALICE), deleted, null, 9),
+                        () -> statements.balance(address(ALICE), asset, "2026-01-15", null, null),
+                        () -> statements.balance(address(ALICE), asset, null, 2L, null),
+                        () -> accounts.history(address(ALICE), deleted, null)))
+                .allSatisfy(call -> assertThatThrownBy(call).hasMessageContaining("before block 3"));
+    }
+
+    @Test
+    void shouldKeepOnlyLivingLotsBeforeTheWindowAndBeginAgainIfTheChainChangesThere() {
+        long march = CAFE.tip().header().timestampMillis() + Duration.ofDays(30).toMillis();
+        long april = march + Duration.ofDays(30).toMillis();
+        database.keepBlocks(Duration.ofDays(1));
+        index(CAFE.withAt(march).withAt(april));
+
+        assertHolders(tuple(address(ALICE), 19_805L));
+        assertThat(Stream.of("transfer", "asset_party", "asset_transaction", "operation_memo")
+                        .map(database::count))
+                .containsOnly(0L);
+        assertThat(Stream.of("lot", "lot_history").map(database::count)).containsOnly(1L);
+
+        index(CAFE.upTo(2));
+        assertThat(database.queries().oldestHeight())
+                .as("a node that catches up")
+                .isEqualTo(6);
+
+        index(CAFE.upTo(2).withEmpty(6));
+        assertHolders(tuple(address(ALICE), 21_005L), tuple(address(CAROL), 500L));
     }
 
     /** A payment to Bob whose id makes the index note the balances. */
