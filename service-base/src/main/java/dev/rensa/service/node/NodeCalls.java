@@ -197,8 +197,7 @@ public final class NodeCalls {
             return Optional.empty();
         }
         if (code.equals(RejectionReason.BELOW_SNAPSHOT_BASE.code())) {
-            throw new BelowBaseException(
-                    "the node at " + url + " joined from a snapshot and does not have the blocks up to its base");
+            throw new BelowBaseException("the node at " + url + " does not have the blocks up to its base");
         }
         throw new NodeUnavailableException(
                 "the service at " + url + " answers with HTTP status 404, and not as a node does: is it a node?",

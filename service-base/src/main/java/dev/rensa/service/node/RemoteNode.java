@@ -23,7 +23,11 @@ public interface RemoteNode extends AutoCloseable {
     /** Fee estimates by urgency. */
     FeesView fees();
 
-    /** The hash of the canonical block at a height; empty above the tip. A node that joined from a snapshot knows it too. */
+    /**
+     * The hash of the canonical block at a height; empty above the tip.
+     *
+     * @throws BelowBaseException if the node has deleted that header, or never had it
+     */
     Optional<BlockHash> hashAt(long height);
 
     /** Releases the connections. Later calls fail. */

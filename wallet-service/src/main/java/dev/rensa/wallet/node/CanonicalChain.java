@@ -6,6 +6,7 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.node.BelowBaseException;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Node.BlockPosition;
@@ -13,15 +14,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the chain from the best node, and old blocks that it lacks from other nodes. A node that joined from a snapshot
- * has only headers up to its base. An empty result always means that the chain has no such block or transaction.
+ * has only headers up to its base, and one with a window of history lacks these too. An empty result always means that the chain has no such block or transaction.
  * {@link UnknownHistoryException} is thrown if no node can know.
  *
- * <p>Responses of other nodes are checked against the best node's headers. Use an instance on one thread, for one
- * round.
+ * <p>Responses of other nodes are checked against the best node's headers. Where these are deleted, only nodes that
+ * share its base are asked. Use an instance on one thread, for one round.
  */
 public final class CanonicalChain {
 
@@ -38,6 +41,12 @@ public final class CanonicalChain {
 
     /** Highest block that the best node was seen to lack; it lacks all below, too. */
     private long lackedUpTo;
+
+    /** Highest header that the best node was seen to have deleted. */
+    private long deletedUpTo;
+
+    /** The other nodes that have the best node's base, and therefore the same blocks below it. */
+    private @Nullable List<Node> witnesses;
 
     private boolean everyNodeAnswered;
 
@@ -93,13 +102,26 @@ public final class CanonicalChain {
         return best.fees();
     }
 
+    /** Empty above the tip, and where no node has the header. */
     public Optional<BlockHash> hashAt(long height) {
-        return best.hashAt(height);
+        if (!isDeleted(height)) {
+            try {
+                return best.hashAt(height);
+            } catch (BelowBaseException e) {
+                deletedUpTo = height;
+            }
+        }
+        return witnesses().stream()
+                .flatMap(other -> ask(other, node -> node.hashAt(height)).stream())
+                .findFirst();
     }
 
-    /** Whether the block is on the canonical chain. Nodes keep the hashes of blocks that they lack. */
+    /**
+     * Whether the block is on the canonical chain. One whose header all nodes have deleted counts as such: it was final,
+     * and nothing contradicts it.
+     */
     public boolean has(KnownBlock block) {
-        return isCanonical(block.height(), block.hash());
+        return hashAt(block.height()).map(block.hash()::equals).orElseGet(() -> isDeleted(block.height()));
     }
 
     /**
@@ -135,7 +157,7 @@ public final class CanonicalChain {
      */
     public Optional<Block> block(long height) {
         Optional<Block> block = find(height);
-        if (block.isEmpty() && best.hashAt(height).isPresent()) {
+        if (block.isEmpty() && (hashAt(height).isPresent() || isDeleted(height))) {
             throw unknown("block " + height);
         }
         return block;
@@ -149,7 +171,13 @@ public final class CanonicalChain {
         if (ahead.isEmpty() || ahead.getFirst().height() != height) {
             ahead.clear();
             int limit = Math.clamp(Math.min(lastHeight - height + 1, PAGE_BYTES / lastBytes), 1, MAX_PAGE_BLOCKS);
-            if (limit > 1 && height > lackedUpTo) {
+            if (limit > 1 && isDeleted(height)) {
+                witnesses().stream()
+                        .flatMap(other -> ask(other, node -> Optional.of(node.blocks(height, limit))).stream())
+                        .filter(page -> !page.isEmpty())
+                        .findFirst()
+                        .ifPresent(ahead::addAll);
+            } else if (limit > 1 && height > lackedUpTo) {
                 ahead.addAll(best.blocks(height, limit));
             }
         }
@@ -212,7 +240,7 @@ public final class CanonicalChain {
         if (block.isPresent()) {
             return block;
         }
-        Optional<BlockHash> hash = best.hashAt(height);
+        Optional<BlockHash> hash = hashAt(height);
         if (hash.isEmpty()) {
             return Optional.empty();
         }
@@ -225,18 +253,39 @@ public final class CanonicalChain {
             lackedUpTo = height;
         }
         return others.stream()
-                .flatMap(other -> blockOf(other, height).stream())
+                .flatMap(other -> ask(other, node -> node.block(height)).stream())
                 .filter(there -> there.hash().equals(hash.get()))
                 .findFirst();
     }
 
-    private Optional<Block> blockOf(Node other, long height) {
+    private <T> Optional<T> ask(Node other, Function<Node, Optional<T>> request) {
         try {
-            return other.block(height);
+            return request.apply(other);
+        } catch (BelowBaseException e) {
+            return Optional.empty();
         } catch (NodeUnavailableException e) {
             everyNodeAnswered = false;
             return Optional.empty();
         }
+    }
+
+    /** Every node keeps block 0. */
+    private boolean isDeleted(long height) {
+        return height > 0 && height <= deletedUpTo;
+    }
+
+    private List<Node> witnesses() {
+        if (witnesses == null) {
+            long base = best.status().snapshot().baseHeight();
+            Optional<BlockHash> hash = ask(best, node -> node.hashAt(base));
+            if (hash.isEmpty()) {
+                throw new NodeUnavailableException("node " + best.url() + " has just moved its base");
+            }
+            witnesses = others.stream()
+                    .filter(other -> ask(other, node -> node.hashAt(base)).equals(hash))
+                    .toList();
+        }
+        return witnesses;
     }
 
     /** Call this after the request that it qualifies, because the node may just have restarted without its data. */
@@ -249,12 +298,12 @@ public final class CanonicalChain {
     }
 
     private boolean isCanonical(long height, BlockHash hash) {
-        return best.hashAt(height).map(hash::equals).orElse(false);
+        return hashAt(height).map(hash::equals).orElse(false);
     }
 
     private UnknownHistoryException unknown(String what) {
         return new UnknownHistoryException("node " + best.url() + " does not know " + what
-                + " because it joined from a snapshot and lacks older blocks"
+                + " because it joined from a snapshot or has deleted older blocks"
                 + (others.isEmpty() ? "; there is no other node to ask" : "; no other node knows it either")
                 + ". Add a node that has every block (rensa.sync.mode=full) to rensa.wallet.nodes");
     }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.node;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.service.node.BelowBaseException;
 import dev.rensa.service.node.NodeUnavailableException;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
@@ -94,10 +95,14 @@ final class NodeRanking {
     }
 
     private static boolean shares(Probe seen, Probe best, long height) {
-        return seen.node()
-                .hashAt(height)
-                .map(hash -> agree(best, height, hash.toHex()))
-                .orElse(true);
+        try {
+            return seen.node()
+                    .hashAt(height)
+                    .map(hash -> agree(best, height, hash.toHex()))
+                    .orElse(true);
+        } catch (BelowBaseException e) {
+            return true;
+        }
     }
 
     /** If the best node does not respond here, neither it nor the other nodes are penalised. */

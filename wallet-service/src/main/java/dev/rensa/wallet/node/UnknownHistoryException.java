@@ -3,7 +3,7 @@ package dev.rensa.wallet.node;
 import java.io.Serial;
 
 /**
- * No node has the block at some height, because all available nodes joined from a later snapshot. Callers must leave
+ * No node has the block at some height, because all available nodes begin at a later one. Callers must leave
  * their state unchanged. The message names the node and the reason.
  */
 public final class UnknownHistoryException extends RuntimeException {

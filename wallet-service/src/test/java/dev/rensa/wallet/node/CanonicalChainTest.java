@@ -58,6 +58,24 @@ class CanonicalChainTest {
     }
 
     @Test
+    void shouldTakeDeletedHeadersOnlyFromANodeThatSharesTheBase() {
+        joined.setLacksHeaders(true);
+        FakeChain fork = FakeChain.development();
+        fork.mine(15);
+        FakeNode elsewhere = new FakeNode("http://elsewhere", fork);
+        FollowedBlock foreign = new FollowedBlock(1, fork.block(1).orElseThrow().hash());
+        CanonicalChain helped = new CanonicalChain(joined, List.of(elsewhere, full));
+        CanonicalChain alone = new CanonicalChain(joined, List.of(elsewhere));
+
+        assertThat(helped.block(1)).isEqualTo(chain.block(1));
+        assertThat(helped.has(foreign)).isFalse();
+        assertThat(alone.has(foreign)).as("nothing contradicts it").isTrue();
+        assertThat(alone.has(new FollowedBlock(16, foreign.hash()))).isFalse();
+        assertThatThrownBy(() -> alone.block(1)).isInstanceOf(UnknownHistoryException.class);
+        assertThat(alone.firstReadable(1, 15)).isEqualTo(11);
+    }
+
+    @Test
     void shouldFindTheForkAtEveryDepthAmongBlocksWithGaps() {
         List<Block> before = chain.blocks();
         for (int step = 1; step <= 4; step++) {

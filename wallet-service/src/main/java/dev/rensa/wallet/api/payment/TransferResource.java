@@ -17,7 +17,6 @@ import dev.rensa.wallet.api.common.BookInputs.WithPayouts;
 import dev.rensa.wallet.api.common.TransferLookup;
 import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
-import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
@@ -48,15 +47,16 @@ public class TransferResource {
     private final TransferStore store;
     private final TransferLookup lookup;
 
-    private final Assets assets;
+    private final ReceiptReader receipts;
     private final PaymentPages pages;
     private final Caller caller;
 
-    TransferResource(TransferStore store, TransferLookup lookup, Assets assets, PaymentPages pages, Caller caller) {
+    TransferResource(
+            TransferStore store, TransferLookup lookup, ReceiptReader receipts, PaymentPages pages, Caller caller) {
 
         this.pages = pages;
         this.caller = caller;
-        this.assets = assets;
+        this.receipts = receipts;
         this.store = store;
         this.lookup = lookup;
     }
@@ -112,6 +112,6 @@ public class TransferResource {
                     "only a final transfer has a receipt; this one is "
                             + transfer.state().code());
         }
-        return assets.ask(node -> node.receipt(paid.id()));
+        return receipts.of(paid.id());
     }
 }

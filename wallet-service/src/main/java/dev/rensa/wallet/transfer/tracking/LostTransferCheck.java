@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -66,14 +67,10 @@ final class LostTransferCheck {
             }
             long height = Objects.requireNonNull(transfer.height(), "a final transfer has a height");
             BlockHash block = Objects.requireNonNull(transfer.block(), "a final transfer has a block");
-            if (follower.hasFollowed(height, block.toHex())) {
+            if (follower.hasFollowed(height, block.toHex()) || chain.has(new FollowedBlock(height, block))) {
                 return Optional.of(lost);
             }
-            Optional<BlockHash> there = chain.hashAt(height);
-            if (there.filter(block::equals).isPresent()) {
-                return Optional.of(lost);
-            }
-            if ((there.isEmpty() || height > follower.height()) && !wentBackBelow(transfer, height)) {
+            if ((chain.hashAt(height).isEmpty() || height > follower.height()) && !wentBackBelow(transfer, height)) {
                 return Optional.empty();
             }
             lost.add(transfer);

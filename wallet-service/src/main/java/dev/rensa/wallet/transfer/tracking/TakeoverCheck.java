@@ -6,6 +6,7 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
@@ -59,10 +60,7 @@ final class TakeoverCheck {
         Long height = transfer.height();
         BlockHash block = transfer.block();
         Transaction transaction = transfer.transaction();
-        if (height != null
-                && block != null
-                && transaction != null
-                && chain.hashAt(height).filter(block::equals).isPresent()) {
+        if (height != null && block != null && transaction != null && chain.has(new FollowedBlock(height, block))) {
             return Optional.of(new MinedPosition(transaction, new Node.BlockPosition(height, block)));
         }
         try {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A wallet that comes back while its best node, or its only one, joined from a snapshot. */
+/** A wallet that comes back while its best node, or its only one, has neither old blocks nor their headers. */
 public class SnapshotNodeTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
@@ -43,6 +43,7 @@ public class SnapshotNodeTest {
 
     @BeforeEach
     void open() {
+        joined.setLacksHeaders(true);
         database = database(directory);
         bench = new WalletBench(database, directory, chain, List.of(joined, full));
         faucet = bench.faucet();
@@ -143,6 +144,7 @@ public class SnapshotNodeTest {
     /** A reset is known by another first block, which also must be followed where the blocks after it are not there. */
     @Test
     void shouldNoticeThatTheNetworkWasResetAfterBlocksWerePassedOver() {
+        joined.setLacksHeaders(false);
         full.setDown(true);
         reset(60);
         Transfer transfer = submitted("k");
