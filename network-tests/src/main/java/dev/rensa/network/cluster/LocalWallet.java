@@ -4,6 +4,7 @@ import dev.rensa.client.Rensa;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,14 @@ public final class LocalWallet implements LocalService, AutoCloseable {
     public ServiceProcess start(Packaging packaging) {
         process = ServiceProcess.start(name, log, packaging.command("wallet-service", List.of(), settings));
         return running();
+    }
+
+    /** Runs a command of the wallet's program with this wallet's settings. Its output is added to a file. */
+    public ServiceProcess command(Path output, String... arguments) {
+        List<String> command = new ArrayList<>(
+                Packaging.selected().command("wallet-service", List.of("-XX:TieredStopAtLevel=1"), settings));
+        command.addAll(List.of(arguments));
+        return ServiceProcess.start(name + " " + arguments[0], output, command);
     }
 
     /** Starts the program of another checkout on this wallet's data. */

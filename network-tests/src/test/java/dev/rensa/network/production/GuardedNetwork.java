@@ -144,13 +144,17 @@ final class GuardedNetwork implements AutoCloseable {
         return nodes.nodes().getLast();
     }
 
+    LocalWallet runningWallet() {
+        return wallet;
+    }
+
     LocalExplorer explorer() {
         return explorer;
     }
 
     /** Prepares a second wallet, on SQLite. */
-    LocalWallet emptyWallet() {
-        return new LocalWallet(nodes, "restored", Map.of(LocalWallet.ADMIN_KEY_SETTING, ADMIN_KEY));
+    LocalWallet emptyWallet(String name) {
+        return new LocalWallet(nodes, name, Map.of(LocalWallet.ADMIN_KEY_SETTING, ADMIN_KEY));
     }
 
     private int tlsPort(String service) {

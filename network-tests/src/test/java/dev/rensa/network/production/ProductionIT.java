@@ -125,7 +125,7 @@ class ProductionIT {
         HttpRequest request = json(network.wallet().resolve("/backup"), "{\"passphrase\":\"" + PASSPHRASE + "\"}");
         byte[] backup = network.http().send(request, BodyHandlers.ofByteArray()).body();
 
-        try (LocalWallet restored = network.emptyWallet()) {
+        try (LocalWallet restored = network.emptyWallet("restored")) {
             restored.start();
             restored.awaitReady();
             HttpResponse<String> answer = network.http().send(restore(restored.url(), backup), BodyHandlers.ofString());
@@ -134,6 +134,34 @@ class ProductionIT {
             assertThat(restored.client().wallets().find("cafe").map(RensaWallet::address))
                     .contains(cafe.address());
         }
+    }
+
+    @Test
+    void shouldBackUpARunningWalletAndRestoreItByCommands() throws IOException {
+        String passphrase = Files.writeString(directory.resolve("passphrase"), PASSPHRASE + "\n")
+                .toString();
+        Path output = directory.resolve("wallet-commands.log");
+        String folder = directory.resolve("wallet-backups").toString();
+        String[] backup = {"backup", folder, "--passphrase-file", passphrase};
+        String[] restore = {"restore", folder, "--passphrase-file", passphrase};
+
+        try (LocalWallet next = network.emptyWallet("next")) {
+            List<Integer> statuses = List.of(
+                    network.runningWallet().command(output, backup).awaitEnd(BOUND),
+                    next.command(output, restore).awaitEnd(BOUND),
+                    next.command(output, restore).awaitEnd(BOUND),
+                    next.command(output, backup).awaitEnd(BOUND));
+
+            assertThat(statuses).as(Files.readString(output)).containsExactly(0, 0, 1, 0);
+            assertThat(output).content().contains("The command failed: this wallet has wallets already");
+        }
+    }
+
+    @Test
+    void shouldLogAdministrativeActions() {
+        network.client(GuardedNetwork.ADMIN_KEY).keys().create("logged", AccessKey.Role.READER, List.of());
+
+        assertThat(directory.resolve("wallet.log")).content().containsPattern("audit: key-created by .*logged");
     }
 
     @Test

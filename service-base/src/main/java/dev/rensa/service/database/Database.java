@@ -32,7 +32,7 @@ public class Database {
 
     private volatile @Nullable String lastWriteFailure;
 
-    private record Enclosing(Sql sql, List<Runnable> afterwards) {}
+    private record Enclosing(Sql sql, List<Runnable> afterwards, List<Runnable> afterCommit) {}
 
     /** Statements with a result. */
     @FunctionalInterface
@@ -109,9 +109,12 @@ public class Database {
             return work.get();
         }
         List<Runnable> afterwards = new ArrayList<>();
+        List<Runnable> afterCommit = new ArrayList<>();
         try {
-            return writeAndGet(sql ->
-                    ScopedValue.where(enclosing, new Enclosing(sql, afterwards)).call(work::get));
+            T result = writeAndGet(sql -> ScopedValue.where(enclosing, new Enclosing(sql, afterwards, afterCommit))
+                    .call(work::get));
+            afterwards.addAll(afterCommit);
+            return result;
         } finally {
             afterwards.forEach(Runnable::run);
         }
@@ -124,6 +127,15 @@ public class Database {
     public void afterTransaction(Runnable action) {
         if (enclosing.isBound()) {
             enclosing.get().afterwards().add(action);
+        } else {
+            action.run();
+        }
+    }
+
+    /** Like {@link #afterTransaction}, but not after a failure. */
+    public void afterCommit(Runnable action) {
+        if (enclosing.isBound()) {
+            enclosing.get().afterCommit().add(action);
         } else {
             action.run();
         }
@@ -150,8 +162,8 @@ public class Database {
      */
     public <T> T inSnapshot(Call<T> call) {
         if (!enclosing.isBound()) {
-            return snapshot(sql ->
-                    ScopedValue.where(enclosing, new Enclosing(sql, List.of())).call(() -> call.with(sql)));
+            return snapshot(sql -> ScopedValue.where(enclosing, new Enclosing(sql, List.of(), List.of()))
+                    .call(() -> call.with(sql)));
         }
         try {
             return call.with(enclosing.get().sql());

@@ -3,12 +3,15 @@ package dev.rensa.service.http;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
+import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 
 /** Checks a call against its route, before its parameters and its body are read. */
 @Singleton
 public class CallGuard {
+
+    private static final Logger AUDIT = Logger.getLogger("dev.rensa.audit");
 
     private final Routes routes;
     private final HttpRules rules;
@@ -27,10 +30,21 @@ public class CallGuard {
         HttpServerRequest request = context.request();
         if (route.administrative()) {
             rules.requireAdmin(request);
+            logWhenAnswered(context);
         }
         if (request.query() != null && rules.isApi(route.template())) {
             rules.queries().check(route.query().keySet(), context.queryParams(), MethodGuard.reads(request));
             IgnoredParameters.report(route.query().keySet(), context);
+        }
+    }
+
+    /** Refused callers are left out, because anybody could fill the log with them. Pages repeat their reads. */
+    private static void logWhenAnswered(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        if (!MethodGuard.reads(request)) {
+            String call = request.method() + " " + request.path() + " from " + request.remoteAddress();
+            context.addEndHandler(end -> AUDIT.infof(
+                    "%s: %s", call, end.succeeded() ? context.response().getStatusCode() : "the caller has left"));
         }
     }
 }

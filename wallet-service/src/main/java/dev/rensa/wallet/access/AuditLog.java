@@ -6,12 +6,14 @@ import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Records administrative actions. Transfers have their own log. Thread-safe. */
+/** Records administrative actions in the database and in the log. Transfers have their own log. Thread-safe. */
 @Singleton
 public final class AuditLog {
 
+    private static final Logger LOG = Logger.getLogger("dev.rensa.audit");
     private static final int RANDOM_BYTES = 8;
 
     private final AuditStore store;
@@ -31,6 +33,7 @@ public final class AuditLog {
         random.nextBytes(tail);
         store.add(new AuditEntry(
                 HexFormat.of().toHexDigits(now) + HexFormat.of().formatHex(tail), now, actor, action, detail));
+        store.afterCommit(() -> LOG.infof("%s by %s%s", action, actor, detail.isEmpty() ? "" : ": " + detail));
     }
 
     /**

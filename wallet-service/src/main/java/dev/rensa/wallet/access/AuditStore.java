@@ -9,6 +9,9 @@ public interface AuditStore {
 
     void add(AuditEntry entry);
 
+    /** Runs an action when this thread's transaction has committed, or at once if there is none. */
+    void afterCommit(Runnable action);
+
     /** Runs all writes that the work makes on this thread in one transaction. */
     <T> T inTransaction(Supplier<T> work);
 

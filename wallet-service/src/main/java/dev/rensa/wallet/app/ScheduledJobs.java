@@ -30,6 +30,7 @@ class ScheduledJobs {
     private final HistoryPacker packer;
     private final KeyRing ring;
     private final Vault vault;
+    private final VaultOpener opener;
     private final Dispatcher dispatcher;
 
     ScheduledJobs(
@@ -42,6 +43,7 @@ class ScheduledJobs {
             HistoryPacker packer,
             KeyRing ring,
             Vault vault,
+            VaultOpener opener,
             Dispatcher dispatcher) {
         this.pool = pool;
         this.nodes = nodes;
@@ -52,6 +54,7 @@ class ScheduledJobs {
         this.packer = packer;
         this.ring = ring;
         this.vault = vault;
+        this.opener = opener;
         this.dispatcher = dispatcher;
     }
 
@@ -124,6 +127,11 @@ class ScheduledJobs {
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void refreshKeys() {
         ring.refresh();
+    }
+
+    @Scheduled(every = "5s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void replaceMasterSecret() {
+        opener.replaceMasterSecret();
     }
 
     /** Checking the state locks a vault whose unlock period has expired. */

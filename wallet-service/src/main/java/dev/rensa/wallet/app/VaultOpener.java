@@ -1,6 +1,7 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.service.secret.LiteralSecrets;
+import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.VaultException;
@@ -15,15 +16,53 @@ import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
 /** Finds the master secret in the settings or the data directory, and opens the vault with it. */
-final class VaultOpener {
+public final class VaultOpener {
 
     private static final String GENERATED_SECRET = "master.secret";
     private static final Logger LOG = Logger.getLogger(VaultOpener.class);
 
-    private final Path directory;
+    private final Config settings;
+    private final WalletConfig config;
+    private final VaultStore store;
+    private final AuditLog audit;
+    private final SecureRandom random;
+    private final Clock clock;
+    private final Path generated;
 
-    VaultOpener(Path directory) {
-        this.directory = directory;
+    public VaultOpener(
+            Config settings, WalletConfig config, VaultStore store, AuditLog audit, SecureRandom random, Clock clock) {
+        this.settings = settings;
+        this.config = config;
+        this.store = store;
+        this.audit = audit;
+        this.random = random;
+        this.clock = clock;
+        this.generated = config.dataDir().toAbsolutePath().resolve(GENERATED_SECRET);
+    }
+
+    /**
+     * Seals the vault with the master secret's file if only the file beside it, which ends with {@code .former}, opens
+     * it. Both secrets are present until this is done, so a crash at any time leaves a vault that opens. A replica that
+     * does not see the new files yet changes nothing.
+     */
+    void replaceMasterSecret() {
+        Path file = config.masterSecretFile().orElse(generated);
+        Path former = file.resolveSibling(file.getFileName() + ".former");
+        if (config.passphrase().isPresent()
+                || !Files.exists(former)
+                || store.load().isEmpty()) {
+            return;
+        }
+        try {
+            MasterSecret next = MasterSecret.ofFile(file);
+            Vault vault = Vault.open(store, Optional.empty(), random, clock);
+            if (!vault.opensWith(next)) {
+                Vault.Resealed resealed = vault.reseal(Optional.of(MasterSecret.ofFile(former)), next);
+                audit.apply("wallet", "master-secret-replaced", "", () -> vault.install(resealed));
+            }
+        } catch (VaultException e) {
+            LOG.warnf("The secret in %s cannot replace the one in %s: %s", file, former, e.getMessage());
+        }
     }
 
     /**
@@ -31,13 +70,13 @@ final class VaultOpener {
      * expressions, and a vault that it sealed opens with the result. It is not sealed again, because an expression may
      * have been the secret part.
      */
-    Vault open(Config settings, WalletConfig config, VaultStore store, SecureRandom random, Clock clock) {
-        Optional<MasterSecret> secret = masterSecret(config, store.load(), random);
+    public Vault open() {
+        replaceMasterSecret();
+        Optional<MasterSecret> secret = masterSecret(store.load());
         try {
             return Vault.open(store, secret, random, clock);
         } catch (VaultException e) {
             Optional<String> expanded = LiteralSecrets.expanded(settings, "rensa.wallet.passphrase");
-            Path generated = directory.resolve(GENERATED_SECRET);
             if (expanded.equals(config.passphrase()) || (expanded.isEmpty() && !Files.exists(generated))) {
                 throw e;
             }
@@ -57,7 +96,7 @@ final class VaultOpener {
      * Returns the configured secret, or the one in the data directory. Returns none if the vault needs a passphrase
      * that is not configured.
      */
-    private Optional<MasterSecret> masterSecret(WalletConfig config, Optional<VaultRecord> vault, SecureRandom random) {
+    private Optional<MasterSecret> masterSecret(Optional<VaultRecord> vault) {
         if (config.passphrase().isPresent() && config.masterSecretFile().isPresent()) {
             throw new VaultException(
                     "both rensa.wallet.passphrase and rensa.wallet.master-secret-file are set: choose one");
@@ -79,7 +118,6 @@ final class VaultOpener {
                     + "to POST /vault/unlock");
             return Optional.empty();
         }
-        Path generated = directory.resolve(GENERATED_SECRET);
         if (!Files.exists(generated) && vault.isPresent()) {
             throw new VaultException("the wallets are encrypted with a master secret, but " + generated
                     + " is missing: put it back, or set rensa.wallet.master-secret-file");

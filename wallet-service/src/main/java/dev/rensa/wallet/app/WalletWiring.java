@@ -8,6 +8,7 @@ import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeTls;
+import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.Vault;
@@ -140,8 +141,14 @@ class WalletWiring {
 
     @Produces
     @Singleton
-    Vault vault(VaultStore store, DataDirectory directory, Config settings) {
-        return new VaultOpener(directory.path()).open(settings, config, store, random, clock);
+    VaultOpener vaultOpener(VaultStore store, AuditLog audit, Config settings) {
+        return new VaultOpener(settings, config, store, audit, random, clock);
+    }
+
+    @Produces
+    @Singleton
+    Vault vault(VaultOpener opener) {
+        return opener.open();
     }
 
     @Produces

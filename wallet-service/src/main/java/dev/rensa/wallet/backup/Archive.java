@@ -28,7 +28,7 @@ public interface Archive {
     interface Reader {
         void table(String name, List<String> columns) throws IOException;
 
-        /** Texts, whole numbers and nulls, in the order of the columns. */
+        /** Texts, whole numbers, bytes and nulls, in the order of the columns. */
         void row(List<@Nullable Object> values) throws IOException;
     }
 
@@ -49,5 +49,9 @@ public interface Archive {
      * @param held transfers that were not signed yet
      * @param open transfers that were signed, and not final
      */
-    record Restored(int wallets, int transfers, int held, int open) {}
+    record Restored(int wallets, int transfers, int held, int open) {
+        public String summary() {
+            return wallets + " wallets, " + transfers + " transfers, " + held + " of them held";
+        }
+    }
 }

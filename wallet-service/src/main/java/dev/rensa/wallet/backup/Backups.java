@@ -34,6 +34,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Backups {
 
+    /** What the operator must know after a restore. */
+    public static final String AFTER_RESTORE =
+            "Stop the wallet that made the backup: two wallets with the same keys use conflicting "
+                    + "nonces. Transfers accepted after the backup are unknown here. Transfers that were "
+                    + "unsigned in the backup are held until they are found on the chain, expire, are "
+                    + "cancelled, or are released with POST /restore/release. Approvals in the backup may "
+                    + "have been decided and paid since. API keys in the backup are valid again, even if they"
+                    + " were revoked after the backup: revoke them here";
+
+    private static final String BYTES = "bytes";
     private static final String TABLE = "table";
     private static final String COLUMNS = "columns";
     private static final String VERSION = "version";
@@ -143,6 +153,22 @@ public final class Backups {
             }
         }
 
+        /**
+         * Reads the backup to its end, and imports nothing.
+         *
+         * @throws BackupException if the file was changed or cut off
+         */
+        public void verify() throws IOException {
+            Archive.Reader nobody = new Archive.Reader() {
+                @Override
+                public void table(String name, List<String> columns) {}
+
+                @Override
+                public void row(List<@Nullable Object> values) {}
+            };
+            give(lines, nobody, () -> {});
+        }
+
         @Override
         public void close() throws IOException {
             former.close();
@@ -183,7 +209,7 @@ public final class Backups {
                 "the backup was decrypted, but its content cannot be read: nothing was restored");
     }
 
-    private static List<@Nullable Object> values(JsonNode line) throws BackupException {
+    private static List<@Nullable Object> values(JsonNode line) throws IOException {
         List<@Nullable Object> values = new ArrayList<>(line.size());
         for (JsonNode value : line) {
             if (value.isNull()) {
@@ -192,6 +218,8 @@ public final class Backups {
                 values.add(value.asText());
             } else if (value.isIntegralNumber() && value.canConvertToLong()) {
                 values.add(value.asLong());
+            } else if (value.path(BYTES).isTextual()) {
+                values.add(value.path(BYTES).binaryValue());
             } else {
                 throw unreadable();
             }
@@ -200,7 +228,11 @@ public final class Backups {
     }
 
     private void line(Writer lines, JsonNode content) throws IOException {
-        lines.write(json.writeValueAsString(content));
+        String line = json.writeValueAsString(content);
+        if (line.length() > BoundedLines.MAX_LENGTH) {
+            throw new IOException("a row of the database is too long for a backup");
+        }
+        lines.write(line);
         lines.write('\n');
     }
 
@@ -227,7 +259,8 @@ public final class Backups {
                     case null -> row.addNull();
                     case String text -> row.add(text);
                     case Number number -> row.add(number.longValue());
-                    default -> throw new IllegalStateException("a column holds neither text nor a whole number");
+                    case byte[] bytes -> row.addObject().put(BYTES, bytes);
+                    default -> throw new IllegalStateException("a column holds a " + value.getClass());
                 }
             }
             line(lines, row);

@@ -108,6 +108,16 @@ public final class Vault {
         return configured.filter(secret -> secret.source().equals(source)).isPresent();
     }
 
+    /** Whether the vault is sealed with this secret. It is not throttled, so the secret must not come from a caller. */
+    public boolean opensWith(MasterSecret secret) {
+        try {
+            Arrays.fill(unseal(secret, record()), (byte) 0);
+            return true;
+        } catch (WrongSecretException e) {
+            return false;
+        }
+    }
+
     /** Wipes the key from memory. Operations that need a secret then wait or are rejected. */
     public synchronized void lock() {
         locks++;

@@ -6,6 +6,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
@@ -62,10 +63,7 @@ public final class JdbcArchive implements Archive {
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;
 
-    /**
-     * Tables that are local to one database, the books, which follow from the blocks, and packed payments, which a backup
-     * has as ordinary rows.
-     */
+    /** Tables that are local to one database, and the books, which follow from the blocks. */
     static final Set<String> LEFT_OUT = Set.of(
             "vault",
             "replica",
@@ -76,11 +74,7 @@ public final class JdbcArchive implements Archive {
             "book",
             "book_entry",
             "packing",
-            "replica_format",
-            "packed_segment",
-            "packed_span",
-            "packed_transfer",
-            "packed_received");
+            "replica_format");
 
     /** Tables that are merged, so that existing administrators and audit entries are kept. */
     private static final Set<String> JOINED = Set.of("api_key", "audit_entry");
@@ -123,6 +117,9 @@ public final class JdbcArchive implements Archive {
     public void read(Reader reader) throws IOException {
         try {
             database.snapshot(sql -> {
+                for (String table : Segments.TABLES) {
+                    read(sql, table, reader);
+                }
                 for (String table : TABLES) {
                     read(sql, table, reader);
                 }
@@ -144,6 +141,11 @@ public final class JdbcArchive implements Archive {
                     Writer writer = new Writer(database, sql, secrets);
                     source.giveTo(writer);
                     writer.end();
+                    if (!PackingSwitch.protectRestored(sql)) {
+                        throw new BackupException(
+                                WalletProblem.WALLET_NOT_EMPTY,
+                                "an older version has used this database: restore the backup into a new one");
+                    }
                     RestoredRows.mark(sql, nowMillis);
                     return count(sql);
                 } catch (IOException e) {
@@ -209,16 +211,14 @@ public final class JdbcArchive implements Archive {
     private static Restored count(Sql sql) throws SQLException {
         return new Restored(
                 (int) sql.number("SELECT COUNT(*) FROM wallet"),
-                (int) sql.number("SELECT COUNT(*) FROM transfer"),
+                (int) sql.number("SELECT (SELECT COUNT(*) FROM transfer) + (SELECT COUNT(*) FROM packed_transfer)"),
                 (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state = 'requested'"),
                 (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state IN ('signed', 'submitted', 'mined')"));
     }
 
-    private void read(Sql sql, String table, Reader reader) throws SQLException {
+    private static void read(Sql sql, String table, Reader reader) throws SQLException {
         List<String> columns = sql.columns(table);
         unchecked(() -> reader.table(table, columns));
-        new Segments(sql, database.dialect())
-                .forEachRow(table, row -> unchecked(() -> reader.row(row.valuesOf(columns))));
         sql.forEach("SELECT " + String.join(", ", columns) + " FROM " + table, row -> {
             List<@Nullable Object> values = new ArrayList<>(columns.size());
             for (int i = 1; i <= columns.size(); i++) {
@@ -262,14 +262,15 @@ public final class JdbcArchive implements Archive {
         @Override
         public void table(String name, List<String> named) throws IOException {
             flush();
-            if (tables == TABLES.size()
-                    || !name.equals(TABLES.get(tables))
-                    || !known(name).containsAll(named)) {
+            // Packed payments come first. Older backups have them as ordinary rows.
+            boolean packed = tables == 0 && Segments.TABLES.contains(name);
+            boolean next = tables < TABLES.size() && name.equals(TABLES.get(tables));
+            if (!(packed || next) || !known(name).containsAll(named)) {
                 throw unfitting();
             }
             table = name;
             columns = List.copyOf(named);
-            tables++;
+            tables += packed ? 0 : 1;
         }
 
         @Override

@@ -33,6 +33,16 @@ public final class JdbcAuditStore implements AuditStore {
                 entry.detail());
     }
 
+    public boolean has(String action, String detail) {
+        return database.number("SELECT 1 FROM audit_entry WHERE action = ? AND detail = ? LIMIT 1", action, detail)
+                == 1;
+    }
+
+    @Override
+    public void afterCommit(Runnable action) {
+        database.afterCommit(action);
+    }
+
     @Override
     public <T> T inTransaction(Supplier<T> work) {
         return database.inTransaction(work);

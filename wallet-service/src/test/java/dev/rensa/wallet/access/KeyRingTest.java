@@ -285,6 +285,11 @@ class KeyRingTest {
         }
 
         @Override
+        public void afterCommit(Runnable action) {
+            store.afterCommit(action);
+        }
+
+        @Override
         public <T> T inTransaction(Supplier<T> work) {
             return store.inTransaction(work);
         }

@@ -140,8 +140,9 @@ class BackupStoryTest {
         assertThat(new JdbcTransferFeed(next.database()).epoch())
                 .isGreaterThan(new JdbcTransferFeed(former.database()).epoch());
         assertThat(before)
-                .allSatisfy((table, rows) ->
-                        assertThat(rows).as(table).hasSizeGreaterThan(MAY_BE_EMPTY.contains(table) ? -1 : 0));
+                .allSatisfy((table, rows) -> assertThat(rows)
+                        .as(table)
+                        .hasSizeGreaterThan(MAY_BE_EMPTY.contains(table) || table.startsWith("packed_") ? -1 : 0));
         former.close();
         Transfer paid =
                 next.pay(payer, RECIPIENT, 7, "behind the backup").join().transfer();

@@ -50,14 +50,6 @@ import org.jboss.resteasy.reactive.multipart.FileUpload;
 @Tag(name = "backup")
 public class BackupResource {
 
-    private static final String WARNING =
-            "Stop the wallet that made the backup: two wallets with the same keys use conflicting "
-                    + "nonces. Transfers accepted after the backup are unknown here. Transfers that were "
-                    + "unsigned in the backup are held until they are found on the chain, expire, are "
-                    + "cancelled, or are released with POST /restore/release. Approvals in the backup may "
-                    + "have been decided and paid since. API keys in the backup are valid again, even if they"
-                    + " were revoked after the backup: revoke them here";
-
     private final Backups backups;
     private final Restoration restoration;
     private final Nodes nodes;
@@ -160,13 +152,9 @@ public class BackupResource {
             }
             faucet.forget();
             ring.refresh();
-            audit.add(
-                    caller.actor(),
-                    "backup-restored",
-                    restored.wallets() + " wallets, " + restored.transfers() + " transfers, " + restored.held()
-                            + " of them held");
+            audit.add(caller.actor(), "backup-restored", restored.summary());
             return new AdminViews.RestoredView(
-                    restored.wallets(), restored.transfers(), restored.held(), restored.open(), WARNING);
+                    restored.wallets(), restored.transfers(), restored.held(), restored.open(), Backups.AFTER_RESTORE);
         } finally {
             turn.release();
         }

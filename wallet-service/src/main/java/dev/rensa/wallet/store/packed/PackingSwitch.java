@@ -57,6 +57,11 @@ public final class PackingSwitch {
         return sql.number("SELECT 1 FROM replica_format WHERE format = 1") == 1;
     }
 
+    /** Shuts older versions out if a restore has brought packed payments. Returns false if one is registered. */
+    public static boolean protectRestored(Sql sql) throws SQLException {
+        return sql.number("SELECT 1 FROM packed_segment LIMIT 1") == 0 || shutOutOlderVersions(sql);
+    }
+
     /** Returns false if an older version is running. The caller has the lock of the segments. */
     static boolean shutOutOlderVersions(Sql sql) throws SQLException {
         if (!admitsOlderVersions(sql)) {

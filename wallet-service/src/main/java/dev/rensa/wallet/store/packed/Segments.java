@@ -11,7 +11,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -114,20 +113,6 @@ public final class Segments {
                         row -> decode(segment, PaymentKind.valueOf(row.getString(1)), row.getBytes(2), wanted),
                         segment)
                 .orElseThrow(() -> new SQLException("segment " + segment + " is missing"));
-    }
-
-    /** Gives every packed row that belongs into a table. */
-    public void forEachRow(String table, Consumer<PackedRow> action) throws SQLException {
-        for (PaymentKind kind : PaymentKind.values()) {
-            int part = kind.tables().indexOf(table);
-            if (part >= 0) {
-                sql.forEach(
-                        "SELECT id, data FROM packed_segment WHERE kind = ? ORDER BY id",
-                        row -> decode(row.getLong(1), kind, row.getBytes(2), _ -> true)
-                                .forEach(payment -> payment.parts().get(part).forEach(action)),
-                        kind.name());
-            }
-        }
     }
 
     /** Takes the lock for packing and unpacking until the transaction ends. SQLite has only one writer. */

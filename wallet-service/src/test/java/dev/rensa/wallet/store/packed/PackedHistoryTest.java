@@ -23,6 +23,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -81,7 +82,7 @@ class PackedHistoryTest {
 
     @Test
     @Tag("slow")
-    void shouldGiveTheSameAnswersAndBackupsPackedAndUnpackedAgain() throws IOException {
+    void shouldGiveTheSameAnswersPackedAndTheSameRowsUnpackedAgain() throws IOException {
         makeHistory();
         Map<String, Object> answers = answers();
         Map<String, List<String>> rows = Rows.of(database);
@@ -93,13 +94,32 @@ class PackedHistoryTest {
                 .isEqualTo(3);
         assertThat(count("received_payment")).isEqualTo(1);
         assertThat(answers()).containsExactlyInAnyOrderEntriesOf(answers);
-        assertThat(Rows.of(database)).isEqualTo(rows);
 
         PackingSwitch.set(home.source(), false);
         Packing.finish(database);
 
         assertThat(Segments.TABLES).allMatch(table -> count(table) == 0);
         assertThat(Rows.of(database)).isEqualTo(rows);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldRestorePackedPaymentsWithoutUnpackingThem() throws IOException {
+        pay(0, 5);
+        Packing.finish(database);
+        Map<String, List<String>> rows = Rows.of(database);
+        Path there = Files.createDirectory(directory.resolve("next"));
+
+        try (WalletBench next = new WalletBench(database(there), there, chain, List.of(new FakeNode("a", chain)))) {
+            assertThat(next.restore(wallet.backup("a passphrase"), "a passphrase")
+                            .transfers())
+                    .isEqualTo(5);
+
+            assertThat(rows.get("packed_transfer")).hasSize(5);
+            assertThat(Rows.of(next.database())).isEqualTo(rows);
+            assertThat(next.database().snapshot(PackingSwitch::admitsOlderVersions))
+                    .isFalse();
+        }
     }
 
     @Test

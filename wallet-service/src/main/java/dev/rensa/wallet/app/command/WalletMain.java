@@ -1,10 +1,11 @@
-package dev.rensa.wallet.app;
+package dev.rensa.wallet.app.command;
 
 import dev.rensa.service.node.NameMemory;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
+import java.util.List;
 
-/** Starts the service. */
+/** Starts the service, or runs a command instead. */
 @QuarkusMain
 public final class WalletMain {
 
@@ -14,6 +15,10 @@ public final class WalletMain {
 
     public static void main(String... arguments) {
         NameMemory.limit(NAMES_SECONDS, NAMES_SECONDS);
-        Quarkus.run(arguments);
+        if (CommandStart.isCommand(List.of(arguments))) {
+            CommandStart.run(List.of(arguments));
+        } else {
+            Quarkus.run(arguments);
+        }
     }
 }

@@ -1,0 +1,111 @@
+package dev.rensa.wallet.app.command;
+
+import dev.rensa.service.output.Printable;
+import io.quarkus.runtime.Quarkus;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.io.Serial;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a command in place of the service, and ends the process with its status. */
+@Singleton
+final class CommandStart {
+
+    private static final int FAILED = 1;
+    private static final int MISUSED = 2;
+    private static final Set<String> HELP = Set.of("help", "--help");
+
+    private static volatile @Nullable WalletCommand command;
+
+    /** Released versions ignored all arguments, so stray options still start the service. */
+    static boolean isCommand(List<String> arguments) {
+        return !arguments.isEmpty()
+                && (HELP.contains(arguments.getFirst()) || !arguments.getFirst().startsWith("-"));
+    }
+
+    static void run(List<String> arguments) {
+        if (HELP.contains(arguments.getFirst()) || arguments.contains("--help")) {
+            System.out.print(WalletCommand.USAGE);
+            return;
+        }
+        WalletCommand given;
+        try {
+            given = WalletCommand.of(arguments);
+        } catch (IllegalArgumentException e) {
+            System.err.println(Printable.line(String.valueOf(e.getMessage())));
+            System.err.print(WalletCommand.USAGE);
+            System.exit(MISUSED);
+            return;
+        }
+        command = given;
+        System.getProperties().putIfAbsent("quarkus.log.level", "WARN");
+        System.setProperty("quarkus.oidc.tenant-enabled", "false");
+        // One statement of a large wallet can take minutes.
+        System.setProperty("quarkus.datasource.postgresql.jdbc.additional-jdbc-properties.socketTimeout", "3600");
+        if (given.restores()) {
+            // A write-ahead log would hold the whole database a second time.
+            System.setProperty("sqlite.journal-mode", "DELETE");
+        }
+        Quarkus.run(null, (_, failure) -> System.exit(report(failure)));
+    }
+
+    void runFirst(@Observes @Priority(Integer.MIN_VALUE) StartupEvent event, Instance<BackupCommands> commands) {
+        WalletCommand given = command;
+        if (given == null) {
+            return;
+        }
+        try {
+            commands.get().run(given, System.out);
+        } catch (IOException e) {
+            throw new End(describe(e));
+        }
+        throw new End(null);
+    }
+
+    private static String describe(IOException e) {
+        return switch (e) {
+            case NoSuchFileException missing -> missing.getFile() + " does not exist";
+            case AccessDeniedException denied -> "this user may not use " + denied.getFile();
+            case FileAlreadyExistsException taken -> taken.getFile() + " is a file, but a folder is needed";
+            default -> String.valueOf(e.getMessage());
+        };
+    }
+
+    /** Quarkus and its container wrap a failure in exceptions that have no message for the user. */
+    private static int report(@Nullable Throwable failure) {
+        Throwable cause = failure;
+        while (cause != null && cause.getCause() != null && isWrapper(cause)) {
+            cause = cause.getCause();
+        }
+        if (cause instanceof End && cause.getMessage() == null) {
+            return 0;
+        }
+        System.err.println(
+                Printable.line("The command failed: " + (cause == null ? "it was stopped" : cause.getMessage())));
+        return FAILED;
+    }
+
+    private static boolean isWrapper(Throwable failure) {
+        return failure.getClass().equals(RuntimeException.class)
+                || failure.getClass().getName().startsWith("jakarta.");
+    }
+
+    /** Aborts the start. Without a message the command has succeeded. */
+    private static final class End extends RuntimeException {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        private End(@Nullable String failure) {
+            super(failure);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.rensa.wallet.backup;
+
+import dev.rensa.service.database.LockFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The backups of one wallet, each in a file that is named after its time. A file gets its name only after it has been
+ * read back, and never changes afterwards.
+ */
+public final class BackupFolder {
+
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
+                    "'wallet-'uuuuMMdd'T'HHmmss.SSS'Z.backup'")
+            .withZone(ZoneOffset.UTC);
+    private static final Pattern FINISHED = Pattern.compile("wallet-\\d{8}T\\d{6}\\.\\d{3}Z\\.backup");
+    private static final String UNFINISHED = "wallet.part";
+
+    /** The database's record of the files that were made from it. A backup contains its own name. */
+    public interface Register {
+        void add(String name);
+
+        boolean has(String name);
+    }
+
+    private final Path folder;
+
+    public BackupFolder(Path folder) {
+        this.folder = folder;
+    }
+
+    public Optional<Path> newest() throws IOException {
+        return finished().reversed().stream().findFirst();
+    }
+
+    /**
+     * Writes a new backup, and returns its file.
+     *
+     * @param keep the number of files that remain
+     */
+    public Path add(Backups backups, String passphrase, Register register, Instant now, int keep) throws IOException {
+        Files.createDirectories(folder);
+        try (LockFile lock = new LockFile(folder.resolve("wallet.lock"))) {
+            if (!lock.tryLock()) {
+                throw new IOException("another backup is being written to " + folder);
+            }
+            String name = NAME.format(now);
+            requireSuccessor(name, register);
+            register.add(name);
+            Path file = folder.resolve(name);
+            write(file, backups, passphrase);
+            List<Path> all = finished();
+            for (Path old : all.subList(0, Math.max(0, all.size() - keep))) {
+                Files.delete(old);
+            }
+            return file;
+        }
+    }
+
+    /** After a disaster, the schedule would otherwise replace the good backups with those of a new, empty wallet. */
+    private void requireSuccessor(String name, Register register) throws IOException {
+        String newest = newest().map(file -> file.getFileName().toString()).orElse(null);
+        if (newest == null) {
+            return;
+        }
+        if (!register.has(newest)) {
+            throw new IOException(
+                    folder.resolve(newest) + " is of another wallet, or newer than this wallet's database."
+                            + " Restore it. If this database is the right one, move the newer backups out of the folder");
+        }
+        if (newest.compareTo(name) >= 0) {
+            throw new IOException(folder.resolve(newest) + " is dated in the future. Check this machine's clock");
+        }
+    }
+
+    private void write(Path file, Backups backups, String passphrase) throws IOException {
+        Path unfinished = folder.resolve(UNFINISHED);
+        try {
+            backups.write(Files.newOutputStream(unfinished), passphrase);
+            try (FileChannel written = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
+            try (InputStream content = Files.newInputStream(unfinished);
+                    Backups.Opened backup = backups.open(content, passphrase)) {
+                backup.verify();
+            }
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+        // The new name must be on the disk before an old file is deleted. Windows cannot open a folder.
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            try (FileChannel names = FileChannel.open(folder)) {
+                names.force(true);
+            }
+        }
+    }
+
+    /** Oldest first. */
+    private List<Path> finished() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file ->
+                            FINISHED.matcher(file.getFileName().toString()).matches())
+                    .sorted()
+                    .toList();
+        }
+    }
+}

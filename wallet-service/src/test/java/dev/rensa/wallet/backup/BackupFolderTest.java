@@ -1,0 +1,91 @@
+package dev.rensa.wallet.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.key.MasterSecret;
+import dev.rensa.wallet.key.Vault;
+import dev.rensa.wallet.store.JdbcArchive;
+import dev.rensa.wallet.store.JdbcVaultStore;
+import dev.rensa.wallet.store.WalletDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class BackupFolderTest implements BackupFolder.Register {
+
+    @TempDir
+    Path directory;
+
+    private final Set<String> names = new HashSet<>();
+    private WalletDatabase database;
+    private Backups backups;
+    private BackupFolder folder;
+    private Path first;
+
+    @BeforeEach
+    void makeOneBackup() throws IOException {
+        SecureRandom random = new SecureRandom();
+        database = TestDatabase.sqlite(directory).open();
+        Path secret = directory.resolve("secret");
+        MasterSecret.generate(secret, random);
+        Vault vault = Vault.open(new JdbcVaultStore(database), MasterSecret.ofFile(secret), random);
+        backups = new Backups(new JdbcArchive(database, () -> null), vault, random, Clock.systemUTC());
+        folder = new BackupFolder(directory.resolve("backups"));
+        first = backUp(10, 1);
+    }
+
+    @Test
+    void shouldDeleteOnlyItsOldestBackups() throws IOException {
+        Path foreign = Files.createFile(first.resolveSibling("wallet.backup"));
+        Path second = backUp(20, 2);
+
+        Path third = backUp(30, 2);
+
+        assertThat(first).doesNotExist();
+        assertThat(second).exists();
+        assertThat(foreign).exists();
+        assertThat(folder.newest()).contains(third);
+    }
+
+    @Test
+    void shouldKeepTheLastGoodBackupIfTheNextIsWrong() throws IOException {
+        assertThatIOException().isThrownBy(() -> backUp(9, 1)).withMessageContaining("clock");
+
+        database.update(
+                "INSERT INTO audit_entry (id, at, actor, action, detail) VALUES ('1', 1, 'a', 'b', ?)",
+                "x".repeat(BoundedLines.MAX_LENGTH));
+        assertThatIOException().isThrownBy(() -> backUp(20, 1)).withMessageContaining("too long");
+
+        names.clear();
+        assertThatIOException().isThrownBy(() -> backUp(30, 1)).withMessageContaining("another wallet");
+
+        assertThat(folder.newest()).contains(first);
+        assertThat(first.getParent()).isDirectoryNotContaining("glob:**.part");
+    }
+
+    private Path backUp(long second, int keep) throws IOException {
+        return folder.add(backups, "a passphrase", this, Instant.ofEpochSecond(second), keep);
+    }
+
+    @Override
+    public void add(String name) {
+        names.add(name);
+    }
+
+    @Override
+    public boolean has(String name) {
+        return names.contains(name);
+    }
+}
