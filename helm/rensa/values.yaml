@@ -135,7 +135,7 @@ node:
 wallet:
   # -- Whether to install the wallet
   enabled: true
-  # -- Number of replicas. More than one needs PostgreSQL
+  # -- Number of replicas. More than one needs PostgreSQL, and a restore needs 0
   replicas: 1
   image:
     # -- Repository
@@ -159,6 +159,17 @@ wallet:
     existingSecret: ""
     # -- Key within the Secret
     key: master-secret
+  backup:
+    # -- Existing claim to which a CronJob writes the wallet's backups. Use other storage than the wallet does
+    existingClaim: ""
+    # -- Secret with the passphrase that encrypts them. Keep a copy outside the cluster
+    existingSecret: ""
+    # -- Key within the Secret
+    key: backup-passphrase
+    # -- Schedule of the backup. A restore loses the wallets and cards that were made after the last run
+    schedule: "5 * * * *"
+    # -- Number of backups to keep
+    keep: 24
   postgresql:
     # -- Whether to store the data in PostgreSQL. This permits several replicas, and none has a volume
     enabled: false
@@ -298,6 +309,8 @@ backup:
   existingClaim: ""
   # -- Schedule of the backup. A restore loses the payments after the last run
   schedule: "*/10 * * * *"
+  # -- Schedule on which a CronJob verifies the whole backup, such as `0 3 * * 0`. It needs temporary space as large as a node's volume
+  verifySchedule: ""
   # -- Annotations of the pods that back up, verify and restore. Use them to switch off a sidecar that would keep these Jobs running
   podAnnotations: {}
 

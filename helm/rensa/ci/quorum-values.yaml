@@ -1,5 +1,5 @@
 # A quorum network with four validators and one follower. ./rensa genesis creates such values and the Secrets.
-# Take the names of the Secrets from its secrets.yaml, and create the claim for the backup.
+# Take the names of the Secrets from its secrets.yaml, and create the claims and the passphrase for the backups.
 production: true
 genesis:
   existingConfigMap: points-genesis
@@ -13,5 +13,9 @@ wallet:
     existingSecret: points-wallet
   masterSecret:
     existingSecret: points-wallet
+  backup:
+    existingClaim: points-wallet-backup
+    existingSecret: points-passphrase
 backup:
   existingClaim: points-backup
+  verifySchedule: 0 3 * * 0

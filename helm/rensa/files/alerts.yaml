@@ -243,3 +243,48 @@ groups:
           summary: The volume {{ $labels.persistentvolumeclaim }} is nearly full
           description: A node with a full disk ends, and can start again only when there is space.
           runbook: docs/operations.md, RensaDiskFilling
+      - alert: RensaDiskFullSoon
+        # A volume that is less than half full may only be growing to its window of history.
+        expr: >-
+          kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-.*-node-[0-9]+|.*-wallet|.*-explorer"}
+          / (0 - deriv(kubelet_volume_stats_available_bytes[1d]) > 0) / 86400 < 7
+          and kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 0.5
+          and on (namespace) (up{rensa!=""} or rensa_chain_height)
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: The volume {{ $labels.persistentvolumeclaim }} will be full in {{ $value | printf "%.1f" }} days
+          description: The estimate follows from the growth of the last day.
+          runbook: docs/operations.md, RensaDiskFullSoon
+      - alert: RensaBackupOld
+        # It needs kube-state-metrics. The last start is compared with the last success, so any schedule fits.
+        expr: >-
+          time() - max by (namespace, cronjob) (
+            kube_cronjob_status_last_successful_time{cronjob=~"rensa-(backup|wallet-back.*)"}
+            or kube_cronjob_created{cronjob=~"rensa-(backup|wallet-back.*)"})
+          and on (namespace, cronjob) (
+            kube_cronjob_spec_suspend == 1
+            or kube_cronjob_status_last_schedule_time > on (namespace, cronjob) max by (namespace, cronjob) (
+              kube_cronjob_status_last_successful_time or kube_cronjob_created))
+          and on (namespace) (up{rensa!=""} or rensa_chain_height)
+        for: 1h
+        labels:
+          severity: critical
+        annotations:
+          summary: The last backup of {{ $labels.cronjob }} is {{ $value | humanizeDuration }} old
+          description: For an hour the CronJob has been suspended, or none of its due runs has succeeded.
+          runbook: docs/operations.md, RensaBackupOld
+      - alert: RensaBackupInvalid
+        expr: >-
+          kube_cronjob_status_last_schedule_time{cronjob=~"rensa-verify"} > on (namespace, cronjob)
+          max by (namespace, cronjob) (kube_cronjob_status_last_successful_time or kube_cronjob_created)
+          and on (namespace, cronjob) kube_cronjob_status_active == 0
+          and on (namespace) (up{rensa!=""} or rensa_chain_height)
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The backup of the chain in {{ $labels.namespace }} could not be verified
+          description: A file may be damaged. The log of the last Job of {{ $labels.cronjob }} has the cause.
+          runbook: docs/operations.md, RensaBackupInvalid

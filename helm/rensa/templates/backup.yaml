@@ -97,6 +97,21 @@ spec:
       {{- if include "rensa.nodeApiSecret" . }}{{ $from = printf "https://%s-node.%s.svc:8443" $name .Release.Namespace }}{{ end }}
       {{- $args := list "backup" "/backup/chain" "--from" $from }}
       {{- include "rensa.backupJob" (dict "root" $ "args" $args "data" $scratch) | nindent 6 }}
+{{- with .Values.backup.verifySchedule }}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: {{ $name }}-verify
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  schedule: {{ quote . }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $scratch) | nindent 6 }}
+{{- end }}
 ---
 # Manifests for kubectl create; see docs/kubernetes.md. No value starts a restore, because a value stays set.
 apiVersion: v1

@@ -57,11 +57,6 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          ports:
-            - name: http
-              containerPort: 8090
-            - name: management
-              containerPort: 9000
           env:
             - name: RENSA_WALLET_FALLBACK_DNS_NAMES
               value: rensa-seed:8080
@@ -69,6 +64,25 @@ spec:
               value: /etc/rensa/config/application.properties
             - name: JAVA_TOOL_OPTIONS
               value: "-XX:MaxRAMPercentage=50 -XX:+UseCompactObjectHeaders -XX:+UseSerialGC"
+          resources:
+            limits:
+              memory: 768Mi
+            requests:
+              cpu: 25m
+              memory: 256Mi
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/rensa
+            - name: config
+              mountPath: /etc/rensa/config
+              readOnly: true
+            - name: tmp
+              mountPath: /tmp
+          ports:
+            - name: http
+              containerPort: 8090
+            - name: management
+              containerPort: 9000
           # Long enough to migrate a large database, which an end would begin again.
           startupProbe:
             httpGet:
@@ -93,20 +107,6 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          resources:
-            limits:
-              memory: 768Mi
-            requests:
-              cpu: 25m
-              memory: 256Mi
-          volumeMounts:
-            - name: data
-              mountPath: /var/lib/rensa
-            - name: config
-              mountPath: /etc/rensa/config
-              readOnly: true
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: config
           configMap:

@@ -10,8 +10,10 @@
 {{- range $component := list "wallet" "explorer" }}
 {{- $claims = append $claims (default (printf "%s-%s" $name $component) (index $.Values $component).persistence.existingClaim) }}
 {{- end }}
+{{- $claims = append $claims (include "rensa.wallet.backupClaim" .) }}
 {{- $claims = append $claims (include "rensa.backupClaim" .) | compact | join "|" | replace "." "[.]" }}
 {{- $alerts := regexReplaceAllLiteral `persistentvolumeclaim=~"[^"]*"` (.Files.Get "files/alerts.yaml") (printf `persistentvolumeclaim=~"%s"` $claims) }}
+{{- $alerts = replace `cronjob=~"rensa-` (printf `cronjob=~"%s-` $name) $alerts }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

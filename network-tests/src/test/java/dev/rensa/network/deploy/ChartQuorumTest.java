@@ -91,6 +91,25 @@ class ChartQuorumTest {
     }
 
     @Test
+    void shouldBackUpTheWalletBesideItAndRestoreItWhileItIsStopped() {
+        Manifest wallet = QUORUM.object("Deployment", "rensa-wallet");
+        JsonNode backup = QUORUM.object("CronJob", "rensa-wallet-backup").pod();
+        Manifest restore = Manifest.allOf(QUORUM.object("ConfigMap", "rensa-wallet-backup")
+                        .at("/data/restore")
+                        .asText())
+                .getFirst();
+        KubernetesModel.parse(restore);
+
+        assertThat(backup.at("/spec/affinity/podAffinity").findValue("labelSelector"))
+                .isEqualTo(wallet.at("/spec/selector"));
+        assertThat(restore.pod().findValue("podAffinity")).isNull();
+        assertThat(List.of(backup, restore.pod())).allSatisfy(job -> {
+            assertThat(job.at("/spec/containers/0/env")).isEqualTo(wallet.pod().at("/spec/containers/0/env"));
+            assertThat(job.findValuesAsText("claimName")).containsExactly("rensa-wallet", "points-wallet-backup");
+        });
+    }
+
+    @Test
     void shouldGiveTheTrustedBlockToTheBackup() {
         String block = "7:" + "ab".repeat(32) + ":1772370000000000";
         List<Manifest> objects = QUORUM.render("--set-string", "node.config.rensa\\.trusted-block=" + block);

@@ -29,6 +29,11 @@ class MonitoringTest {
             "http_server_requests_seconds_sum",
             "jvm_memory_used_bytes",
             "process_cpu_usage",
+            "kube_cronjob_created",
+            "kube_cronjob_spec_suspend",
+            "kube_cronjob_status_active",
+            "kube_cronjob_status_last_schedule_time",
+            "kube_cronjob_status_last_successful_time",
             "kubelet_volume_stats_available_bytes",
             "kubelet_volume_stats_capacity_bytes");
 

@@ -30,10 +30,8 @@ final class ProductionRelease {
     private static final String NEXT_TAG = "rehearsal";
     private static final String TLS =
             "--set=wallet.tls.existingSecret=wallet-tls,explorer.tls.existingSecret=explorer-tls";
-    private static final String CURL = """
-        call() { curl --fail-with-body --silent --show-error --cacert /files/ca.crt -H "X-Rensa-Api-Key: $(cat /files/admin-key)" "$@"; }
-        wallet=https://proxy.surroundings:8443/wallet
-        """;
+    private static final String WALLET_BACKUP = "--set=wallet.backup.existingClaim=wallet-backup,"
+            + "wallet.backup.existingSecret=operator,wallet.backup.key=password,wallet.backup.schedule=*/2 * * * *";
 
     private final RehearsalFolder folder;
     private final PrivateAuthority authority;
@@ -74,14 +72,16 @@ final class ProductionRelease {
         folder.write("operator/ca.crt", folder.read("peers-tls/ca.crt"));
         NAMESPACE.createRestricted();
         applyOwnObjects();
-        NAMESPACE.apply("""
-            apiVersion: v1
-            kind: PersistentVolumeClaim
-            metadata: {name: backup}
-            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-            """);
+        for (String claim : List.of("backup", "wallet-backup")) {
+            NAMESPACE.apply("""
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: %s}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                """.formatted(claim));
+        }
         // The first pod decides on which machine the volume is.
-        runJob("prepare-backup", "mkdir /data/wallet");
+        runJob("prepare-backup", "true");
         Path tls = folder.write("released-values.yaml", RehearsalFolder.template("released-values.yaml", Map.of()));
         install("released", checkout.getFileName().toString(), "--values=" + tls);
     }
@@ -92,7 +92,7 @@ final class ProductionRelease {
     }
 
     void upgrade(String... more) {
-        Stream<String> tls = Stream.of(TLS + ",node.apiTls.existingSecret=node-tls");
+        Stream<String> tls = Stream.of(TLS + ",node.apiTls.existingSecret=node-tls", WALLET_BACKUP);
         install("next", NEXT_TAG, Stream.concat(tls, Stream.of(more)).toArray(String[]::new));
     }
 
@@ -101,28 +101,8 @@ final class ProductionRelease {
         awaitImages(checkout.getFileName().toString());
     }
 
-    /** The chart has no schedule for the wallet, so this CronJob makes the call of docs/operations-wallet.md. */
-    void scheduleWalletBackup() {
-        NAMESPACE.apply("""
-            apiVersion: batch/v1
-            kind: CronJob
-            metadata: {name: wallet-backup}
-            spec:
-              schedule: "*/2 * * * *"
-              concurrencyPolicy: Forbid
-              jobTemplate:
-                spec:
-                  template:
-                    spec:
-            %s""".formatted(
-                        surroundings.jobSpec("operator", "backup", CURL + """
-                call -H 'Content-Type: application/json' -d '{"passphrase":"'$(cat /files/password)'"}' -o /data/wallet/new $wallet/backup
-                mv /data/wallet/new /data/wallet/wallet.backup
-                """).indent(10)));
-    }
-
     void awaitScheduledBackups(Instant after) {
-        for (String schedule : List.of("cronjob/rensa-backup", "cronjob/wallet-backup")) {
+        for (String schedule : List.of("cronjob/rensa-backup", "cronjob/rensa-wallet-backup")) {
             NETWORK.await(
                     schedule + " has succeeded", () -> lastSuccess(schedule).isAfter(after));
         }
@@ -130,7 +110,7 @@ final class ProductionRelease {
 
     /** Returns the end of the wallet's last backup. */
     Instant suspendWalletBackup() {
-        String schedule = "cronjob/wallet-backup";
+        String schedule = "cronjob/rensa-wallet-backup";
         NAMESPACE.kubectl("patch", schedule, "--patch={\"spec\":{\"suspend\":true}}");
         NETWORK.await(
                 "no backup of the wallet runs",
@@ -148,11 +128,12 @@ final class ProductionRelease {
         });
     }
 
-    /** Only the claim with the backups stays. */
+    /** Only the claims with the backups stay. */
     void destroy() {
         NAMESPACE.kubectl("delete", "all,secret,configmap,networkpolicy,pdb,serviceaccount", "--all", "--force");
         NAMESPACE.kubectl("delete", "pvc", "--selector=app.kubernetes.io/instance=rensa");
-        assertThat(NAMESPACE.kubectl("get", "pvc", "--output=name")).isEqualTo("persistentvolumeclaim/backup");
+        assertThat(NAMESPACE.kubectl("get", "pvc", "--output=name"))
+                .isEqualTo("persistentvolumeclaim/backup\npersistentvolumeclaim/wallet-backup");
     }
 
     /** Returns the argument for helm that every later upgrade needs. */
@@ -167,10 +148,17 @@ final class ProductionRelease {
         return trustedBlock;
     }
 
-    void restoreWallet() {
-        runJob(
-                "restore-wallet",
-                CURL + "call -F file=@/data/wallet/wallet.backup -F passphrase=$(cat /files/password) $wallet/restore");
+    /** Afterwards one replica runs. */
+    void restoreWallet(String trustedBlock) {
+        upgrade("--set=wallet.replicas=0", trustedBlock);
+        NETWORK.await(
+                "the wallet has stopped",
+                () -> NAMESPACE
+                        .kubectl("get", "pods", "--selector=app.kubernetes.io/component=wallet", "--output=name")
+                        .isEmpty());
+        NAMESPACE.apply(NAMESPACE.field("configmap/rensa-wallet-backup", ".data.restore"));
+        NETWORK.awaitJob("rensa-wallet-restore");
+        upgrade("--set=wallet.replicas=1", trustedBlock);
     }
 
     private void writeValues() throws IOException {

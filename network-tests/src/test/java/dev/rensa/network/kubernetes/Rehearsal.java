@@ -170,7 +170,6 @@ public final class Rehearsal {
 
     private void open() throws IOException, GeneralSecurityException, InterruptedException {
         business().found();
-        release.scheduleWalletBackup();
         business.openTills();
         business.awaitSales();
     }
@@ -224,14 +223,13 @@ public final class Rehearsal {
         database.start();
         alerts.awaitFiring(GONE);
         String trustedBlock = release.restoreChain();
-        release.restoreWallet();
+        release.restoreWallet(trustedBlock);
         long height = NETWORK.askNode(0, "/status").required("height").asLong();
         NETWORK.await(
                 "the wallet has read the chain",
                 () -> business.admin().status().followedHeight().orElse(-1) >= height);
         business.admin().connection().json(HttpCall.of("POST", "restore", "release"));
         release.upgrade(trustedBlock);
-        release.scheduleWalletBackup();
         business.awaitSales();
         NETWORK.backUp("after-the-restore");
         ProductionChecks.awaitProposals();

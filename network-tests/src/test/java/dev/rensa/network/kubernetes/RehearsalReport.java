@@ -22,7 +22,6 @@ final class RehearsalReport {
 
     private static final String LIMITS = """
         - Probes and metrics have no TLS, nor has the nodes' API in the last release. Only NetworkPolicies protect these links.
-        - The chart has no schedule for the wallet's backup. The rehearsal uses a CronJob of its own.
         - The first start and a restore need all four validators. The rehearsal does not try them with three.
         - A restore loses the sales after the backups, unless the tills repeat them. These tills do.
         """;
