@@ -88,7 +88,7 @@ image_cache_arguments() {
     local app=$root/$1-service/target/quarkus-app main
     case $1 in
         node) main=dev.rensa.node.app.NodeMain ;;
-        wallet) main=dev.rensa.wallet.app.command.WalletMain ;;
+        wallet) main=dev.rensa.wallet.app.WalletMain ;;
         explorer) main=dev.rensa.explorer.app.ExplorerMain ;;
     esac
     # Cached machine code would tie the image to the processor that recorded it.

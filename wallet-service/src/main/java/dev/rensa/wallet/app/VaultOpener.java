@@ -16,7 +16,7 @@ import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
 /** Finds the master secret in the settings or the data directory, and opens the vault with it. */
-public final class VaultOpener {
+final class VaultOpener {
 
     private static final String GENERATED_SECRET = "master.secret";
     private static final Logger LOG = Logger.getLogger(VaultOpener.class);
@@ -29,7 +29,7 @@ public final class VaultOpener {
     private final Clock clock;
     private final Path generated;
 
-    public VaultOpener(
+    VaultOpener(
             Config settings, WalletConfig config, VaultStore store, AuditLog audit, SecureRandom random, Clock clock) {
         this.settings = settings;
         this.config = config;
@@ -70,7 +70,7 @@ public final class VaultOpener {
      * expressions, and a vault that it sealed opens with the result. It is not sealed again, because an expression may
      * have been the secret part.
      */
-    public Vault open() {
+    Vault open() {
         replaceMasterSecret();
         Optional<MasterSecret> secret = masterSecret(store.load());
         try {

@@ -1,4 +1,4 @@
-package dev.rensa.wallet.app.command;
+package dev.rensa.wallet.app;
 
 import dev.rensa.service.output.Printable;
 import io.quarkus.runtime.Quarkus;
@@ -16,7 +16,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a command in place of the service, and ends the process with its status. */
+/**
+ * Runs a command in place of the service, and ends the process with its status. Quarkus starts, so that the command has
+ * the service's settings, connections and migrations. The command runs before every other part of the start, and then
+ * aborts the start. It therefore opens no port and pays nothing.
+ */
 @Singleton
 final class CommandStart {
 

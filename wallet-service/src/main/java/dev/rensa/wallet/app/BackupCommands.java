@@ -1,9 +1,7 @@
-package dev.rensa.wallet.app.command;
+package dev.rensa.wallet.app;
 
 import dev.rensa.service.database.Schema;
 import dev.rensa.wallet.access.AuditLog;
-import dev.rensa.wallet.app.VaultOpener;
-import dev.rensa.wallet.app.WalletConfig;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.BackupFolder;
 import dev.rensa.wallet.backup.Backups;

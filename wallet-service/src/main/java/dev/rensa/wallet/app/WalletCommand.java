@@ -1,4 +1,4 @@
-package dev.rensa.wallet.app.command;
+package dev.rensa.wallet.app;
 
 import java.nio.file.Path;
 import java.util.HashMap;

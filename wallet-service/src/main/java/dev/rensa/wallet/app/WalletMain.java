@@ -1,4 +1,4 @@
-package dev.rensa.wallet.app.command;
+package dev.rensa.wallet.app;
 
 import dev.rensa.service.node.NameMemory;
 import io.quarkus.runtime.Quarkus;

@@ -1,4 +1,4 @@
-package dev.rensa.wallet.app.command;
+package dev.rensa.wallet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
