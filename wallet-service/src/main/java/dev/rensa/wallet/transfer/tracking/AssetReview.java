@@ -6,7 +6,10 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationPlanner;
@@ -40,6 +43,12 @@ final class AssetReview {
 
     /** Transfers of one account per round. Each may need a hundred calls to a node. */
     private static final int MAX_PER_ROUND = 10;
+
+    /**
+     * New plans for a reclaim. A holder who is not frozen can outdate each of them, and all later transfers of the issuer
+     * wait meanwhile.
+     */
+    private static final int MAX_RECLAIM_PLANS = 3;
 
     private static final Logger LOG = Logger.getLogger(AssetReview.class);
 
@@ -123,8 +132,9 @@ final class AssetReview {
             return Optional.empty();
         }
         try {
-            OperationPlanner.Plan plan = new OperationPlanner(planningState, earlier)
-                    .plan(offered(current).operations());
+            OperationPlanner.Plan plan = outrun(current)
+                    .orElseGet(() -> new OperationPlanner(planningState, earlier)
+                            .plan(offered(current).operations()));
             Transfer replaced = replace(state, current, plan, fillerFee);
             state.journal().commit();
             return Optional.of(replaced);
@@ -132,6 +142,23 @@ final class AssetReview {
             LOG.debugf("transfer %s waits for its key: %s", current.id(), e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** The end of a reclaim that has had all its plans. */
+    private static Optional<OperationPlanner.Plan> outrun(Transfer transfer) {
+        List<AssetOperation> requested = offered(transfer).operations().requested();
+        long plans = transfer.transactions().stream()
+                .map(each -> each instanceof AssetTransaction it ? it.operations() : List.of())
+                .distinct()
+                .count();
+        return requested.stream()
+                .filter(each -> each instanceof Reclaim && plans > MAX_RECLAIM_PLANS)
+                .findFirst()
+                .map(reclaim -> new Obstacle(
+                        requested.indexOf(reclaim),
+                        RejectionReason.INSUFFICIENT_LOT,
+                        "the holder keeps moving the lots: use a recovery, which freezes the account first"))
+                .map(obstacle -> new OperationPlanner.Plan(List.of(), List.of(obstacle)));
     }
 
     /** A replacement never costs more than the client offered. */
