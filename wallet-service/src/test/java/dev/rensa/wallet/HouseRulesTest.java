@@ -45,6 +45,11 @@ class HouseRulesTest extends PackageRules {
             Map.entry("transfer", Set.of("problem", "asset", "key", "node", "received")),
             Map.entry("payment", Set.of("problem", "asset", "access", "key", "policy", "node", "transfer")),
             Map.entry("listing", Set.of("asset", "key", "received", "transfer")),
+            Map.entry("card", Set.of("problem", "access", "key")),
+            Map.entry(
+                    "sale",
+                    Set.of("problem", "asset", "access", "key", "policy", "node", "transfer", "payment", "card")),
+            Map.entry("recovery", Set.of("problem", "asset", "key", "node", "transfer", "payment")),
             Map.entry("books", Set.of("problem", "key", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("problem", "key")),
@@ -61,6 +66,9 @@ class HouseRulesTest extends PackageRules {
                             "webhook",
                             "backup",
                             "listing",
+                            "card",
+                            "sale",
+                            "recovery",
                             "books")),
             Map.entry(
                     "api",
@@ -78,6 +86,9 @@ class HouseRulesTest extends PackageRules {
                             "webhook",
                             "backup",
                             "listing",
+                            "card",
+                            "sale",
+                            "recovery",
                             "books")),
             Map.entry("web", Set.of("api")),
             Map.entry(
@@ -92,6 +103,8 @@ class HouseRulesTest extends PackageRules {
                             "backup",
                             "payment",
                             "books",
+                            "sale",
+                            "recovery",
                             "store",
                             "api")));
 
@@ -102,7 +115,8 @@ class HouseRulesTest extends PackageRules {
     /** The parts of the API, each after all that it may import. */
     @Test
     void shouldKeepTheSubjectsOfTheApiApart() {
-        List<String> parts = List.of("common", "caller", "books", "asset", "wallet", "payment", "event", "admin");
+        List<String> parts =
+                List.of("common", "caller", "books", "asset", "wallet", "payment", "till", "event", "admin");
         for (int index = 0; index < parts.size() - 1; index++) {
             noClasses()
                     .that()

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * A key of a client, without its secret.
  *
  * @param name for people and for the logs of who did what, 1 to 100 characters
- * @param hash see {@link KeySecret#hash} and {@link KeySecret#limitedHash}
+ * @param till present exactly if the role is {@link Role#TILL}
+ * @param hash see {@link KeySecret}
  * @param createdBy who made it
  * @param revokedAtMillis when it was revoked
  */
@@ -15,6 +16,7 @@ public record ApiKey(
         String name,
         Role role,
         WalletScope scope,
+        @Nullable Till till,
         String hash,
         long createdAtMillis,
         String createdBy,

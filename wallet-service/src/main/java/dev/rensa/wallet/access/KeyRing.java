@@ -1,5 +1,6 @@
 package dev.rensa.wallet.access;
 
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.problem.WalletProblem;
 import java.security.SecureRandom;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps all API keys in memory, so that authentication needs no query. Changes by other replicas appear after the next
@@ -67,7 +70,15 @@ public final class KeyRing {
         return secret.length() > KeySecret.MAX_LENGTH
                 ? Optional.empty()
                 : Optional.ofNullable(activeByHash.get(KeySecret.hash(secret)))
-                        .or(() -> Optional.ofNullable(activeByHash.get(KeySecret.limitedHash(secret))));
+                        .or(() -> Optional.ofNullable(activeByHash.get(KeySecret.limitedHash(secret))))
+                        .or(() -> Optional.ofNullable(activeByHash.get(KeySecret.shopHash(secret))));
+    }
+
+    /** Whether an active key of a till names an asset. */
+    public boolean hasTillFor(AssetDefinition asset) {
+        return activeByHash.values().stream()
+                .flatMap(key -> key.till() == null ? Stream.empty() : key.till().assets().stream())
+                .anyMatch(each -> each.definition().equals(asset));
     }
 
     /** Whether a previously found key is still valid. */
@@ -81,11 +92,43 @@ public final class KeyRing {
      * @throws ProblemException if it is the first key and lacks the admin role, has the name of the configured
      *     key, or there are too many
      */
-    public synchronized Created create(String name, Role role, WalletScope scope, String by) {
+    public Created create(String name, Role role, WalletScope scope, String by) {
         if (role == Role.ADMIN && scope.isLimited()) {
             throw ProblemException.malformed(
                     "an administrator's key cannot be limited to `wallets`, because it can create other keys");
         }
+        if (role == Role.TILL || (role == Role.ENROLLER && scope.isLimited())) {
+            throw ProblemException.malformed(
+                    "a till's key needs `shop` and `assets`, and neither it nor an enroller's can have `wallets`");
+        }
+        return add(name, role, scope, null, by);
+    }
+
+    /** The same for a till. */
+    public Created create(String name, Till till, String by) {
+        return add(name, Role.TILL, WalletScope.ALL, till, by);
+    }
+
+    private synchronized Created add(String name, Role role, WalletScope scope, @Nullable Till till, String by) {
+        List<ApiKey> forgotten = makeRoom(name, role);
+        String secret = KeySecret.generate(random);
+        String hash = role.isOfAShop()
+                ? KeySecret.shopHash(secret)
+                : scope.isLimited() ? KeySecret.limitedHash(secret) : KeySecret.hash(secret);
+        ApiKey key =
+                new ApiKey(UUID.randomUUID().toString(), name, role, scope, till, hash, clock.millis(), by, null, null);
+        String limit = scope.isLimited() ? ", limited to the wallets " + String.join(", ", scope.sorted()) : "";
+        String detail = role.code() + " key " + key.id() + " for " + name + (till == null ? limit : till.describe());
+        audit.apply(by, "key-created", detail, () -> {
+            forgotten.forEach(each -> store.forget(each.id()));
+            store.add(key);
+        });
+        refresh();
+        return new Created(key, secret);
+    }
+
+    /** Checks that a key may be added, and returns the revoked keys that must go for it. */
+    private List<ApiKey> makeRoom(String name, Role role) {
         if (isOpen() && role != Role.ADMIN) {
             throw new ProblemException(
                     WalletProblem.FIRST_KEY_MUST_BE_ADMIN,
@@ -103,29 +146,11 @@ public final class KeyRing {
                     WalletProblem.TOO_MANY_KEYS,
                     "the limit of " + MAX_KEYS + " active keys is reached: revoke some first");
         }
-        List<ApiKey> forgotten = all.stream()
+        return all.stream()
                 .filter(each -> !each.active())
                 .sorted(Comparator.comparing(ApiKey::revokedAtMillis))
                 .limit(Math.max(0, all.size() + 1 - MAX_KEYS))
                 .toList();
-        String secret = KeySecret.generate(random);
-        ApiKey key = new ApiKey(
-                UUID.randomUUID().toString(),
-                name,
-                role,
-                scope,
-                scope.isLimited() ? KeySecret.limitedHash(secret) : KeySecret.hash(secret),
-                clock.millis(),
-                by,
-                null,
-                null);
-        String limit = scope.isLimited() ? ", limited to the wallets " + String.join(", ", scope.sorted()) : "";
-        audit.apply(by, "key-created", role.code() + " key " + key.id() + " for " + name + limit, () -> {
-            forgotten.forEach(each -> store.forget(each.id()));
-            store.add(key);
-        });
-        refresh();
-        return new Created(key, secret);
     }
 
     /**
@@ -172,6 +197,7 @@ public final class KeyRing {
                 CONFIGURED,
                 Role.ADMIN,
                 WalletScope.ALL,
+                null,
                 KeySecret.hash(secret),
                 now,
                 "configuration",

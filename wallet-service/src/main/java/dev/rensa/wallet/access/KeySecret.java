@@ -39,6 +39,16 @@ public final class KeySecret {
      * it, so the key gains nothing during an upgrade or after a rollback. No text has the first byte in UTF-8.
      */
     static String limitedHash(String secret) {
-        return HexFormat.of().formatHex(Sha256.hash(new byte[] {(byte) 0xff}, secret.getBytes(StandardCharsets.UTF_8)));
+        return prefixedHash(0xff, secret);
+    }
+
+    /** The same for the key of a till or an enroller, which release 0.3 would take for a reader's. */
+    static String shopHash(String secret) {
+        return prefixedHash(0xfe, secret);
+    }
+
+    private static String prefixedHash(int first, String secret) {
+        return HexFormat.of()
+                .formatHex(Sha256.hash(new byte[] {(byte) first}, secret.getBytes(StandardCharsets.UTF_8)));
     }
 }

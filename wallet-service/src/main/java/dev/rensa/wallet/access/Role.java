@@ -15,6 +15,10 @@ public enum Role {
     SPENDER,
     /** Reads, and approves or refuses the transfers of others. */
     APPROVER,
+    /** Charges presented cards for one shop, and undoes its own sales. It reads nothing else. */
+    TILL,
+    /** Creates wallets without seeing their words, and the cards of such wallets. It reads nothing else. */
+    ENROLLER,
     /** Creates wallets, policies and keys, and locks and unlocks the vault. Includes all other roles. */
     ADMIN;
 
@@ -28,12 +32,18 @@ public enum Role {
         return Arrays.stream(values()).filter(role -> role.code().equals(code)).findFirst();
     }
 
+    /** Whether releases before 0.4 lack it. */
+    public boolean isOfAShop() {
+        return this == TILL || this == ENROLLER;
+    }
+
     /** The roles that this one includes, itself among them. */
     public Set<Role> included() {
         return switch (this) {
             case READER -> EnumSet.of(READER);
             case SPENDER -> EnumSet.of(READER, SPENDER);
             case APPROVER -> EnumSet.of(READER, APPROVER);
+            case TILL, ENROLLER -> EnumSet.of(this);
             case ADMIN -> EnumSet.allOf(Role.class);
         };
     }

@@ -59,8 +59,8 @@ public final class WalletDescription implements OASFilter {
 
     private static void describeWaiting(String path, Operation operation, PathItem item) {
         boolean waits = operation.equals(item.getGET())
-                ? path.endsWith("{transferId}") || path.endsWith("{payoutId}")
-                : path.matches(".*/(transfers|operations|payouts|faucet|fee|cancel)");
+                ? path.matches(".*[{](transferId|payoutId|order|recoveryId)}")
+                : path.matches(".*/(transfers|operations|payouts|faucet|fee|cancel|sales|refunds|recoveries)");
         if (waits) {
             operation.addParameter(OASFactory.createParameter()
                     .name(PreferHeader.NAME)
@@ -167,16 +167,20 @@ public final class WalletDescription implements OASFilter {
                 && operation.getParameters().stream().map(Parameter::getName).anyMatch(parameter::equals);
     }
 
-    /** Each role can come from a key or a token. */
+    /** Each role can come from a key, and each but that of a till from a token. */
     private static void describeRoles(Operation operation) {
         if (operation.getSecurity() == null) {
             return;
         }
         List<SecurityRequirement> either = new ArrayList<>();
         for (SecurityRequirement requirement : operation.getSecurity()) {
-            for (List<String> roles : requirement.getSchemes().values()) {
-                either.add(OASFactory.createSecurityRequirement().addScheme(API_KEY, roles));
-                either.add(OASFactory.createSecurityRequirement().addScheme(TOKEN, roles));
+            for (String role : requirement.getSchemes().values().stream()
+                    .flatMap(List::stream)
+                    .toList()) {
+                either.add(OASFactory.createSecurityRequirement().addScheme(API_KEY, role));
+                if (!role.equals("till")) {
+                    either.add(OASFactory.createSecurityRequirement().addScheme(TOKEN, role));
+                }
             }
         }
         operation.setSecurity(either);

@@ -6,6 +6,8 @@ import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.recovery.Recoveries;
+import dev.rensa.wallet.sale.Earnings;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
@@ -32,6 +34,8 @@ class ScheduledJobs {
     private final Vault vault;
     private final VaultOpener opener;
     private final Dispatcher dispatcher;
+    private final Earnings earnings;
+    private final Recoveries recoveries;
 
     ScheduledJobs(
             NodePool<Node> pool,
@@ -44,7 +48,9 @@ class ScheduledJobs {
             KeyRing ring,
             Vault vault,
             VaultOpener opener,
-            Dispatcher dispatcher) {
+            Dispatcher dispatcher,
+            Earnings earnings,
+            Recoveries recoveries) {
         this.pool = pool;
         this.nodes = nodes;
         this.tracker = tracker;
@@ -56,6 +62,8 @@ class ScheduledJobs {
         this.vault = vault;
         this.opener = opener;
         this.dispatcher = dispatcher;
+        this.earnings = earnings;
+        this.recoveries = recoveries;
     }
 
     /**
@@ -113,6 +121,16 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void packHistory() {
         packer.round();
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void giveEarnedPoints() {
+        earnings.round();
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void continueRecoveries() {
+        recoveries.round();
     }
 
     /** Delivers events to webhooks. */

@@ -13,6 +13,7 @@ import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
@@ -21,7 +22,9 @@ import jakarta.inject.Singleton;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -142,9 +145,45 @@ public final class Assets {
         return nodes.requireNetwork().addressPrefix();
     }
 
+    /** The same for one asset, from a node that has the block at a height. */
+    public LotsView lots(PublicKey account, AssetId asset, long leastHeight) {
+        LotsView view = lots(account, asset);
+        if (view.height() < leastHeight) {
+            throw new NodeUnavailableException("the best node does not have block " + leastHeight + " yet");
+        }
+        return view;
+    }
+
+    /** The day of an asset that exists, by the ledger time. */
+    public Day today(AssetId asset) {
+        return nodes.ask(node -> node.asset(asset.toHex()))
+                .map(view -> Day.of(LocalDate.parse(view.today())))
+                .orElseThrow(() -> new ProblemException(
+                        RejectionReason.UNKNOWN_ASSET, "the network of the nodes has no asset " + asset));
+    }
+
+    /** The amounts of one asset by their last days. */
+    public static NavigableMap<Day, Long> unexpired(LotsView view, AssetId asset) {
+        NavigableMap<Day, Long> lots = new TreeMap<>();
+        view.lots().stream()
+                .filter(lot -> !lot.expired() && lot.asset().equals(asset.toHex()))
+                .forEach(lot -> lots.put(lastDay(lot), lot.amount()));
+        return lots;
+    }
+
+    public static LotsView.StandingView standing(LotsView view, AssetId asset) {
+        return view.standings().stream()
+                .filter(each -> each.asset().equals(asset.toHex()))
+                .findFirst()
+                .orElse(new LotsView.StandingView(asset.toHex(), false, false));
+    }
+
     public static LotKey key(PublicKey holder, LotsView.LotView lot) {
+        return new LotKey(holder, AssetId.fromHex(lot.asset()), lastDay(lot));
+    }
+
+    private static Day lastDay(LotsView.LotView lot) {
         String lastDay = lot.lastDay();
-        return new LotKey(
-                holder, AssetId.fromHex(lot.asset()), lastDay == null ? Day.NEVER : Day.of(LocalDate.parse(lastDay)));
+        return lastDay == null ? Day.NEVER : Day.of(LocalDate.parse(lastDay));
     }
 }

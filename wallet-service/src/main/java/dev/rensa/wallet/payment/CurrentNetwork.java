@@ -6,11 +6,11 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 
 /** Checks that a stored item belongs to the network of the nodes. */
-final class CurrentNetwork {
+public final class CurrentNetwork {
 
     private CurrentNetwork() {}
 
-    static void require(Nodes nodes, String item, BlockHash network) {
+    public static void require(Nodes nodes, String item, BlockHash network) {
         BlockHash current = nodes.requireNetwork().hash();
         if (!network.equals(current)) {
             throw new ProblemException(

@@ -58,6 +58,12 @@ public final class SpendingRules {
         }
     }
 
+    /** Also rejects a payment that would need an approval. It counts nothing. */
+    public void requireAllowedAtOnce(String wallet, Policy policy, Spending payment) {
+        requireAllowed(policy, payment);
+        requireNoApproval(wallet, policy, payment);
+    }
+
     private static void requireAllowed(Policy policy, AssetSpending spending) {
         AssetDefinition asset = spending.definition();
         AssetLimits limits = policy.assets().get(asset.id());
@@ -104,8 +110,7 @@ public final class SpendingRules {
     public List<String> passAll(String wallet, List<Spending> payments, String name) {
         Policy policy = policy(wallet).orElse(Policy.NONE);
         for (Spending payment : payments) {
-            requireAllowed(policy, payment);
-            requireNoApproval(wallet, policy, payment);
+            requireAllowedAtOnce(wallet, policy, payment);
         }
         return count(wallet, policy, Spending.total(payments), name);
     }
@@ -118,8 +123,7 @@ public final class SpendingRules {
      */
     public List<String> passRaise(String wallet, Spending raised, long more, String name) {
         Policy policy = policy(wallet).orElse(Policy.NONE);
-        requireAllowed(policy, raised);
-        requireNoApproval(wallet, policy, raised);
+        requireAllowedAtOnce(wallet, policy, raised);
         return count(wallet, policy, Spending.ofFee(Amount.ofMon(more)), name);
     }
 

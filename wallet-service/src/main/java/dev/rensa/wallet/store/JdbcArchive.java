@@ -55,7 +55,12 @@ public final class JdbcArchive implements Archive {
             "received_operation",
             "asset_validity",
             "refunded_sale",
-            "mined_refund");
+            "mined_refund",
+            "card",
+            "sale",
+            "sale_refund",
+            "till_day",
+            "recovery");
 
     /** Older backups end with one of these tables. */
     private static final Set<String> EARLIER_ENDS = Set.of("webhook_delivery", "divergence", "asset_validity");

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -51,6 +52,21 @@ public interface ReconciliationStore {
 
     /** The highest stored block at or below a height. The unknown transactions up to it are stored. */
     Optional<FollowedBlock> followedUpTo(BlockHash network, long height);
+
+    /** Whether the unknown transactions up to the block of a view are stored. */
+    default boolean covers(BlockHash network, AccountView view) {
+        return followedUpTo(network, view.height())
+                .filter(block -> block.hash().toHex().equals(view.block()))
+                .isPresent();
+    }
+
+    /** Whether a view of a sender has transactions that are not stored. */
+    default boolean isBehind(BlockHash network, PublicKey sender, AccountView view) {
+        // Open transfers are read first, so that none is missed while it becomes final.
+        long stored = Math.max(nonceAfterOpen(network, sender), nonceAfterFinal(network, sender));
+        return view.pendingNextNonce() > Math.max(stored, view.nextNonce())
+                || (view.nextNonce() > stored && !covers(network, view));
+    }
 
     /** The highest block at or below a height that contains a final transfer or a received payment. */
     Optional<FollowedBlock> paymentBlockUpTo(BlockHash network, long height);

@@ -6,6 +6,7 @@ import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.api.common.QrCode;
 import jakarta.annotation.security.PermitAll;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -135,8 +135,8 @@ class KeyRingTest {
     @Test
     void shouldForgetTheKeyThatWasRevokedFirstRatherThanMakeNoneAnyMore() {
         for (int i = 0; i < 3; i++) {
-            store.add(
-                    new ApiKey("key-" + i, "shop", Role.READER, WalletScope.ALL, "hash-" + i, i, "local", null, null));
+            store.add(new ApiKey(
+                    "key-" + i, "shop", Role.READER, WalletScope.ALL, null, "hash-" + i, i, "local", null, null));
         }
         store.revoke("key-1", 5, "key:me");
         store.revoke("key-0", 6, "key:me");
@@ -179,6 +179,7 @@ class KeyRingTest {
                                             "crowd",
                                             Role.READER,
                                             WalletScope.ALL,
+                                            null,
                                             "c" + i,
                                             i,
                                             "local",

@@ -46,7 +46,7 @@ class ApiDescriptionTest {
         assertThat(schemes.properties()).hasSize(2);
         assertThat(schemes.at("/ApiKey/name").asText()).isEqualTo(AccessSettings.KEY_HEADER);
         assertThat(schemes.at("/Token/scheme").asText()).isEqualTo("bearer");
-        assertThat(description.at("/paths/~1wallets/post/security").toString())
+        assertThat(description.at("/paths/~1keys/post/security").toString())
                 .isEqualTo("[{\"ApiKey\":[\"admin\"]},{\"Token\":[\"admin\"]}]");
     }
 

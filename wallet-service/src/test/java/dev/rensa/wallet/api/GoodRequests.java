@@ -75,6 +75,7 @@ final class GoodRequests {
         transfers();
         payouts();
         assets();
+        sales();
         approvals();
         others();
         vault();
@@ -152,8 +153,9 @@ final class GoodRequests {
     }
 
     private void assets() throws IOException, InterruptedException {
-        String define = "{\"operations\":[{\"kind\":\"define\",\"definition\":{\"symbol\":\"FUZZ\"}},"
-                + "{\"kind\":\"issue\",\"asset\":\"FUZZ\",\"amount\":5,\"recipient\":\"" + ADDRESS + "\"}]}";
+        String define =
+                "{\"operations\":[{\"kind\":\"define\",\"definition\":{\"symbol\":\"FUZZ\",\"controllable\":true}},"
+                        + "{\"kind\":\"issue\",\"asset\":\"FUZZ\",\"amount\":5,\"recipient\":\"" + ADDRESS + "\"}]}";
         Map<String, String> transfer =
                 Map.of("transferId", good("POST /wallets/{id}/operations", Map.of("id", "faucet"), define));
         Request look = request("GET /transfers/{transferId}", transfer, null);
@@ -172,6 +174,42 @@ final class GoodRequests {
         good("GET /assets/{asset}/statement", asset, null);
         good("GET /assets/{asset}/statement.csv", asset, null);
         good("GET /genesis", Map.of(), null);
+    }
+
+    private void sales() throws IOException, InterruptedException {
+        Map<String, String> customer =
+                Map.of("id", good("POST /wallets", Map.of(), "{\"label\":\"hanako\",\"reference\":\"customer-2\"}"));
+        String lost = good("POST /wallets/{id}/cards", customer, null);
+        good("DELETE /wallets/{id}/cards/{cardId}", Map.of("id", customer.get("id"), "cardId", lost), null);
+        JsonNode card = answer(request("POST /wallets/{id}/cards/lost", customer, null), null);
+        good("GET /wallets/{id}/cards", customer, null);
+        String presented = "{\"card\":\"" + card.path("code").asText() + "\",\"asset\":\"FUZZ\"";
+        good("POST /cards/balance", Map.of(), presented + "}");
+        good(
+                "POST /cards/view",
+                Map.of(),
+                "{\"secret\":\"" + card.path("link").asText().replace("card#", "") + "\"}");
+        String till = "{\"name\":\"till\",\"role\":\"till\",\"shop\":\"faucet\",\"assets\":[{\"asset\":\"FUZZ\"}]}";
+        answer(
+                request("GET /tills/current", Map.of(), null),
+                answer(request("POST /keys", Map.of(), till), null)
+                        .path("secret")
+                        .asText());
+        good("POST /sales?shop=faucet", Map.of(), presented + ",\"order\":\"bank\",\"earnAmount\":5}");
+        Map<String, String> order = Map.of("order", "bank");
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            chain.mine();
+            return answer(request("GET /sales/{order}?shop=faucet", order, null), null)
+                    .path("state")
+                    .asText()
+                    .equals("final");
+        });
+        good("GET /sales?shop=faucet&asset=FUZZ", Map.of(), null);
+        good("POST /sales/{order}/refunds?shop=faucet", order, "{}");
+        String accounts = "{\"holder\":\"" + ADDRESS + "\",\"recipient\":\""
+                + new Address("rns", PublicKey.fromHex("22".repeat(32))) + "\"}";
+        String recovery = good("POST /assets/{asset}/recoveries", Map.of("asset", "FUZZ"), accounts);
+        good("GET /assets/{asset}/recoveries/{recoveryId}", Map.of("asset", "FUZZ", "recoveryId", recovery), null);
     }
 
     private void approvals() throws IOException, InterruptedException {
@@ -223,19 +261,21 @@ final class GoodRequests {
     /** The id of what it made, if anything. */
     private String good(String operation, Map<String, String> path, @Nullable String body)
             throws IOException, InterruptedException {
-        Request request = request(operation, path, body);
-        Answer answer = client.send(request, null);
+        return answer(request(operation, path, body), null).path("id").asText("none");
+    }
+
+    private JsonNode answer(Request request, @Nullable String key) throws IOException, InterruptedException {
+        Answer answer = client.send(request, key);
         if (!answer.isGood()) {
             refused.add(answer + " for " + request);
-            return "none";
+            return JSON.nullNode();
         }
         served.put(request.operation(), request);
         JsonNode made = answer.body().startsWith("{") ? JSON.readTree(answer.body()) : JSON.nullNode();
-        String id = made.path("id").asText("none");
         if (made.has("id")) {
-            ids.add(id);
+            ids.add(made.path("id").asText());
         }
-        return id;
+        return made;
     }
 
     private static Request request(String operation, Map<String, String> path, @Nullable String body) {

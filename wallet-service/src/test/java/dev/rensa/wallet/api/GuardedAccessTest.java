@@ -213,6 +213,20 @@ public class GuardedAccessTest {
     }
 
     @Test
+    void shouldTakeATokenForAnEnrollerButNotForATill() {
+        Instant later = Instant.now().plusSeconds(300);
+
+        post(bearer(issuer.token("ann", GuardedSettings.AUDIENCE, "enroller", later)), "/wallets", "{\"label\":\"x\"}")
+                .statusCode(201)
+                .body("mnemonic", nullValue());
+        problem(
+                bearer(issuer.token("eve", GuardedSettings.AUDIENCE, "till", later))
+                        .get("/sales/1?shop=faucet"),
+                403,
+                "role-missing");
+    }
+
+    @Test
     void shouldRefuseTokensThatAreForgedStaleOrForOthers() {
         Instant later = Instant.now().plusSeconds(300);
 

@@ -48,7 +48,7 @@ final class LimitedKeyCheck {
         }
     }
 
-    private static JsonNode create(GoodRequests.Client client, String path, String body)
+    static JsonNode create(GoodRequests.Client client, String path, String body)
             throws IOException, InterruptedException {
         Request request = new Request("POST " + path, "POST", path, Map.of("Content-Type", "application/json"), body);
         GoodRequests.Answer answer = client.send(request, null);

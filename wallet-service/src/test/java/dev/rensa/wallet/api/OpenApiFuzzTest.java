@@ -75,6 +75,7 @@ class OpenApiFuzzTest {
                         .filter(operation -> !NEVER_SERVED.contains(operation))
                         .toList());
         LimitedKeyCheck.assertNothingLeaks(this::answer, good);
+        ShopKeyCheck.assertEachDoesOnlyItsOwn(this::answer, good);
         operations.sort((a, b) -> Boolean.compare(LAST.contains(a), LAST.contains(b)));
         List<String> failures = new ArrayList<>();
 

@@ -211,7 +211,8 @@ class SecretsTest {
         all.add(new AdminBodies.NewBackup(PASSPHRASE));
         all.add(DataKey.of(vault));
         all.add(new AdminBodies.NewPassphrase(PASSPHRASE, PASSPHRASE));
-        all.add(new AdminViews.KeyView("id", "n", "reader", null, GuardedSettings.ADMIN_KEY, 0, "x", null, null));
+        all.add(new AdminViews.KeyView(
+                "id", "n", "reader", null, null, null, GuardedSettings.ADMIN_KEY, 0, "x", null, null));
         all.forEach(each -> kept.add(each.toString()));
     }
 

@@ -75,7 +75,7 @@ class BackupStoryTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
 
-    /** AssetStoryTest restores the tables of assets. */
+    /** AssetStoryTest restores the tables of assets, and PostgresSaleReplicasTest those of a shop. */
     private static final Set<String> MAY_BE_EMPTY = Set.of(
             "webhook_delivery",
             "former_transaction",
@@ -84,7 +84,12 @@ class BackupStoryTest {
             "divergence",
             "transfer_operation",
             "received_operation",
-            "asset_validity");
+            "asset_validity",
+            "card",
+            "sale",
+            "sale_refund",
+            "till_day",
+            "recovery");
 
     private static final PublicKey WATCHED = PublicKey.fromHex("22".repeat(32));
     static final String PASSPHRASE = "correct horse battery staple";
@@ -391,7 +396,8 @@ class BackupStoryTest {
                                 null),
                         0);
         new JdbcApiKeyStore(database)
-                .add(new ApiKey("id", "shop", Role.SPENDER, WalletScope.ALL, "ab".repeat(32), 5, "local", null, null));
+                .add(new ApiKey(
+                        "id", "shop", Role.SPENDER, WalletScope.ALL, null, "ab".repeat(32), 5, "local", null, null));
         new JdbcAuditStore(database).add(new AuditEntry("0".repeat(32), 1, "local", "key-created", "shop"));
         new Webhooks(
                         new JdbcWebhookStore(database),

@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.AuditEntry;
+import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.AuditStore;
+import dev.rensa.wallet.access.KeyRing;
+import dev.rensa.wallet.access.KeySecret;
 import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.asset.AssetChoice;
+import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Contact;
@@ -26,10 +32,13 @@ import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.Policy;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -105,10 +114,32 @@ class JdbcStoresTest {
         assertThat(wallets.sealedSecret(TILL)).contains("sealed");
     }
 
+    /** Release 0.3 fails on a role that it does not know, and finds keys by these two hashes. */
+    @Test
+    void shouldKeepTheKeysOfAShopSoThatEarlierVersionsRefuseThem() {
+        SecureRandom random = new SecureRandom();
+        AuditLog audit = new AuditLog(new JdbcAuditStore(here), random, Clock.systemUTC());
+        KeyRing ring = new KeyRing(new JdbcApiKeyStore(here), audit, Optional.empty(), true, random, Clock.systemUTC());
+        Till till = new Till("shop", KEY, List.of(new Till.Allowance(OutsideIssuer.definition(KEY, "POINT"), 7, 0)));
+
+        for (KeyRing.Created created : List.of(
+                ring.create("till 1", till, "local"), ring.create("form", Role.ENROLLER, WalletScope.ALL, "local"))) {
+            assertThat(ring.find(created.secret())).contains(created.key());
+            byte[] secret = created.secret().getBytes(StandardCharsets.UTF_8);
+            assertThat(created.key().hash())
+                    .isNotIn(
+                            KeySecret.hash(created.secret()),
+                            HexFormat.of().formatHex(Sha256.hash(new byte[] {(byte) 0xff}, secret)));
+        }
+        assertThat(there.query("SELECT role FROM api_key", row -> row.getString(1)))
+                .containsOnly("reader");
+    }
+
     @Test
     void shouldKeepKeysAndTheLogOfOrders() {
         ApiKeyStore keys = new JdbcApiKeyStore(here);
-        ApiKey key = new ApiKey("id", "shop", Role.SPENDER, WalletScope.ALL, "ab".repeat(32), 5, "local", null, null);
+        ApiKey key =
+                new ApiKey("id", "shop", Role.SPENDER, WalletScope.ALL, null, "ab".repeat(32), 5, "local", null, null);
         keys.add(key);
         AuditStore audit = new JdbcAuditStore(here);
         audit.add(new AuditEntry("0".repeat(32), 1, "local", "key-created", "shop"));

@@ -11,6 +11,7 @@ import com.google.zxing.common.GlobalHistogramBinarizer;
 import com.google.zxing.qrcode.QRCodeReader;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.api.common.QrCode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

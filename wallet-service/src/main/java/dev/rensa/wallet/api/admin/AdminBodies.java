@@ -3,9 +3,12 @@ package dev.rensa.wallet.api.admin;
 import static dev.rensa.wallet.api.common.WalletInputs.NAME_PATTERN;
 import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
 
+import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.access.WalletScope;
+import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletInputs.DisplayName;
 import dev.rensa.wallet.key.Vault;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
@@ -62,19 +65,42 @@ public final class AdminBodies {
      * A key to be made.
      *
      * @param name for people and logs, 1 to 100 characters
-     * @param role {@code reader}, {@code spender}, {@code approver} or {@code admin}
+     * @param role {@code reader}, {@code spender}, {@code approver}, {@code till}, {@code enroller} or {@code admin}
      * @param wallets ids of the only wallets that it may see and spend from; left out, all
+     * @param shop for a till: the id of the wallet whose first account is its shop
+     * @param assets for a till: those that it may charge and give
      */
     public record NewKey(
             @DisplayName
             @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "payout service")
             String name,
 
-            @NotNull @Pattern(regexp = "reader|spender|approver|admin") @Schema(examples = "spender")
+            @NotNull @Pattern(regexp = "reader|spender|approver|till|enroller|admin") @Schema(examples = "spender")
             String role,
 
             @Size(min = 1, max = WalletScope.MAX_WALLETS) @Nullable
-            List<@NotNull String> wallets) {}
+            List<@NotNull String> wallets,
+
+            @Nullable String shop,
+            @Size(min = 1, max = Till.MAX_ASSETS) @Nullable List<@NotNull @Valid NewTillAsset> assets) {}
+
+    /**
+     * An asset of a till, with the limits for one of its days.
+     *
+     * @param maxCharge 100,000 when left out
+     * @param maxEarn 10,000 when left out
+     */
+    public record NewTillAsset(
+            @NotNull
+            @Pattern(regexp = WalletInputs.ASSET, message = WalletInputs.ASSET_RULE)
+            @Schema(examples = "POINT")
+            String asset,
+
+            @Schema(pattern = WalletInputs.QUANTITY, examples = "100000") @Nullable
+            String maxCharge,
+
+            @Schema(pattern = WalletInputs.QUANTITY, examples = "10000") @Nullable
+            String maxEarn) {}
 
     /**
      * A backup to be made.

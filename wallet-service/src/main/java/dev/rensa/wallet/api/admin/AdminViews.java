@@ -3,6 +3,8 @@ package dev.rensa.wallet.api.admin;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.AuditEntry;
+import dev.rensa.wallet.access.Till;
+import dev.rensa.wallet.api.till.SaleViews;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,8 @@ public final class AdminViews {
             String name,
             String role,
             @Nullable List<String> wallets,
+            @Nullable String shop,
+            @Nullable List<SaleViews.TillAssetView> assets,
             @Nullable String secret,
             long createdAtMillis,
             String createdBy,
@@ -29,11 +33,18 @@ public final class AdminViews {
             @Nullable String revokedBy) {
 
         public static KeyView of(ApiKey key, @Nullable String secret) {
+            Till till = key.till();
             return new KeyView(
                     key.id(),
                     key.name(),
                     key.role().code(),
                     key.scope().isLimited() ? key.scope().sorted() : null,
+                    till == null ? null : till.shopWallet(),
+                    till == null
+                            ? null
+                            : till.assets().stream()
+                                    .map(SaleViews.TillAssetView::of)
+                                    .toList(),
                     secret,
                     key.createdAtMillis(),
                     key.createdBy(),

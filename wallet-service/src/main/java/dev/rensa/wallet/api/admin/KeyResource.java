@@ -1,11 +1,16 @@
 package dev.rensa.wallet.api.admin;
 
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -38,9 +43,11 @@ public class KeyResource {
 
     private final KeyRing ring;
     private final WalletLookup lookup;
+    private final AssetLookup assets;
     private final Caller caller;
 
-    KeyResource(KeyRing ring, WalletLookup lookup, Caller caller) {
+    KeyResource(KeyRing ring, WalletLookup lookup, AssetLookup assets, Caller caller) {
+        this.assets = assets;
         this.lookup = lookup;
         this.ring = ring;
         this.caller = caller;
@@ -56,16 +63,51 @@ public class KeyResource {
             responseCode = "201",
             responseDescription = "The key with its secret")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
-    @APIResponse(responseCode = "409", description = "first-key-must-be-admin, reserved-name or too-many-keys")
+    @APIResponse(
+            responseCode = "409",
+            description = "first-key-must-be-admin, reserved-name, too-many-keys or no-assets")
+    @APIResponse(responseCode = "422", description = "unknown-asset")
     public Response createKey(@NotNull @Valid AdminBodies.NewKey body) {
-        List<String> wallets = Objects.requireNonNullElse(body.wallets(), List.of());
-        WalletScope scope = new WalletScope(
-                wallets.stream().map(id -> lookup.wallet(id).id().value()).collect(Collectors.toSet()));
-        KeyRing.Created created =
-                ring.create(body.name().strip(), Role.ofCode(body.role()).orElseThrow(), scope, caller.actor());
+        Role role = Role.ofCode(body.role()).orElseThrow();
+        KeyRing.Created created = body.shop() == null && body.assets() == null
+                ? ring.create(body.name().strip(), role, scope(body), caller.actor())
+                : ring.create(body.name().strip(), till(role, body), caller.actor());
         return Response.status(Response.Status.CREATED)
                 .entity(AdminViews.KeyView.of(created.key(), created.secret()))
                 .build();
+    }
+
+    private WalletScope scope(AdminBodies.NewKey body) {
+        List<String> wallets = Objects.requireNonNullElse(body.wallets(), List.of());
+        return new WalletScope(
+                wallets.stream().map(id -> lookup.wallet(id).id().value()).collect(Collectors.toSet()));
+    }
+
+    private Till till(Role role, AdminBodies.NewKey body) {
+        if (role != Role.TILL || body.shop() == null || body.assets() == null || body.wallets() != null) {
+            throw ProblemException.malformed(
+                    "a till's key needs both `shop` and `assets` and has no `wallets`; other keys have neither");
+        }
+        Wallet shop = lookup.wallet(body.shop());
+        assets.requireAssets();
+        List<Till.Allowance> allowances =
+                body.assets().stream().map(this::allowance).toList();
+        if (allowances.stream().map(Till.Allowance::definition).distinct().count() < allowances.size()) {
+            throw ProblemException.malformed("`assets` names an asset twice");
+        }
+        return new Till(shop.id().value(), shop.accounts().getFirst().key(), allowances);
+    }
+
+    private Till.Allowance allowance(AdminBodies.NewTillAsset entry) {
+        AssetDefinition asset = assets.named(entry.asset());
+        return new Till.Allowance(
+                asset,
+                RequestReader.quantity(
+                        Objects.requireNonNullElse(entry.maxCharge(), Till.Allowance.DEFAULT_CHARGE),
+                        "maxCharge",
+                        asset),
+                RequestReader.quantity(
+                        Objects.requireNonNullElse(entry.maxEarn(), Till.Allowance.DEFAULT_EARN), "maxEarn", asset));
     }
 
     @GET

@@ -138,10 +138,7 @@ public class HoldingResource {
                 .filter(lot -> !lot.expired() && lot.asset().equals(id))
                 .toList();
         AssetDefinition definition = assets.definition(asset);
-        LotsView.StandingView standing = view.standings().stream()
-                .filter(each -> each.asset().equals(asset.toHex()))
-                .findFirst()
-                .orElse(new LotsView.StandingView(asset.toHex(), false, false));
+        LotsView.StandingView standing = Assets.standing(view, asset);
         long amount = lots.stream().mapToLong(LotsView.LotView::amount).sum();
         long free = lots.stream()
                 .mapToLong(lot -> Math.max(0, lot.amount() - open.debit(Assets.key(account.key(), lot))))

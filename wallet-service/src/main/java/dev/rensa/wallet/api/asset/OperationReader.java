@@ -312,7 +312,7 @@ public final class OperationReader {
         return day;
     }
 
-    private static Day day(String text, String field) {
+    public static Day day(String text, String field) {
         try {
             return Day.of(LocalDate.parse(text));
         } catch (DateTimeException | MalformedException e) {

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.caller;
 
+import dev.rensa.wallet.access.ApiKey;
+import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.access.WalletScope;
 import io.quarkus.security.identity.CurrentIdentityAssociation;
 import io.quarkus.security.identity.SecurityIdentity;
@@ -7,6 +9,7 @@ import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** The identity of the current request, as the logs name it. */
@@ -31,8 +34,8 @@ public class Caller {
     /** Where the framework notes when a token expires, in seconds since 1970. */
     private static final String EXPIRY = "quarkus.identity.expire-time";
 
-    /** Holds the {@link WalletScope} of a request with a key. */
-    static final String SCOPE = "rensa.scope";
+    /** Holds the {@link ApiKey} of a request. */
+    static final String API_KEY = "rensa.api-key";
 
     private final CurrentVertxRequest request;
     private final CurrentIdentityAssociation identity;
@@ -73,7 +76,18 @@ public class Caller {
 
     /** The same for an authenticated request. */
     public static WalletScope scopeOf(RoutingContext authenticated) {
-        return authenticated.get(SCOPE, WalletScope.ALL);
+        ApiKey key = authenticated.get(API_KEY);
+        return key == null ? WalletScope.ALL : key.scope();
+    }
+
+    /** Empty for a token, and where no key is needed. */
+    public Optional<ApiKey> key() {
+        return Optional.ofNullable(request.getCurrent().get(API_KEY));
+    }
+
+    /** Whether the caller has a role, or one that includes it. */
+    public boolean has(Role role) {
+        return identity.getIdentity().hasRole(role.code());
     }
 
     /** {@code key:NAME}, {@code token:SUBJECT}, or {@code local} where no key is needed. */

@@ -41,7 +41,7 @@ class KeyMechanism implements HttpAuthenticationMechanism {
             Optional<ApiKey> key = ring.find(secret.get());
             if (key.isPresent()) {
                 ApiKey active = key.get();
-                request.put(Caller.SCOPE, active.scope());
+                request.put(Caller.API_KEY, active);
                 return Uni.createFrom()
                         .item(identity(Caller.KEY + active.name(), active.role(), () -> ring.holds(active)));
             }

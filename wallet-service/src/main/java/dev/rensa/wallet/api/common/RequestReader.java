@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.common;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
@@ -70,6 +71,19 @@ public final class RequestReader {
     /** An integer from 0 on; null if it was left out. */
     public static @Nullable Long optionalInteger(@Nullable JsonNode node, String field) {
         return isGiven(node) ? integer(node, field, 0) : null;
+    }
+
+    /** The units of a decimal text, from 0 on. */
+    public static long quantity(String text, String field, AssetDefinition asset) {
+        if (!text.strip().matches("[0-9]{1,40}([.][0-9]{1,40})?")) {
+            throw ProblemException.malformed(
+                    "the field `" + field + "` must be a decimal text without a sign, such as \"1.5\"");
+        }
+        try {
+            return asset.toUnits(new BigDecimal(text.strip()));
+        } catch (MalformedException e) {
+            throw new ProblemException(e.rejection());
+        }
     }
 
     public static String memo(@Nullable String memo) {

@@ -29,6 +29,11 @@ public final class WalletInputs {
     /** A symbol or an id. */
     public static final String ASSET = "^([A-Z][A-Z0-9]{0,11}|[0-9a-fA-F]{64})$";
 
+    public static final String ASSET_RULE = "`asset` must be a symbol in capitals, such as POINT, or an id";
+
+    /** An amount of an asset as a decimal text. */
+    public static final String QUANTITY = "^[0-9]{1,19}([.][0-9]{1,8})?$";
+
     /** The same, or the word for coins and all assets. */
     public static final String ASSET_OR_ALL = "^([A-Z][A-Z0-9]{0,11}|[0-9a-fA-F]{64}|all)$";
 

@@ -59,11 +59,16 @@ class WaitFilter {
         if (!request.headers().contains(PreferHeader.NAME)) {
             return Uni.createFrom().voidItem();
         }
-        return PreferHeader.value(request, "wait")
-                .filter(text -> SECONDS.matcher(text).matches())
-                .map(text -> Math.min(Integer.parseInt(text), MAX_SECONDS))
+        return seconds(request)
                 .flatMap(seconds -> subject(response.getEntity()).flatMap(it -> hold(it, seconds, request, response)))
                 .orElseGet(() -> Uni.createFrom().voidItem());
+    }
+
+    /** How long a request asks to wait. */
+    static Optional<Integer> seconds(HttpServerRequest request) {
+        return PreferHeader.value(request, "wait")
+                .filter(text -> SECONDS.matcher(text).matches())
+                .map(text -> Math.min(Integer.parseInt(text), MAX_SECONDS));
     }
 
     private Optional<Uni<Void>> hold(

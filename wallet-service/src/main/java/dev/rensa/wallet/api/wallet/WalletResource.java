@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.wallet;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
@@ -65,6 +66,7 @@ public class WalletResource {
     private final AuditLog audit;
     private final Caller caller;
     private final DistinctNames names;
+    private final Enrolments enrolments;
 
     WalletResource(
             WalletLookup lookup,
@@ -75,7 +77,9 @@ public class WalletResource {
             ReceivedStore received,
             AuditLog audit,
             Caller caller,
-            DistinctNames names) {
+            DistinctNames names,
+            Enrolments enrolments) {
+        this.enrolments = enrolments;
         this.names = names;
         this.lookup = lookup;
         this.nodes = nodes;
@@ -89,9 +93,9 @@ public class WalletResource {
     }
 
     @POST
-    @RolesAllowed("admin")
+    @RolesAllowed({"admin", "enroller"})
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(summary = "Creates a wallet. A generated mnemonic is returned only once")
+    @Operation(summary = "Creates a wallet. A generated mnemonic is returned only once, and never to an enroller")
     @APIResponseSchema(value = WalletViews.WalletView.class, responseCode = "201", responseDescription = "The wallet")
     @APIResponse(
             responseCode = "200",
@@ -101,6 +105,9 @@ public class WalletResource {
     @APIResponse(responseCode = "409", description = "wallet-exists, reference-taken or name-taken")
     @APIResponse(responseCode = "423", description = "locked")
     public Response createWallet(@NotNull @Valid WalletBodies.NewWallet body, HttpServerRequest request) {
+        if (!caller.has(Role.ADMIN)) {
+            return enrolments.answer(body, caller.actor());
+        }
         names.checkNewWallet(request, body.label().strip(), body.reference());
         String actor = caller.actor();
         boolean hasPast = body.mnemonic() != null || body.addresses() != null;

@@ -79,17 +79,12 @@ public final class Recognition {
 
     /** Whether a view has transactions that are not stored. This serves for an account that another replica holds. */
     boolean isBehind(PublicKey sender, AccountView view) {
-        // Open transfers are read first, so that none is missed while it becomes final.
-        long stored = Math.max(store.nonceAfterOpen(network, sender), store.nonceAfterFinal(network, sender));
-        return view.pendingNextNonce() > Math.max(stored, view.nextNonce())
-                || (view.nextNonce() > stored && !covers(view));
+        return store.isBehind(network, sender, view);
     }
 
     /** Whether the unknown transactions up to the block of a view are stored. */
     public boolean covers(AccountView view) {
-        return store.followedUpTo(network, view.height())
-                .filter(block -> block.hash().toHex().equals(view.block()))
-                .isPresent();
+        return store.covers(network, view);
     }
 
     /** Whether the stored blocks reach a height. */

@@ -1,4 +1,4 @@
-package dev.rensa.wallet.web;
+package dev.rensa.wallet.api.common;
 
 import com.google.zxing.BarcodeFormat;
 import com.google.zxing.EncodeHintType;
@@ -9,8 +9,8 @@ import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import java.util.Locale;
 import java.util.Map;
 
-/** An address as a QR code (ISO/IEC 18004) in SVG. */
-final class QrCode {
+/** An address or the code of a card as a QR code (ISO/IEC 18004) in SVG. */
+public final class QrCode {
 
     /** Width of the quiet zone in modules, as the standard requires. */
     private static final int MARGIN = 4;
@@ -21,11 +21,11 @@ final class QrCode {
     private QrCode() {}
 
     /**
-     * Draws an address in upper case, which is equivalent (BIP-173). This allows alphanumeric mode, so the code is
+     * Draws the text in upper case, which is equivalent for both (BIP-173). This allows alphanumeric mode, so the code is
      * smaller and easier to scan.
      */
-    static String svg(String address) {
-        BitMatrix modules = encode(address.toUpperCase(Locale.ROOT));
+    public static String svg(String text) {
+        BitMatrix modules = encode(text.toUpperCase(Locale.ROOT));
         int size = modules.getWidth();
         StringBuilder path = new StringBuilder();
         for (int y = 0; y < size; y++) {
@@ -55,7 +55,7 @@ final class QrCode {
         try {
             return new QRCodeWriter().encode(text, BarcodeFormat.QR_CODE, 0, 0, HINTS);
         } catch (WriterException e) {
-            throw new IllegalStateException("could not encode the address as a QR code", e);
+            throw new IllegalStateException("could not encode the text as a QR code", e);
         }
     }
 }

@@ -1,0 +1,146 @@
+package dev.rensa.wallet.api.till;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.wallet.access.Till;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Response bodies for tills, sales and recoveries. */
+public final class SaleViews {
+
+    private SaleViews() {}
+
+    /** An amount in the smallest unit, and as a decimal text. */
+    public record Figure(long amount, String quantity) {
+
+        static Figure of(AssetDefinition asset, long units) {
+            return new Figure(units, asset.toQuantity(units));
+        }
+    }
+
+    /** What a till's key is for. */
+    public record TillView(String name, String shop, String shopName, List<TillAssetView> assets) {}
+
+    /** An asset of a till, with the daily limits as quantities. */
+    public record TillAssetView(
+            String asset, String symbol, String name, int decimals, String maxCharge, String maxEarn) {
+
+        public static TillAssetView of(Till.Allowance allowance) {
+            AssetDefinition asset = allowance.definition();
+            return new TillAssetView(
+                    asset.id().toHex(),
+                    asset.symbol(),
+                    asset.name(),
+                    asset.decimals(),
+                    asset.toQuantity(allowance.maxCharge()),
+                    asset.toQuantity(allowance.maxEarn()));
+        }
+    }
+
+    /**
+     * A sale as it is now.
+     *
+     * @param till absent if an administrator made it
+     * @param repeated whether an earlier request made it
+     * @param state that of the spending, or of the earning if nothing is spent
+     * @param earnState absent if nothing is earned
+     * @param undone whether refunds have left nothing of it
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record SaleView(
+            String order,
+            String shop,
+            @Nullable String till,
+            String asset,
+            String symbol,
+            String day,
+            long atMillis,
+            boolean repeated,
+
+            @Schema(enumeration = {"pending", "final", "failed"})
+            String state,
+
+            @Nullable String reasonCode,
+            @Nullable String reason,
+            @Nullable String transferId,
+            Figure spent,
+            Figure earned,
+            @Nullable String earnState,
+            @Nullable String earnReasonCode,
+            Figure refunded,
+            Figure takenBack,
+            boolean undone,
+            List<SaleRefundView> refunds) {}
+
+    /**
+     * One undoing of a sale, or of a part of it.
+     *
+     * @param kept earned points that could not be taken back
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record SaleRefundView(
+            String id,
+
+            @Schema(enumeration = {"pending", "final", "failed"})
+            String state,
+
+            @Nullable String reasonCode,
+            @Nullable String reason,
+            long atMillis,
+            Figure refunded,
+            Figure takenBack,
+            Figure kept,
+            @Nullable String transferId) {}
+
+    /** A refund with its sale. */
+    public record UndoneSale(boolean repeated, SaleRefundView refund, SaleView sale) {}
+
+    /**
+     * What is final of a whole day. Refunds count on their own day.
+     *
+     * @param pending sales and refunds whose result is not known yet
+     * @param net what was spent, minus what was refunded
+     */
+    public record SaleTotals(
+            int sales,
+            int pending,
+            Figure spent,
+            Figure earned,
+            int refunds,
+            Figure refunded,
+            Figure takenBack,
+            Figure net) {}
+
+    /**
+     * The sales of one day, newest first.
+     *
+     * @param next give it as {@code before} to get the next page; absent on the last page
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record SalePage(
+            String day,
+            String asset,
+            String symbol,
+            SaleTotals totals,
+            List<SaleView> sales,
+            @Nullable String next) {}
+
+    /** The freeze of an account, and the reclaims that empty it. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record RecoveryView(
+            String id,
+            String asset,
+            String symbol,
+            String holder,
+            String recipient,
+
+            @Schema(enumeration = {"freezing", "moving", "final", "failed"})
+            String state,
+
+            Figure moved,
+            List<String> transferIds,
+            @Nullable String reasonCode,
+            @Nullable String reason) {}
+}

@@ -1,0 +1,86 @@
+package dev.rensa.wallet.api.till;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.access.ApiKey;
+import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.sale.Seller;
+import jakarta.inject.Singleton;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the shop and the asset for which the caller sells, or answers with a problem. */
+@Singleton
+final class SellerLookup {
+
+    private final Caller caller;
+    private final WalletLookup wallets;
+    private final AssetLookup assets;
+
+    SellerLookup(Caller caller, WalletLookup wallets, AssetLookup assets) {
+        this.caller = caller;
+        this.wallets = wallets;
+        this.assets = assets;
+    }
+
+    /** The parameter {@code shop}. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "For an administrator: the id of the shop's wallet", minLength = 1)
+    @interface Shop {}
+
+    /** The caller as a till; empty for an administrator. A token can claim the role, but has no shop. */
+    Optional<Seller> till() {
+        Optional<Seller> till = caller.key()
+                .flatMap(key -> Optional.ofNullable(key.till())
+                        .map(it -> new Seller(it.shop(), key.name(), it.assets(), caller.actor())));
+        if (till.isEmpty() && !caller.has(Role.ADMIN)) {
+            throw needsTillKey();
+        }
+        return till;
+    }
+
+    static ProblemException needsTillKey() {
+        return new ProblemException(
+                WalletProblem.ROLE_MISSING, "this call needs an API key with the role till, which names its shop");
+    }
+
+    Seller seller(@Nullable String shop) {
+        Optional<Seller> till = till();
+        if (till.isEmpty()) {
+            if (shop == null) {
+                throw ProblemException.malformed(
+                        "an administrator must give the id of the shop's wallet as `shop`, or use the key of a till");
+            }
+            return Seller.administrator(
+                    wallets.wallet(shop).accounts().getFirst().key(), caller.actor());
+        }
+        if (shop != null
+                && caller.key()
+                        .map(ApiKey::till)
+                        .filter(own -> own.shopWallet().equals(shop))
+                        .isEmpty()) {
+            throw new ProblemException(WalletProblem.OTHER_SHOP, "this till's key belongs to another shop");
+        }
+        return till.get();
+    }
+
+    /** A till's key has the definitions of its assets, so it needs no node for them. */
+    AssetDefinition asset(@Nullable String name) {
+        Optional<Seller> till = till();
+        if (name != null) {
+            return till.map(it -> it.allowance(name).definition()).orElseGet(() -> assets.definition(name));
+        }
+        return till.filter(it -> it.assets().size() == 1)
+                .orElseThrow(() -> ProblemException.malformed("give `asset`: only a till with one asset may omit it"))
+                .assets()
+                .getFirst()
+                .definition();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.rensa.wallet.api.waiting;
+
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.http.PreferHeader;
+import dev.rensa.wallet.transfer.TransferId;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jboss.logging.Logger;
+
+/** Lets a request wait for something that takes several transfers, one after the other. Thread-safe. */
+@Singleton
+public final class Waits {
+
+    private static final Logger LOG = Logger.getLogger(Waits.class);
+
+    private final EndWatch watch;
+
+    Waits(EndWatch watch) {
+        this.watch = watch;
+    }
+
+    /**
+     * Blocks for as long as the request's {@code Prefer} header says, and returns the newest state.
+     *
+     * @param awaited the open transfer of a state, if it has one
+     * @param next reads the state again, and may order its next transfer
+     */
+    public <T> T follow(
+            HttpServerRequest request, T first, Function<T, Optional<TransferId>> awaited, UnaryOperator<T> next) {
+        Optional<Integer> seconds = WaitFilter.seconds(request);
+        if (seconds.isEmpty()) {
+            return first;
+        }
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds.get());
+        T state = first;
+        try {
+            if (awaited.apply(state).isEmpty()) {
+                state = next.apply(state);
+            }
+            while (awaited.apply(state).isPresent() && end - System.nanoTime() > 0) {
+                var over = watch.watch(
+                        awaited.apply(state).orElseThrow(), false, Duration.ofNanos(end - System.nanoTime()));
+                if (over.isEmpty()) {
+                    return state;
+                }
+                over.get().join();
+                state = next.apply(state);
+            }
+            PreferHeader.confirm(request, "wait=" + seconds.get());
+        } catch (DatabaseException e) {
+            // The request was accepted, so this failure must not turn the response into an error.
+            LOG.debug("an awaited state could not be read again", e);
+        }
+        return state;
+    }
+}

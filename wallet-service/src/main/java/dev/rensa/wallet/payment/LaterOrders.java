@@ -1,0 +1,55 @@
+package dev.rensa.wallet.payment;
+
+import dev.rensa.protocol.api.Problem;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.transfer.LostLeaseException;
+import dev.rensa.wallet.transfer.RequestTakenException;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import org.jboss.logging.Logger;
+
+/** Orders that the wallet places itself, after it has answered the client. Nobody can repeat them but the wallet. */
+public final class LaterOrders {
+
+    private static final int SERVER_ERRORS = 500;
+    private static final Logger LOG = Logger.getLogger(LaterOrders.class);
+
+    private LaterOrders() {}
+
+    /**
+     * Places an order with an idempotency key.
+     *
+     * @return why it is refused for good; empty if it was accepted, or is to be tried again
+     */
+    public static Optional<Transfer.Reason> attempt(String subject, Runnable order) {
+        try {
+            order.run();
+            return Optional.empty();
+        } catch (TransferRefusedException e) {
+            return lasting(subject, e.document());
+        } catch (ProblemException e) {
+            return lasting(subject, e.problem());
+        } catch (NodeUnavailableException
+                | VaultLockedException
+                | RejectedExecutionException
+                | LostLeaseException
+                | RequestTakenException
+                | WriterTimeoutException e) {
+            LOG.debugf("%s must wait: %s", subject, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Transfer.Reason> lasting(String subject, Problem problem) {
+        if (problem.status() >= SERVER_ERRORS) {
+            return Optional.empty();
+        }
+        LOG.warnf("gave up %s: %s", subject, problem.detail());
+        return Optional.of(new Transfer.Reason(problem.code(), problem.detail()));
+    }
+}

@@ -1,0 +1,70 @@
+package dev.rensa.wallet.sale;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.wallet.access.Till;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** What one request uses of a till's daily limits. An accepted request counts, even if it ends unpaid or is undone. */
+final class DailyLimits {
+
+    private record Claim(SaleStore.Tally tally, long units, long limit) {}
+
+    private final SaleStore store;
+    private final Seller seller;
+    private final AssetDefinition asset;
+    private final Day day;
+    private final List<Claim> claims = new ArrayList<>();
+
+    DailyLimits(SaleStore store, Seller seller, AssetDefinition asset, Day day) {
+        this.store = store;
+        this.seller = seller;
+        this.asset = asset;
+        this.day = day;
+    }
+
+    DailyLimits ofSale(long spent, long earned) {
+        return claim("charged", spent, Till.Allowance::maxCharge).claim("given", earned, Till.Allowance::maxEarn);
+    }
+
+    DailyLimits ofRefund(long refunded, long takenBack) {
+        return claim("refunded", refunded, Till.Allowance::maxCharge)
+                .claim("taken back", takenBack, Till.Allowance::maxEarn);
+    }
+
+    /** Refuses early, because a refusal in the writer's commit makes the writer reload its state. */
+    private DailyLimits claim(String kind, long units, ToLongFunction<Till.Allowance> limit) {
+        if (seller.isTill() && units > 0) {
+            Claim claim = new Claim(
+                    new SaleStore.Tally(seller, asset.id(), day, kind),
+                    units,
+                    limit.applyAsLong(seller.allowance(asset.symbol())));
+            if (units > claim.limit() - store.used(claim.tally())) {
+                throw refusal(claim);
+            }
+            claims.add(claim);
+        }
+        return this;
+    }
+
+    /** Counts the amounts in the transaction that accepts the request. */
+    void count() {
+        for (Claim claim : claims) {
+            if (!store.use(claim.tally(), claim.units(), claim.limit())) {
+                throw refusal(claim);
+            }
+        }
+    }
+
+    private TransferRefusedException refusal(Claim claim) {
+        return new TransferRefusedException(
+                WalletProblem.TILL_LIMIT,
+                "this till has " + claim.tally().kind() + " " + asset.format(store.used(claim.tally())) + " today, and "
+                        + asset.format(claim.units()) + " more would exceed its daily limit of "
+                        + asset.format(claim.limit()) + ": ask an administrator for a key with a higher limit");
+    }
+}

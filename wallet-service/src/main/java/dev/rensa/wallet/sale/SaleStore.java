@@ -1,0 +1,55 @@
+package dev.rensa.wallet.sale;
+
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Stores sales, their refunds and the daily sums of tills. Safe for concurrent threads and replicas. */
+public interface SaleStore {
+
+    /** One day of one asset at a till, or at all tills of a shop if the seller is an administrator. */
+    record Journal(BlockHash network, Seller seller, AssetId asset, Day day) {}
+
+    /** Names one daily sum of a till. */
+    record Tally(Seller seller, AssetId asset, Day day, String kind) {}
+
+    /**
+     * Adds a sale with its first transfer. False if the shop has one with this order number.
+     *
+     * @param dueAtMillis when any replica may order the earned points; null if nothing is left to order
+     */
+    boolean add(Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis);
+
+    Optional<Sale> find(String id);
+
+    /** Records the transfer that gives the earned points. */
+    void earn(String id, TransferId transfer);
+
+    /** Records that the points will not be given, unless they were ordered meanwhile. */
+    void giveUpEarning(String id, Transfer.Reason reason);
+
+    /** Returns sales whose earned points are not ordered, and hides them from other calls until a time. */
+    List<String> claimDue(long nowMillis, long untilMillis);
+
+    /** Adds a refund after those that the sale has. False if another one was added since the sale was read. */
+    boolean add(Sale sale, SaleRefund refund);
+
+    long used(Tally tally);
+
+    /** Adds to a daily sum, unless it would then exceed the limit. */
+    boolean use(Tally tally, long units, long limit);
+
+    /** Newest first. */
+    List<Sale> list(Journal journal, Sale.@Nullable Terms before, int limit);
+
+    DayTotals totals(Journal journal);
+
+    /** The last sales of a wallet's cards, newest first. */
+    List<Sale> latest(BlockHash network, WalletId wallet, int limit);
+}

@@ -1,0 +1,179 @@
+package dev.rensa.wallet.sale;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.asset.Placeholders;
+import dev.rensa.wallet.card.Card;
+import dev.rensa.wallet.card.CardCode;
+import dev.rensa.wallet.card.Cards;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.AssetOrders;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+
+/** Accepts and finds sales. Thread-safe. */
+@Singleton
+public final class Sales {
+
+    private final SaleStore store;
+    private final Cards cards;
+    private final Wallets wallets;
+    private final AssetOrders orders;
+    private final Earnings earnings;
+    private final Assets assets;
+    private final Nodes nodes;
+    private final Clock clock;
+    private final SaleLocks locks = new SaleLocks();
+
+    public Sales(
+            SaleStore store,
+            Cards cards,
+            Wallets wallets,
+            AssetOrders orders,
+            Earnings earnings,
+            Assets assets,
+            Nodes nodes,
+            Clock clock) {
+        this.store = store;
+        this.cards = cards;
+        this.wallets = wallets;
+        this.orders = orders;
+        this.earnings = earnings;
+        this.assets = assets;
+        this.nodes = nodes;
+        this.clock = clock;
+    }
+
+    /** A request for a sale. At least one of its amounts is above 0. */
+    public record Charge(Seller seller, String order, CardCode card, AssetDefinition asset, long spent, long earned) {}
+
+    /** A sale, and whether an earlier request made it. */
+    public record Charged(Sale sale, boolean repeated) {}
+
+    /** Accepts a sale. A repetition is answered before anything else is checked, because that may have changed since. */
+    public Charged charge(Charge charge) {
+        BlockHash network = nodes.requireNetwork().hash();
+        String id = Sale.id(network, charge.seller().shop(), charge.order());
+        return locks.holding(
+                id,
+                () -> earlier(id, charge).orElseGet(() -> {
+                    try {
+                        return accept(network, charge);
+                    } catch (TransferRefusedException | ProblemException e) {
+                        // Another replica may have accepted the same request meanwhile, which took the points or the
+                        // limit.
+                        return earlier(id, charge).orElseThrow(() -> e);
+                    }
+                }));
+    }
+
+    private Optional<Charged> earlier(String id, Charge charge) {
+        return store.find(id).map(sale -> {
+            Sale.Terms terms = sale.terms();
+            if (!terms.till().equals(charge.seller().till())
+                    || !terms.asset().equals(charge.asset().id())
+                    || terms.spent() != charge.spent()
+                    || terms.earned() != charge.earned()
+                    || !cards.belongsTo(charge.card(), terms.wallet())) {
+                throw orderTaken(charge.order());
+            }
+            return new Charged(sale, true);
+        });
+    }
+
+    private Charged accept(BlockHash network, Charge charge) {
+        Seller seller = charge.seller();
+        Account holder = account(cards.presented(charge.card(), seller.actor()));
+        Sale.Terms terms = terms(network, charge, holder);
+        DailyLimits limits =
+                new DailyLimits(store, seller, charge.asset(), terms.day()).ofSale(terms.spent(), terms.earned());
+        boolean hasTwoParts = terms.spent() > 0 && terms.earned() > 0;
+        if (hasTwoParts) {
+            earnings.requirePossible(terms);
+        }
+        Long due = hasTwoParts ? terms.atMillis() + Earnings.DUE_AFTER_MILLIS : null;
+        Companion row = first -> {
+            if (!store.add(terms, first.id(), due)) {
+                throw orderTaken(terms.order());
+            }
+            limits.count();
+        };
+        Acceptance acceptance =
+                terms.spent() > 0 ? spend(holder, terms, seller, row) : earnings.order(terms, seller.actor(), row);
+        TransferId first = acceptance.transfer().id();
+        if (acceptance.replayed()) {
+            // The backup of an earlier version has the transfer without its sale.
+            store.add(terms, first, due);
+            return earlier(terms.id(), charge).orElseThrow();
+        }
+        SaleStep earning = terms.earned() == 0 ? SaleStep.DONE : SaleStep.pending(hasTwoParts ? null : first);
+        return new Charged(
+                new Sale(terms, terms.spent() > 0 ? SaleStep.pending(first) : SaleStep.DONE, earning, List.of()),
+                false);
+    }
+
+    private Sale.Terms terms(BlockHash network, Charge charge, Account holder) {
+        AssetId asset = charge.asset().id();
+        return new Sale.Terms(
+                network,
+                charge.seller().shop(),
+                charge.seller().till(),
+                charge.order(),
+                holder.wallet(),
+                holder.key(),
+                asset,
+                assets.today(asset),
+                clock.millis(),
+                charge.spent(),
+                charge.earned());
+    }
+
+    private Acceptance spend(Account holder, Sale.Terms terms, Seller seller, Companion row) {
+        Redeem redeem = new Redeem(terms.asset(), terms.shop(), Placeholders.NO_LOT, terms.spent(), terms.order());
+        return orders.order(holder, List.of(redeem), terms.order(), "sale " + terms.id(), seller.actor(), row);
+    }
+
+    /** The account from which a card spends. */
+    public Account account(Card card) {
+        return wallets.payer(card.wallet(), 0).orElseThrow().accounts().getFirst();
+    }
+
+    private static TransferRefusedException orderTaken(String order) {
+        return new TransferRefusedException(
+                WalletProblem.ORDER_TAKEN,
+                "order " + order + " of this shop is a sale with another card, amount or till: use a new order number");
+    }
+
+    /**
+     * A sale that the seller may see.
+     *
+     * @throws ProblemException if there is none
+     */
+    public Sale find(Seller seller, String order) {
+        Sale sale = store.find(Sale.id(nodes.requireNetwork().hash(), seller.shop(), order))
+                .orElseThrow(() -> new ProblemException(
+                        WalletProblem.UNKNOWN_ORDER,
+                        "this shop has no sale with the order number " + order
+                                + ". Another shop's sale can be read and undone only there"));
+        if (!seller.reaches(sale)) {
+            throw new ProblemException(
+                    WalletProblem.OTHER_TILL,
+                    "order " + order
+                            + " was not sold at this till: use the till that sold it, or ask an administrator");
+        }
+        return sale;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.rensa.wallet.store.till;
+
+import dev.rensa.service.database.Database;
+import java.util.List;
+
+/** Shares unfinished work between replicas. A table has the column {@code due_at}, which is null when a row is done. */
+final class DueRows {
+
+    /** Rows for one round. */
+    private static final int MAX_CLAIMED = 2_000;
+
+    private DueRows() {}
+
+    /** Returns the ids of rows that are due, and postpones them, so that no other replica works on them meanwhile. */
+    static List<String> claim(Database database, String table, long nowMillis, long untilMillis) {
+        String due = "SELECT id FROM " + table + " WHERE due_at <= ? ORDER BY due_at LIMIT ?";
+        if (database.first(due, row -> row.getString(1), nowMillis, 1).isEmpty()) {
+            return List.of();
+        }
+        String unlocked = due + (database.isShared() ? " FOR UPDATE SKIP LOCKED" : "");
+        return database.writeAndGet(sql -> sql.query(
+                "UPDATE " + table + " SET due_at = ? WHERE id IN (" + unlocked + ") RETURNING id",
+                row -> row.getString(1),
+                untilMillis,
+                nowMillis,
+                MAX_CLAIMED));
+    }
+}

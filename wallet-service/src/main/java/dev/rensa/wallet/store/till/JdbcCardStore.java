@@ -1,0 +1,81 @@
+package dev.rensa.wallet.store.till;
+
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.card.Card;
+import dev.rensa.wallet.card.CardStore;
+import dev.rensa.wallet.key.WalletId;
+import jakarta.inject.Singleton;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** Cards in one table. */
+@Singleton
+public final class JdbcCardStore implements CardStore {
+
+    private static final String SELECT = "SELECT id, wallet_id, created_at, revoked_at FROM card";
+    private static final String REVOKE = "UPDATE card SET revoked_at = ? WHERE wallet_id = ? AND revoked_at IS NULL";
+
+    private final Database database;
+
+    public JdbcCardStore(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public void add(Card card, String hash) {
+        database.update(
+                Sql.insert("card", "hash, id, wallet_id, created_at"),
+                hash,
+                card.id(),
+                card.wallet().value(),
+                card.createdAtMillis());
+    }
+
+    @Override
+    public Optional<Card> find(String hash) {
+        return database.first(SELECT + " WHERE hash = ?", JdbcCardStore::read, hash);
+    }
+
+    @Override
+    public List<Card> list(WalletId wallet, int limit) {
+        return database.query(
+                SELECT + " WHERE wallet_id = ? ORDER BY revoked_at IS NOT NULL, created_at DESC, id LIMIT ?",
+                JdbcCardStore::read,
+                wallet.value(),
+                limit);
+    }
+
+    @Override
+    public boolean revoke(WalletId wallet, String id, long atMillis) {
+        return database.update(REVOKE + " AND id = ?", atMillis, wallet.value(), id) == 1;
+    }
+
+    @Override
+    public int revokeAll(WalletId wallet, long atMillis) {
+        return database.writeAndGet(sql -> {
+            sql.update("UPDATE wallet SET enrolled_by = enrolled_by WHERE id = ?", wallet.value());
+            return sql.update(REVOKE, atMillis, wallet.value());
+        });
+    }
+
+    @Override
+    public void markEnrolled(WalletId wallet, String actor) {
+        database.update("UPDATE wallet SET enrolled_by = ? WHERE id = ?", actor, wallet.value());
+    }
+
+    @Override
+    public boolean isEnrolled(WalletId wallet) {
+        return database.number("SELECT 1 FROM wallet WHERE id = ? AND enrolled_by IS NOT NULL", wallet.value()) == 1;
+    }
+
+    private static Card read(ResultSet row) throws SQLException {
+        return new Card(
+                row.getString("id"),
+                new WalletId(row.getString("wallet_id")),
+                row.getLong("created_at"),
+                Sql.nullableLong(row, "revoked_at"));
+    }
+}

@@ -1,0 +1,198 @@
+package dev.rensa.wallet.store.till;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.sale.DayTotals;
+import dev.rensa.wallet.sale.Sale;
+import dev.rensa.wallet.sale.SaleRefund;
+import dev.rensa.wallet.sale.SaleStore;
+import dev.rensa.wallet.sale.Seller;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import jakarta.inject.Singleton;
+import java.sql.JDBCType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Sales, refunds and daily sums in three tables. */
+@Singleton
+public final class JdbcSaleStore implements SaleStore {
+
+    private static final String BY_ID = " WHERE id = ?";
+    private static final String TALLY = "shop, till, asset, day, kind";
+
+    private final Database database;
+
+    public JdbcSaleStore(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public boolean add(Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis) {
+        String columns = "id, network, shop, till, order_number, wallet_id, holder, asset, day, at, spent, earned,"
+                + " due_at, " + (terms.spent() > 0 ? "spend_transfer" : "earn_transfer");
+        int added = database.update(
+                Sql.insert("sale", columns) + " ON CONFLICT DO NOTHING",
+                terms.id(),
+                terms.network().toHex(),
+                terms.shop().toHex(),
+                terms.till(),
+                terms.order(),
+                terms.wallet().value(),
+                terms.holder().toHex(),
+                terms.asset().toHex(),
+                terms.day().number(),
+                terms.atMillis(),
+                terms.spent(),
+                terms.earned(),
+                Sql.typed(dueAtMillis, JDBCType.BIGINT),
+                first.value());
+        return added == 1;
+    }
+
+    @Override
+    public Optional<Sale> find(String id) {
+        return select(" WHERE sale.id = ?", id).stream().findFirst();
+    }
+
+    @Override
+    public void earn(String id, TransferId transfer) {
+        database.update("UPDATE sale SET earn_transfer = ?, due_at = NULL" + BY_ID, transfer.value(), id);
+    }
+
+    @Override
+    public void giveUpEarning(String id, Transfer.Reason reason) {
+        database.update(
+                "UPDATE sale SET earn_code = ?, earn_reason = ?, due_at = NULL" + BY_ID + " AND earn_transfer IS NULL",
+                reason.code(),
+                reason.detail(),
+                id);
+    }
+
+    @Override
+    public List<String> claimDue(long nowMillis, long untilMillis) {
+        return DueRows.claim(database, "sale", nowMillis, untilMillis);
+    }
+
+    @Override
+    public boolean add(Sale sale, SaleRefund refund) {
+        String columns = "sale_id, number, id, shop, day, at, request, refunded, taken_back, kept, transfer_id";
+        TransferId transfer = refund.step().transfer();
+        int added = database.update(
+                Sql.insert("sale_refund", columns) + " ON CONFLICT DO NOTHING",
+                sale.terms().id(),
+                sale.refunds().size(),
+                refund.id(),
+                sale.terms().shop().toHex(),
+                refund.day().number(),
+                refund.atMillis(),
+                refund.request(),
+                refund.refunded(),
+                refund.takenBack(),
+                refund.kept(),
+                transfer == null ? null : transfer.value());
+        return added == 1;
+    }
+
+    @Override
+    public long used(Tally tally) {
+        return database.number(
+                "SELECT units FROM till_day WHERE shop = ? AND till = ?" + " AND asset = ? AND day = ? AND kind = ?",
+                key(tally));
+    }
+
+    @Override
+    public boolean use(Tally tally, long units, long limit) {
+        String upsert = Sql.insert("till_day", TALLY + ", units") + " ON CONFLICT (" + TALLY
+                + ") DO UPDATE SET units = till_day.units + excluded.units WHERE till_day.units <= ?";
+        return units <= limit && database.update(upsert, key(tally), units, limit - units) == 1;
+    }
+
+    private static List<Object> key(Tally tally) {
+        Seller seller = tally.seller();
+        return List.of(
+                seller.shop().toHex(),
+                seller.till(),
+                tally.asset().toHex(),
+                tally.day().number(),
+                tally.kind());
+    }
+
+    @Override
+    public List<Sale> list(Journal journal, Sale.@Nullable Terms before, int limit) {
+        return select(
+                where("sale", journal) + (before == null ? "" : " AND (sale.at, sale.order_number) < (?, ?)")
+                        + " ORDER BY sale.at DESC, sale.order_number DESC LIMIT ?",
+                parameters(journal),
+                before == null ? List.of() : List.of(before.atMillis(), before.order()),
+                limit);
+    }
+
+    @Override
+    public DayTotals totals(Journal journal) {
+        AtomicReference<DayTotals> totals = new AtomicReference<>(DayTotals.ZERO);
+        return database.snapshot(sql -> {
+            sql.forEach(
+                    SaleRows.SALES + where("sale", journal),
+                    row -> totals.set(totals.get().plus(SaleRows.sale(row))),
+                    parameters(journal));
+            sql.forEach(
+                    SaleRows.REFUNDS + " JOIN sale ON sale.id = sale_id" + where("sale_refund", journal),
+                    row -> totals.set(totals.get().plus(SaleRows.refund(row))),
+                    parameters(journal));
+            return totals.get();
+        });
+    }
+
+    private static String where(String dated, Journal journal) {
+        return " WHERE " + dated + ".shop = ? AND " + dated + ".day = ?" + " AND sale.network = ? AND sale.asset = ?"
+                + (journal.seller().isTill() ? " AND sale.till = ?" : "");
+    }
+
+    private static List<Object> parameters(Journal journal) {
+        Seller seller = journal.seller();
+        return List.of(
+                seller.shop().toHex(),
+                journal.day().number(),
+                journal.network().toHex(),
+                journal.asset().toHex(),
+                seller.isTill() ? List.of(seller.till()) : List.of());
+    }
+
+    @Override
+    public List<Sale> latest(BlockHash network, WalletId wallet, int limit) {
+        return select(
+                " WHERE sale.wallet_id = ? AND sale.network = ? ORDER BY sale.at DESC LIMIT ?",
+                wallet.value(),
+                network.toHex(),
+                limit);
+    }
+
+    private List<Sale> select(String condition, Object... parameters) {
+        List<Sale> sales = database.query(SaleRows.SALES + condition, SaleRows::sale, parameters);
+        Map<String, List<SaleRefund>> refunds = new HashMap<>();
+        for (List<String> ids :
+                Sql.chunks(sales.stream().map(each -> each.terms().id()).toList())) {
+            database.query(
+                            SaleRows.REFUNDS + " WHERE sale_id IN " + Sql.placeholders(ids.size()) + " ORDER BY number",
+                            row -> Map.entry(row.getString("sale_id"), SaleRows.refund(row)),
+                            ids)
+                    .forEach(each -> refunds.computeIfAbsent(each.getKey(), _ -> new ArrayList<>())
+                            .add(each.getValue()));
+        }
+        return sales.stream()
+                .map(each -> new Sale(
+                        each.terms(),
+                        each.spending(),
+                        each.earning(),
+                        refunds.getOrDefault(each.terms().id(), List.of())))
+                .toList();
+    }
+}

@@ -1,0 +1,111 @@
+package dev.rensa.wallet.store.till;
+
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.sale.Sale;
+import dev.rensa.wallet.sale.SaleRefund;
+import dev.rensa.wallet.sale.SaleStep;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads sales and refunds together with the states of their transfers. A transfer without a row is packed, and only
+ * final transfers of the current chain are packed. So one statement is enough, and it reads no packed data.
+ */
+final class SaleRows {
+
+    static final String SALES =
+            "SELECT sale.network, sale.shop, till, order_number, sale.wallet_id, holder, sale.asset,"
+                    + " day, sale.at, spent, earned, spend_transfer, earn_transfer, earn_code, earn_reason, "
+                    + columns("s")
+                    + ", " + columns("e") + " FROM sale LEFT JOIN transfer AS s ON s.id = spend_transfer"
+                    + " LEFT JOIN transfer AS e ON e.id = earn_transfer";
+
+    static final String REFUNDS = "SELECT sale_id, sale_refund.id, sale_refund.day, sale_refund.at, request, refunded,"
+            + " taken_back, kept, transfer_id, " + columns("r")
+            + " FROM sale_refund LEFT JOIN transfer AS r ON r.id = transfer_id";
+
+    private SaleRows() {}
+
+    private static String columns(String alias) {
+        return Stream.of("state", "chain", "reason_code", "reason")
+                .map(column -> alias + "." + column + " AS " + alias + "_" + column)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Without its refunds. */
+    static Sale sale(ResultSet row) throws SQLException {
+        Sale.Terms terms = new Sale.Terms(
+                BlockHash.fromHex(row.getString("network")),
+                PublicKey.fromHex(row.getString("shop")),
+                row.getString("till"),
+                row.getString("order_number"),
+                new WalletId(row.getString("wallet_id")),
+                PublicKey.fromHex(row.getString("holder")),
+                AssetId.fromHex(row.getString("asset")),
+                new Day(row.getInt("day")),
+                row.getLong("at"),
+                row.getLong("spent"),
+                row.getLong("earned"));
+        SaleStep spending = step(row, "spend_transfer", "s");
+        boolean isUnordered = terms.earned() > 0 && row.getString("earn_transfer") == null;
+        return new Sale(
+                terms, spending, isUnordered ? unordered(row, spending) : step(row, "earn_transfer", "e"), List.of());
+    }
+
+    private static SaleStep unordered(ResultSet row, SaleStep spending) throws SQLException {
+        String code = row.getString("earn_code");
+        if (code != null) {
+            return new SaleStep(SaleStep.State.FAILED, null, new Transfer.Reason(code, row.getString("earn_reason")));
+        }
+        return spending.isFailed()
+                ? new SaleStep(SaleStep.State.FAILED, null, spending.reason())
+                : SaleStep.pending(null);
+    }
+
+    static SaleRefund refund(ResultSet row) throws SQLException {
+        return new SaleRefund(
+                row.getString("id"),
+                new Day(row.getInt("day")),
+                row.getLong("at"),
+                row.getString("request"),
+                row.getLong("refunded"),
+                row.getLong("taken_back"),
+                row.getLong("kept"),
+                step(row, "transfer_id", "r"));
+    }
+
+    private static SaleStep step(ResultSet row, String idColumn, String alias) throws SQLException {
+        String id = row.getString(idColumn);
+        if (id == null) {
+            return SaleStep.DONE;
+        }
+        TransferId transfer = new TransferId(id);
+        String stored = row.getString(alias + "_state");
+        TransferState state = stored == null ? TransferState.FINAL : TransferState.ofCode(stored);
+        if (state == TransferState.FINAL) {
+            return row.getInt(alias + "_chain") < 0
+                    ? new SaleStep(
+                            SaleStep.State.FAILED,
+                            transfer,
+                            new Transfer.Reason(Transfer.NETWORK_RESET, "the network was reset after this payment"))
+                    : new SaleStep(SaleStep.State.FINAL, transfer, null);
+        }
+        String code = row.getString(alias + "_reason_code");
+        Transfer.Reason reason =
+                new Transfer.Reason(Objects.requireNonNullElse(code, state.code()), row.getString(alias + "_reason"));
+        return state.isOpen()
+                ? new SaleStep(SaleStep.State.PENDING, transfer, code == null ? null : reason)
+                : new SaleStep(SaleStep.State.FAILED, transfer, reason);
+    }
+}

@@ -1,0 +1,199 @@
+package dev.rensa.wallet.api;
+
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.nullValue;
+
+import dev.rensa.wallet.fixture.AssetSteps;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.GuardedSettings;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import io.restassured.http.ContentType;
+import io.restassured.path.json.JsonPath;
+import io.restassured.response.ValidatableResponse;
+import io.restassured.specification.RequestSpecification;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A shop's day with the keys of an enroller and a till. In bodies a single quote stands for a double one. */
+@QuarkusTest
+@TestProfile(GuardedAccessTest.Guarded.class)
+@WithTestResource(FakeNetwork.class)
+@WithTestResource(GuardedSettings.class)
+@Tag("slow")
+class TillApiTest {
+
+    private static final String ADMIN = GuardedSettings.ADMIN_KEY;
+
+    FakeChain chain;
+
+    private final String points = AssetSteps.freshSymbol();
+    private String bakery;
+    private String enroller;
+    private String till;
+    private String cards;
+    private JsonPath card;
+
+    /** One test, because each wait for the wallet's next round takes a second. */
+    @Test
+    void shouldServeAShopsDay() {
+        enrols();
+        createsTheKeyOfATill();
+        refusesBadSales();
+        sellsAndUndoes();
+        showsTheCardsPage();
+        replacesALostCard();
+    }
+
+    private void enrols() {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> as(ADMIN).get("/status").path("ready"));
+        enroller = post(ADMIN, "/keys", "{'name':'sign-up','role':'enroller'}")
+                .extract()
+                .path("secret");
+        refused(post(enroller, "/wallets", "{'label':'x','words':24}"), 403, "role-missing");
+        String request = "{'label':'hanako','reference':'card holder 1'}";
+        JsonPath hanako = post(enroller, "/wallets", request)
+                .statusCode(201)
+                .body("mnemonic", nullValue())
+                .extract()
+                .jsonPath();
+        post(enroller, "/wallets", request).statusCode(200).body("id", equalTo(hanako.get("id")));
+        cards = "/wallets/" + hanako.get("id") + "/cards";
+        card = as(enroller).post(cards).then().statusCode(201).extract().jsonPath();
+        awaited(
+                        ADMIN,
+                        "/wallets/faucet/operations",
+                        "{'operations':[{'kind':'define','definition':{'symbol':'%s','decimals':1,'controllable':true},'validity':{'days':9}},%s]}"
+                                .formatted(points, AssetSteps.move("issue", "500", points, hanako.get("address"))))
+                .body("state", equalTo("final"));
+    }
+
+    private void createsTheKeyOfATill() {
+        bakery = post(ADMIN, "/wallets", "{'label':'bakery'}").extract().path("id");
+        String key = "{'name':'till 1','role':'%s','shop':'" + bakery + "','assets':[{'asset':'%s','maxEarn':'20'}]}";
+        refused(post(ADMIN, "/keys", "{'name':'till 1','role':'till'}"), 400, "malformed-request");
+        refused(post(ADMIN, "/keys", key.formatted("spender", points)), 400, "malformed-request");
+        refused(post(ADMIN, "/keys", key.formatted("till", "NONE")), 422, "unknown-asset");
+        till = post(ADMIN, "/keys", key.formatted("till", points))
+                .body("shop", equalTo(bakery))
+                .extract()
+                .path("secret");
+        as(till).get("/tills/current")
+                .then()
+                .body("shopName", equalTo("bakery"), "assets.maxCharge", contains("100000"));
+    }
+
+    private void refusesBadSales() {
+        refused(post(till, "/sales", sale("'quantity':'501'")), 422, "insufficient-funds");
+        refused(post(till, "/sales", sale("'earnQuantity':'21'")), 422, "till-limit");
+        refused(post(till, "/sales", sale("'quantity':'0'")), 400, "amount-not-positive");
+        refused(post(till, "/sales", sale("'quantity':'-1','earnAmount':1")), 400, "malformed-request");
+        refused(post(till, "/sales", sale("'amount':1,'earnAmount':-1")), 400, "amount-out-of-range");
+        refused(post(till, "/sales", sale("'quantity':'1.25'")), 400, "too-many-decimals");
+        refused(post(till, "/sales", sale("'amount':1,'asset':'OTHER'")), 422, "asset-not-allowed");
+        refused(post(till, "/sales", "{'order':'1','card':'1234','amount':1}"), 400, "card-mistyped");
+        refused(post(ADMIN, "/sales", sale("'amount':1")), 400, "malformed-request");
+        refused(as(till).get("/sales/4712").then(), 404, "unknown-order");
+    }
+
+    private void sellsAndUndoes() {
+        String sale = sale("'quantity':'120','earnQuantity':'5'");
+        awaited(till, "/sales", sale)
+                .header("Preference-Applied", "wait=50")
+                .body("state", equalTo("final"), "earnState", equalTo("final"), "repeated", equalTo(false));
+        post(till, "/sales", sale).header("Idempotency-Replayed", "true").body("repeated", equalTo(true));
+        refused(post(till, "/sales/4712/refunds", "{'quantity':'1'}"), 400, "malformed-request");
+        awaited(till, "/sales/4712/refunds", "{}")
+                .body("refund.state", equalTo("final"), "sale.undone", equalTo(true))
+                .body("refund.takenBack.quantity", equalTo("5"));
+        post(till, "/sales/4712/refunds", "{}").statusCode(202).body("repeated", equalTo(true));
+        for (var day : List.of(as(till).get("/sales"), as(ADMIN).get("/sales?shop=" + bakery + "&asset=" + points))) {
+            day.then()
+                    .body("sales.till", contains("till 1"), "totals.spent.amount", equalTo(1200))
+                    .body("totals.net.amount", equalTo(0));
+        }
+    }
+
+    private void showsTheCardsPage() {
+        page(card.getString("link").substring("card#".length()))
+                .body("code", equalTo(card.get("code")), "balances.quantity", contains("500"))
+                .body("balances.expiresNext.quantity", contains("500"), "sales.shopName", contains("bakery"));
+        refused(page(card.get("code")), 404, "unknown-card");
+    }
+
+    private void replacesALostCard() {
+        String next = as(enroller)
+                .post(cards + "/lost")
+                .then()
+                .body("revoked", equalTo(1))
+                .extract()
+                .path("code");
+
+        refused(post(till, "/cards/balance", "{'card':'" + card.get("code") + "'}"), 410, "card-revoked");
+        refused(page(card.getString("link").substring("card#".length())), 410, "card-revoked");
+        post(till, "/cards/balance", "{'card':'" + next + "'}").body("balances.quantity", contains("500"));
+        String audit = as(ADMIN)
+                .get("/audit")
+                .then()
+                .body("entries.action", hasItems("card-created", "cards-replaced"))
+                .extract()
+                .asString();
+        assertThat(audit + as(enroller).get(cards).asString()).doesNotContain(next, card.getString("code"));
+    }
+
+    private String sale(String amounts) {
+        return "{'order':'4712','card':'" + card.get("code") + "'," + amounts + "}";
+    }
+
+    private static ValidatableResponse page(String secret) {
+        return given().contentType(ContentType.JSON)
+                .body(Map.of("secret", secret))
+                .post("/cards/view")
+                .then();
+    }
+
+    /** Mines while a request waits. */
+    private ValidatableResponse awaited(String key, String path, String body) {
+        var answer = CompletableFuture.supplyAsync(
+                () -> json(key, body).header("Prefer", "wait=50").post(path));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> {
+                    if (chain.mempoolSize() > 0) {
+                        chain.mine(FakeNetwork.CONFIRMATIONS);
+                    }
+                    return answer.isDone();
+                });
+        return answer.join().then().body("code", nullValue()).statusCode(202);
+    }
+
+    private static void refused(ValidatableResponse answer, int status, String code) {
+        answer.body("code", equalTo(code)).statusCode(status);
+    }
+
+    private static ValidatableResponse post(String key, String path, String body) {
+        return json(key, body).post(path).then();
+    }
+
+    private static RequestSpecification json(String key, String body) {
+        return as(key).contentType(ContentType.JSON).body(body.replace('\'', '"'));
+    }
+
+    private static RequestSpecification as(String key) {
+        return given().header("X-Rensa-Api-Key", key);
+    }
+}

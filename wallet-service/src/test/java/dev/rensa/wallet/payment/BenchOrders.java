@@ -1,0 +1,46 @@
+package dev.rensa.wallet.payment;
+
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Fees;
+import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.store.JdbcApprovalStore;
+import dev.rensa.wallet.store.JdbcReconciliationStore;
+import dev.rensa.wallet.store.JdbcValidityStore;
+import dev.rensa.wallet.store.JdbcWalletStore;
+import dev.rensa.wallet.store.WalletDatabase;
+import java.time.Clock;
+import java.time.Duration;
+
+/** Connects the parts that order operations on assets, as the service does. */
+public final class BenchOrders {
+
+    private BenchOrders() {}
+
+    public static AssetOrders of(WalletBench wallet, SpendingRules rules) {
+        Clock clock = Clock.systemUTC();
+        WalletDatabase database = wallet.database();
+        Assets assets = new Assets(wallet.nodes());
+        RefundPreparer refunds =
+                new RefundPreparer(wallet.nodes(), wallet.store(), new JdbcReconciliationStore(database));
+        return new AssetOrders(
+                assets,
+                new JdbcWalletStore(database),
+                new AssetPreparer(
+                        wallet.nodes(),
+                        new AccountViews(wallet.nodes(), clock),
+                        assets,
+                        new JdbcValidityStore(database),
+                        refunds,
+                        new Fees(wallet.nodes(), clock),
+                        new Deadlines(Duration.ofHours(1), null, clock)),
+                refunds,
+                new TransferSubmitter(
+                        wallet.wallets(),
+                        wallet.engine().writer(),
+                        wallet.store(),
+                        rules,
+                        new ApprovalRequests(rules, new JdbcApprovalStore(database), clock)));
+    }
+}
