@@ -54,6 +54,11 @@
 /// the transfer fails only when that nonce is used. The lines of a payout share transfers, so a transaction is stored
 /// once.
 ///
+/// **The writer keeps the refunds of a sale within its amount** (`RefundLimit`), because the ledger has no entry per
+/// sale. A node lists the refunds that were mined before the request. Later ones are stored with the transfers and the
+/// unknown transactions that contain them. The check before a nonce therefore also holds with several replicas, and
+/// after the database has gone back.
+///
 /// **Several replicas share the accounts on PostgreSQL.** A replica is alive as long as its row in `replica`
 /// exists. Each of its transactions first extends the row's expiry and so holds the row's lock. After another
 /// replica has removed the row, the next transaction of the first one finds no row and ends. The accounts that
