@@ -54,8 +54,8 @@ function showStatement(parts, statement) {
   setText(parts.closed, say(closed ? "periodClosed" : "periodOpen"));
   parts.closed.className = `chip ${closed ? "good" : "warn"}`;
   show(parts.opening, amount(opening.outstanding), definition.symbol);
-  show(parts.issued, amount(issued), definition.symbol, amount(issued) < 0n ? "" : "+");
-  show(parts.redeemed, -amount(redeemed), definition.symbol);
+  show(parts.issued, amount(issued), definition.symbol, "+");
+  show(parts.redeemed, -amount(redeemed), definition.symbol, "+");
   show(parts.expired, -amount(expired), definition.symbol);
   show(parts.closing, amount(closing.outstanding), definition.symbol);
   const text = (units) => sentence(amount(units), definition.symbol);
