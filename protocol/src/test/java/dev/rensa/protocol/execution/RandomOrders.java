@@ -66,7 +66,7 @@ record RandomOrders(Random random) {
                             ? oneOf(List.of("transfer", "redeem"))
                             : oneIn(2)
                                     ? oneOf(KINDS)
-                                    : oneOf(List.of("issue", "issue", "issue", "admit", "refund", "revoke"));
+                                    : oneOf(List.of("issue", "issue", "issue", "admit", "refund", "revoke", "reclaim"));
             steps.add(step(
                     kind,
                     oneIn(10) && !isNew ? pocketOf(oneOf(model.issuers.keySet()), model.live.keySet(), model) : lot,
