@@ -52,6 +52,17 @@ public final class TestGenesis {
      */
     public static Genesis ofValidators(
             String name, int validators, long spacingMillis, int maxBlockBytes, List<FundedAccount> accounts) {
+        return ofValidators(name, validators, spacingMillis, maxBlockBytes, accounts, RulesVersion.NEWEST);
+    }
+
+    /** The same under other rules, such as those that a released program knows. */
+    public static Genesis ofValidators(
+            String name,
+            int validators,
+            long spacingMillis,
+            int maxBlockBytes,
+            List<FundedAccount> accounts,
+            int rules) {
         return new Genesis(
                 name,
                 "rns",
@@ -68,7 +79,7 @@ public final class TestGenesis {
                 maxBlockBytes,
                 Amount.ZERO,
                 allocations(accounts),
-                Optional.of(new QuorumRules(ValidatorKeys.first(validators), 60_000, RulesVersion.NEWEST)));
+                Optional.of(new QuorumRules(ValidatorKeys.first(validators), 60_000, rules)));
     }
 
     private static List<Allocation> allocations(List<FundedAccount> accounts) {

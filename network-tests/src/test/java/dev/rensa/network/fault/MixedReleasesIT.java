@@ -10,6 +10,7 @@ import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.Genesis;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,8 +40,8 @@ class MixedReleasesIT {
             System.getProperty("released.last.checkout"), "run this test with ./rensa test upgrade"));
     private final List<FundedAccount> accounts =
             IntStream.range(0, 8).mapToObj(FundedAccount::new).toList();
-    private final Genesis genesis =
-            TestGenesis.ofValidators("mixed", VALIDATORS, 100, Block.MAX_TRANSACTION_BYTES / 8, accounts);
+    private final Genesis genesis = TestGenesis.ofValidators(
+            "mixed", VALIDATORS, 100, Block.MAX_TRANSACTION_BYTES / 8, accounts, RulesVersion.ASSETS);
     private final Set<String> upgraded = new HashSet<>();
     private final Set<String> directionsOfPlainLinks = new HashSet<>();
     private LocalNetwork network;
