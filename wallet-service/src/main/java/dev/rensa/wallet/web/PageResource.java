@@ -12,6 +12,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
@@ -20,7 +21,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Serves the page without authentication, because it contains no data. Its script calls the API with the user's key.
+ * Serves the pages without authentication, because they contain no data. Their scripts call the API.
  */
 @Path("/")
 public class PageResource {
@@ -38,13 +39,43 @@ public class PageResource {
     @Produces(MediaType.TEXT_HTML)
     @Operation(hidden = true)
     public Response page(HttpServerRequest request) {
+        return render(
+                request,
+                (lang, theme, texts) -> Templates.wallet(lang, theme, AccessSettings.KEY_HEADER, explorerUrl, texts));
+    }
+
+    @GET
+    @Path("till")
+    @PermitAll
+    @Produces(MediaType.TEXT_HTML)
+    @Operation(hidden = true)
+    public Response tillPage(HttpServerRequest request) {
+        return named(
+                "till", request, (lang, theme, texts) -> Templates.till(lang, theme, AccessSettings.KEY_HEADER, texts));
+    }
+
+    @GET
+    @Path("card")
+    @PermitAll
+    @Produces(MediaType.TEXT_HTML)
+    @Operation(hidden = true)
+    public Response cardPage(HttpServerRequest request) {
+        return named("card", request, Templates::card);
+    }
+
+    /** After a slash, the relative addresses in a page would lead nowhere. Behind a proxy, only a relative one leads back. */
+    private static Response named(String name, HttpServerRequest request, PageTemplate template) {
+        return request.path().endsWith("/")
+                ? Response.status(Response.Status.FOUND)
+                        .header(HttpHeaders.LOCATION, "../" + name)
+                        .build()
+                : render(request, template);
+    }
+
+    private static Response render(HttpServerRequest request, PageTemplate template) {
         PagePreferences preferences = PagePreferences.of(request);
-        TemplateInstance page = Templates.wallet(
-                preferences.language(),
-                preferences.theme(),
-                AccessSettings.KEY_HEADER,
-                explorerUrl,
-                MESSAGES.plainTexts(preferences.locale()));
+        TemplateInstance page =
+                template.of(preferences.language(), preferences.theme(), MESSAGES.plainTexts(preferences.locale()));
         return preferences.respond(
                 Response.Status.OK.getStatusCode(),
                 page.setLocale(preferences.locale()).render());
@@ -52,6 +83,10 @@ public class PageResource {
 
     static void addMessages(@Observes EngineBuilder engine) {
         engine.addNamespaceResolver(MESSAGES);
+    }
+
+    private interface PageTemplate {
+        TemplateInstance of(String lang, String theme, Map<String, String> texts);
     }
 
     /** The build checks the template of this name against the parameters. */
@@ -69,5 +104,9 @@ public class PageResource {
          */
         static native TemplateInstance wallet(
                 String lang, String theme, String keyHeader, String explorerUrl, Map<String, String> texts);
+
+        static native TemplateInstance till(String lang, String theme, String keyHeader, Map<String, String> texts);
+
+        static native TemplateInstance card(String lang, String theme, Map<String, String> texts);
     }
 }

@@ -48,8 +48,15 @@ export class NoAnswer extends Error {
   }
 }
 
+let keyOfPage = () => sessionStorage.getItem(KEY);
+
 export function apiKey() {
-  return sessionStorage.getItem(KEY);
+  return keyOfPage();
+}
+
+/** For the other pages, which must not send a key that the wallet's page has left in this tab. */
+export function takeKeyFrom(source) {
+  keyOfPage = source;
 }
 
 export function keepKey(key) {

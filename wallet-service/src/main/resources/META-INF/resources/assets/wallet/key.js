@@ -27,10 +27,13 @@ async function tryKey(parts, opened) {
   try {
     await get("/status");
   } catch (failure) {
-    keepKey(null);
-    explain(parts.error, failure);
-    parts.key.focus();
-    return;
+    // The keys of enrollers and tills are valid, but cannot read the status.
+    if (failure.code !== "role-missing") {
+      keepKey(null);
+      explain(parts.error, failure);
+      parts.key.focus();
+      return;
+    }
   }
   parts.key.value = "";
   await opened();

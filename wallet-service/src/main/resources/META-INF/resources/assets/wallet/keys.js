@@ -4,14 +4,21 @@ import { announce, ask, copy, fillList, once, say, setOptional, setText, timeTex
 import { titlesOf } from "./names.js";
 import { loadStatus, status } from "./network.js";
 import { pickWallets } from "./picker.js";
+import { addressOf } from "./place.js";
 import { showSecret } from "./secret.js";
+import { offerTill, tillScope } from "./till-key.js";
 
 const ROLES = {
   reader: "roleReaderShort",
   spender: "roleSpenderShort",
   approver: "roleApproverShort",
+  till: "roleTillShort",
+  enroller: "roleEnrollerShort",
   admin: "roleAdminShort",
 };
+
+/** The roles that can be limited to some wallets. */
+const LIMITABLE = ["reader", "spender", "approver"];
 
 const MAX_NAMED = 3;
 
@@ -24,6 +31,7 @@ export async function keysView() {
     showKeys(parts, keys.map((key, at) => ({ ...key, scope: scopes[at] })), refresh);
   };
   parts.picker = await pickWallets(parts.wallets, { many: true });
+  parts.readTill = await offerTill(parts);
   parts.role.addEventListener("change", () => showScope(parts));
   parts.form.addEventListener("submit", (event) => {
     event.preventDefault();
@@ -33,15 +41,18 @@ export async function keysView() {
   return { root: parts.root, refresh };
 }
 
-async function scopeOf({ wallets = [] }, titleOf) {
+async function scopeOf({ wallets = [], shop, assets }, titleOf) {
+  if (shop) {
+    return tillScope(await titleOf(shop), assets);
+  }
   const named = (await Promise.all(wallets.slice(0, MAX_NAMED).map(titleOf))).join(", ");
   const others = wallets.length - MAX_NAMED;
   return named && say("keyLimitedTo", others > 0 ? say("andMore", named, others) : named);
 }
 
-/** An administrator's key cannot be limited. */
 function showScope(parts) {
-  parts.wallets.hidden = parts.role.value === "admin";
+  parts.wallets.hidden = !LIMITABLE.includes(parts.role.value);
+  parts.till.hidden = parts.role.value !== "till";
 }
 
 function showKeys(parts, keys, refresh) {
@@ -100,7 +111,8 @@ async function make(parts, refresh) {
   let key;
   try {
     const wallets = parts.wallets.hidden ? [] : parts.picker.chosen().map(({ id }) => id);
-    key = await post("/keys", { name, role: parts.role.value, ...(wallets.length > 0 && { wallets }) });
+    const till = parts.till.hidden ? {} : parts.readTill();
+    key = await post("/keys", { name, role: parts.role.value, ...(wallets.length > 0 && { wallets }), ...till });
   } catch (failure) {
     explain(parts.error, failure);
     return;
@@ -111,7 +123,8 @@ async function make(parts, refresh) {
     // From now on every call needs a key, and this tab would be shut out of what it is showing.
     keepKey(key.secret);
   }
-  await showSecret(key.secret, "secretKeyHelp", alone ? "secretKeyKept" : "");
+  const help = key.role === "till" ? say("secretTillHelp", addressOf("/till")) : say("secretKeyHelp");
+  await showSecret(key.secret, help, alone ? say("secretKeyKept") : "");
   await loadStatus();
   await refresh();
 }

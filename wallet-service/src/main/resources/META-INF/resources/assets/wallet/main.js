@@ -9,6 +9,7 @@ import { reportView } from "./asset/report.js";
 import { spendView } from "./asset/spend.js";
 import { taskView } from "./asset/tasks.js";
 import { backupsView } from "./backups.js";
+import { cardsView, customerView, narrowRoleView } from "./cards.js";
 import { contactsView } from "./contacts.js";
 import { createView } from "./create.js";
 import { announce, copy, say, setText, updateTimes } from "./dom.js";
@@ -44,7 +45,9 @@ const ROUTES = [
   [/^#?\/?$/, "wallets", walletsView],
   [/^#\/new$/, "wallets", createView],
   [/^#\/new\/(import)$/, "wallets", createView],
+  [/^#\/new\/customer$/, "wallets", customerView],
   [/^#\/wallets\/([^/]+)$/, "wallets", walletView],
+  [/^#\/wallets\/([^/]+)\/cards$/, "wallets", cardsView],
   [/^#\/wallets\/([^/]+)\/send$/, "wallets", sendView],
   [/^#\/wallets\/([^/]+)\/receive$/, "wallets", receiveView],
   [/^#\/wallets\/([^/]+)\/received\/([^/]+)$/, "wallets", receivedView],
@@ -103,23 +106,36 @@ async function route() {
   if (!content.firstElementChild?.matches("section")) {
     content.replaceChildren(copy("view-loading").root);
   }
-  let next;
-  try {
-    await loadStatus();
-    await Promise.all([loadFrame(), loadNames()]);
-    showStatus();
-    next = make
-      ? await make(...pattern.exec(location.hash).slice(1).map(decodeURIComponent))
-      : problemView(new Error(say("problemPage")));
-  } catch (failure) {
-    next = failure instanceof Problem && failure.status === 401 ? keyView(failure, route) : problemView(failure);
-  }
+  const next = await viewOf(pattern, make).catch((failure) =>
+    failure instanceof Problem && failure.status === 401 ? keyView(failure, route) : problemView(failure),
+  );
   if (visit === visits) {
     enter(next);
     if (reloadsDue > 0) {
       wake();
     }
   }
+}
+
+async function viewOf(pattern, make) {
+  const navigation = document.querySelector(".top nav");
+  navigation.hidden = false;
+  try {
+    await loadStatus();
+  } catch (failure) {
+    if (failure.code !== "role-missing") {
+      throw failure;
+    }
+    navigation.hidden = true;
+    document.getElementById("with-key").hidden = false;
+    return narrowRoleView();
+  }
+  await Promise.all([loadFrame(), loadNames()]);
+  showStatus();
+  if (!make) {
+    throw new Error(say("problemPage"));
+  }
+  return make(...pattern.exec(location.hash).slice(1).map(decodeURIComponent));
 }
 
 function enter(next) {
@@ -187,6 +203,7 @@ function showStatus() {
     link.parentElement.hidden = Boolean(lacks[link.dataset.nav]);
   }
   document.body.classList.toggle("limited", Boolean(limited));
+  document.body.classList.toggle("only-coins", !hasAssets());
 }
 
 function changed() {

@@ -1,11 +1,11 @@
 // A secret that is shown this once.
-import { copy, copyText, say, setOptional } from "./dom.js";
+import { copy, copyText, setOptional } from "./dom.js";
 
 /** Shows it until its reader has kept it; Escape does not lose it by accident. */
 export function showSecret(secret, help, kept) {
   const parts = copy("dialog-secret");
-  parts.help.textContent = say(help);
-  setOptional(parts.kept, kept && say(kept));
+  parts.help.textContent = help;
+  setOptional(parts.kept, kept);
   parts.secret.textContent = secret;
   document.body.append(parts.root);
   parts.root.addEventListener("cancel", (event) => event.preventDefault());

@@ -28,10 +28,10 @@ export async function walletView(id) {
     const [[now, held, page]] = await Promise.all([load(), history.refresh()]);
     showWallet(parts, now, held, page.assets);
   };
-  for (const page of ["send", "receive", "payouts", "settings", "statement"]) {
+  for (const page of ["send", "receive", "payouts", "cards", "settings", "statement"]) {
     parts[page].href = `#${path}/${page}`;
   }
-  parts.payouts.hidden = wallet.watchOnly;
+  parts.payouts.hidden = parts.cards.hidden = wallet.watchOnly;
   offerFaucet(parts.faucet, parts.trouble, () => wallet);
   setShort(parts.address, wallet.address);
   linkToExplorer(parts.explorer, `/address/${wallet.address}`, [wallet.address]);

@@ -109,7 +109,7 @@ async function make(parts, refresh) {
   }
   parts.form.reset();
   parts.picker.clear();
-  await showSecret(webhook.secret, "secretHookHelp");
+  await showSecret(webhook.secret, say("secretHookHelp"));
   await refresh();
 }
 

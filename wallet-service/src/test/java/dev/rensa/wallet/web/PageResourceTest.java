@@ -67,6 +67,13 @@ class PageResourceTest {
     }
 
     @Test
+    void shouldLetTheTillUseTheCameraAndTheCardSendNoReferrer() {
+        get("/till").then().statusCode(200).header("Permissions-Policy", containsString("camera=(self)"));
+        get("/card").then().statusCode(200).header("Referrer-Policy", "no-referrer");
+        given().redirects().follow(false).get("/till/").then().header("Location", "../till");
+    }
+
+    @Test
     void shouldDrawAnAddressAndSayWhatIsWrongWithAnother() {
         get("/accounts/" + ADDRESS + "/qr.svg")
                 .then()

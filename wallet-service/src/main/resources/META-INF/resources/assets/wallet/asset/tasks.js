@@ -5,6 +5,7 @@ import { focusInvalid, forgiveEdits, judge, memoProblem, submits } from "../form
 import { offerRecipients, readRecipient } from "../recipients.js";
 import { loadAsset, pathOf } from "./catalog.js";
 import { addressFact, orderOf, readQuantity, textFact } from "./order.js";
+import { offerRecovery, recover } from "./recovery.js";
 import { validityText } from "./validity.js";
 
 /** The keys of each task's words, and of the labels of the accounts that it names. */
@@ -49,6 +50,7 @@ export async function taskView(symbol, kind, sale = "") {
     parts.lastDay.hidden = false;
   }
   parts.sale.value = sale;
+  offerRecovery(parts);
   forgiveEdits(parts.form);
   const order = orderOf(parts, asset.id);
   submits(parts.form, parts.error, () => review(parts, asset, kind, order));
@@ -108,11 +110,11 @@ async function review(parts, asset, kind, order) {
     focusInvalid(parts.form);
     return;
   }
-  const operations = [operation];
-  if (kind === "reclaim" && parts.lost.checked) {
-    operations.unshift({ kind: "freeze", asset: operation.asset, holder: operation.holder });
+  if (parts.lost.checked) {
+    await recover(parts.root, operation, facts);
+    return;
   }
-  const help = operations.length > 1 ? say("reclaimFreezes") : say(task.help);
-  const words = { title: say(task.title), yes: say("confirm"), help, facts };
+  const operations = [operation];
+  const words = { title: say(task.title), yes: say("confirm"), help: say(task.help), facts };
   await order({ walletId: asset.issuerWalletId, account: asset.issuerAccount, memo, operations, ...words });
 }

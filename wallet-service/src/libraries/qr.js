@@ -1,0 +1,2 @@
+// Safari has no BarcodeDetector.
+export { default as decodeQR } from "qr/decode.js";

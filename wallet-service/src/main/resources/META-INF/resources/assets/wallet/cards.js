@@ -1,0 +1,107 @@
+// The cards of a wallet, and signing up a customer.
+import { imageOf } from "../card/texts.js";
+import { call, get, post } from "./api.js";
+import { announce, ask, copy, copyText, fillList, say, setOptional, setText, timeText } from "./dom.js";
+import { clicks, submits } from "./forms.js";
+import { labelOf } from "./names.js";
+import { addressOf } from "./place.js";
+
+export async function cardsView(id) {
+  const path = `/wallets/${encodeURIComponent(id)}`;
+  const parts = copy("view-cards");
+  const wallet = await get(path);
+  setText(parts.wallet, labelOf(wallet));
+  parts.back.href = `#${path}`;
+  const refresh = async () => {
+    const { cards } = await get(`${path}/cards`);
+    parts.empty.hidden = cards.length > 0;
+    parts.lost.hidden = cards.every((card) => card.revokedAtMillis);
+    fillList(parts.list, cards, (card) => card.id, (card) => makeItem(card, path, parts, refresh), fillItem);
+  };
+  const issue = async (route) => {
+    await showCard(await post(route), wallet.label);
+    await refresh();
+  };
+  clicks(parts.add, parts.error, () => issue(`${path}/cards`));
+  clicks(parts.lost, parts.error, async () => {
+    if (await ask(say("cardLostAsk", wallet.label), say("cardLostHelp"), say("cardLost"))) {
+      await issue(`${path}/cards/lost`);
+    }
+  });
+  await refresh();
+  return { root: parts.root, refresh };
+}
+
+function makeItem(card, path, parts, refresh) {
+  const item = copy("item-card");
+  item.revoke.setAttribute("aria-label", `${item.revoke.textContent}: ${timeText(card.createdAtMillis)}`);
+  clicks(item.revoke, parts.error, async () => {
+    if (await ask(say("cardRevokeAsk"), say("cardRevokeHelp"), say("revoke"))) {
+      await call("DELETE", `${path}/cards/${encodeURIComponent(card.id)}`);
+      announce(say("saved"));
+      await refresh();
+    }
+  });
+  return item;
+}
+
+function fillItem(item, { createdAtMillis, revokedAtMillis }) {
+  setText(item.made, say("cardMade", timeText(createdAtMillis)));
+  setText(item.state, say(revokedAtMillis ? "cardStopped" : "cardValid"));
+  item.state.className = `chip ${revokedAtMillis ? "bad" : "good"}`;
+  setOptional(item.revoked, revokedAtMillis && say("cardStoppedAt", timeText(revokedAtMillis)));
+  item.revoke.hidden = Boolean(revokedAtMillis);
+}
+
+/** Creates a wallet with a card. It makes only calls that an enroller may make. */
+export function customerView() {
+  const parts = copy("view-customer");
+  // A retry after a failed card must not create a second wallet.
+  let wallet = null;
+  parts.form.addEventListener("input", () => (wallet = null));
+  submits(parts.form, parts.error, async () => {
+    const label = parts.label.value.trim();
+    if (!label) {
+      throw new Error(say("nameMissing"));
+    }
+    wallet ??= await post("/wallets", { label, reference: parts.reference.value.trim() || undefined });
+    // The API answers a known reference with its wallet. A mistyped number must not open another customer's points.
+    if (wallet.label !== label) {
+      throw new Error(say("referenceTaken", wallet.label));
+    }
+    await showCard(await post(`/wallets/${encodeURIComponent(wallet.id)}/cards`), label);
+    wallet = null;
+    parts.form.reset();
+  });
+  return { root: parts.root };
+}
+
+/** The view for a key that cannot read the wallet's status: that of an enroller, or of a till. */
+export async function narrowRoleView() {
+  try {
+    await get("/tills/current");
+  } catch (failure) {
+    if (failure.code === "role-missing") {
+      return customerView();
+    }
+    throw failure;
+  }
+  return { root: copy("view-till-key").root };
+}
+
+/** Shows a new card until its reader has passed it on. Escape does not lose it by accident. */
+function showCard({ code, link, qr }, label) {
+  const parts = copy("dialog-card");
+  const address = addressOf(`/${link}`);
+  setText(parts.label, label);
+  setText(parts.code, code);
+  parts.qr.src = imageOf(qr);
+  parts.open.href = address;
+  parts.copy.addEventListener("click", () => copyText(address));
+  parts.print.addEventListener("click", () => print());
+  parts.root.addEventListener("cancel", (event) => event.preventDefault());
+  parts.done.addEventListener("click", () => parts.root.close());
+  document.body.append(parts.root);
+  parts.root.showModal();
+  return new Promise((resolve) => parts.root.addEventListener("close", resolve)).then(() => parts.root.remove());
+}

@@ -1,0 +1,390 @@
+package dev.rensa.wallet.web;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
+import static dev.rensa.wallet.fixture.AssetSteps.move;
+import static io.restassured.RestAssured.given;
+import static io.restassured.RestAssured.when;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasSize;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.api.GuardedAccessTest;
+import dev.rensa.wallet.fixture.AssetSteps;
+import dev.rensa.wallet.fixture.Chromium;
+import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.GuardedSettings;
+import dev.rensa.wallet.fixture.WalletSteps;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import io.restassured.RestAssured;
+import io.restassured.http.ContentType;
+import io.restassured.response.ValidatableResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A shop's day at the till, with the connection cut at each step of a sale. */
+@QuarkusTest
+@TestProfile(GuardedAccessTest.Guarded.class)
+@WithTestResource(FakeNetwork.class)
+@WithTestResource(GuardedSettings.class)
+class TillPageTest extends PageTestBase {
+
+    /** Shows an image to the page in place of its camera. */
+    private static final String CAMERA = """
+            async (source) => {
+              const image = Object.assign(new Image(), { src: source });
+              await image.decode();
+              const canvas = Object.assign(document.createElement("canvas"), { width: 640, height: 480 });
+              setInterval(() => canvas.getContext("2d").drawImage(image, 150, 90, 300, 300), 50);
+              navigator.mediaDevices.getUserMedia = async () => canvas.captureStream();
+            }""";
+
+    /** What happens to the till's calls. */
+    private enum Line {
+        OPEN,
+        DOWN,
+        /** The next order arrives, but its answer does not. The line is then down. */
+        LOSES_ANSWER,
+        /** The wallet answers at once, without waiting for finality. */
+        IMPATIENT
+    }
+
+    private final String points = AssetSteps.freshSymbol();
+    private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
+    private volatile boolean mining;
+    private Line line = Line.OPEN;
+    private Page office;
+    private Page till;
+    private String bakery;
+    private String hanako;
+    private String link;
+    private String qr;
+    private int scans;
+
+    /** Two cards of one wallet. A scan of the other one ends an answer without a wait for its button. */
+    private final List<String> cards = new ArrayList<>();
+
+    @Override
+    @BeforeEach
+    void startBrowser() {
+        RestAssured.replaceFiltersWith((request, response, next) -> {
+            request.header("X-Rensa-Api-Key", GuardedSettings.ADMIN_KEY);
+            return next.next(request, response);
+        });
+        super.startBrowser();
+    }
+
+    @AfterEach
+    void stopMining() {
+        miner.close();
+        RestAssured.replaceFiltersWith(List.of());
+    }
+
+    @Test
+    void shouldChargeEachSaleOnceWhereverTheConnectionIsCut() {
+        openTheShop();
+        giveOutCards();
+        setUpTheTill();
+        readsACardByCameraAndByHand();
+        chargesOnceForADoubleTap();
+        repeatsALostRequest();
+        findsASaleAfterALostAnswerAndAReload();
+        showsNoSuccessBeforeFinality();
+        doesNotChargeACustomerWhoHasLeft();
+        namesTheCauseOfARefusal();
+        refundsAPartOnceAfterALostAnswer();
+        closesTheDay();
+        showsTheCardUntilItIsLost();
+        movesThePointsOfALostKey();
+        letsAnEnrollerSignUpACustomer();
+        expectConsoleError("Failed to load resource");
+    }
+
+    private void openTheShop() {
+        String cafe = WalletSteps.wallet("Café of " + points);
+        bakery = WalletSteps.wallet(points + " bakery");
+        hanako = WalletSteps.wallet("Hanako");
+        chain.fund(
+                Address.parse(WalletSteps.address(cafe), "rns").key(),
+                Amount.ofCoins(5).mon());
+        AssetSteps.mineUntil(chain, "/wallets/" + cafe, "balance", 500_000_000);
+        carryOut(
+                cafe,
+                chain,
+                "{'kind':'define','definition':{'symbol':'%s','controllable':true},'validity':{'days':90}}"
+                        .formatted(points),
+                move("issue", "1000", points, WalletSteps.address(hanako)));
+        mining = true;
+        Runnable mine = () -> {
+            if (mining && chain.mempoolSize() > 0) {
+                chain.mine(FakeNetwork.CONFIRMATIONS);
+            }
+        };
+        var _ = miner.scheduleWithFixedDelay(mine, 0, 20, TimeUnit.MILLISECONDS);
+    }
+
+    private void giveOutCards() {
+        office = open("en", ColorScheme.LIGHT, DESKTOP);
+        office.navigate("/#/wallets/" + hanako + "/cards");
+        enterKey(office, GuardedSettings.ADMIN_KEY);
+        button(office, "New card").click();
+        cards.add(office.locator(".new-card code").innerText());
+        link = link(office, "Open").getAttribute("href");
+        qr = office.locator(".new-card img").getAttribute("src");
+        Chromium.shoot(office, "new-card-en");
+        button(office, "Done").click();
+        cards.add(when().post("/wallets/" + hanako + "/cards").path("code"));
+    }
+
+    private void setUpTheTill() {
+        office.navigate("/#/keys");
+        office.getByLabel("Key name").fill("till 1");
+        office.getByLabel("Role").selectOption("till");
+        office.locator("[data-part=shop] input").evaluate("(field) => (field.hidden = false)");
+        office.locator("[data-part=shop] input").fill(points);
+        button(office, points + " bakery").click();
+        office.locator("select[data-part=asset]").selectOption(points);
+        office.getByLabel("Give per day").fill("50");
+        Chromium.requireAccessible(office);
+        Chromium.shoot(office, "till-key-en");
+        button(office, "Create key").click();
+        String key = office.locator("code.secret").innerText();
+        button(office, "I have saved it").click();
+
+        till = open("en", ColorScheme.LIGHT, DESKTOP);
+        till.route(Pattern.compile("/(sales|cards/balance)"), this::carry);
+        till.navigate("/till/");
+        enterKey(till, GuardedSettings.ADMIN_KEY);
+        assertThat(till.getByRole(AriaRole.ALERT)).containsText("not a till's key");
+        Assertions.assertThat(till.evaluate("localStorage.length")).isEqualTo(0);
+        enterKey(till, key);
+        assertThat(heading(till)).hasText(points + " bakery till 1");
+    }
+
+    private void readsACardByCameraAndByHand() {
+        till.evaluate(CAMERA, qr);
+        button(till, "Use the camera").click();
+        assertThat(till.locator(".entry .sum")).hasText("1,000 " + points);
+        till.reload();
+
+        line = Line.DOWN;
+        till.getByLabel("Card code").fill(cards.getFirst().replace('-', ' '));
+        button(till, "Continue").click();
+        assertThat(till.getByRole(AriaRole.ALERT)).containsText("did not respond");
+        line = Line.OPEN;
+        button(till, "Continue").click();
+        assertThat(till.locator(".entry .sum")).hasText("1,000 " + points);
+    }
+
+    private void chargesOnceForADoubleTap() {
+        // The scanner's Enter must not press the button that has the focus.
+        till.getByLabel("Spend").fill("999");
+        button(till, "Charge 999 " + points).focus();
+        scan();
+        assertThat(till.getByLabel("Spend")).isEmpty();
+
+        List.of("1", "2", "0").forEach(digit -> button(till, digit).click());
+        till.getByLabel("Earn").fill("8");
+        Chromium.requireAccessible(till);
+        button(till, "Charge 120 " + points).dblclick();
+
+        assertThat(answer()).containsText("Paid 120 %1$s 8 %1$s earned Balance: 888 %1$s".formatted(points));
+        Chromium.requireAccessible(till);
+        sales().body("sales", hasSize(1));
+    }
+
+    private void repeatsALostRequest() {
+        charge("10", Line.DOWN);
+        assertThat(title()).hasText("No answer yet");
+        assertThat(button(till, "Next customer")).isHidden();
+
+        line = Line.OPEN;
+
+        assertThat(answer()).containsText("Paid 10 ");
+        sales().body("sales", hasSize(2));
+    }
+
+    private void findsASaleAfterALostAnswerAndAReload() {
+        charge("20", Line.LOSES_ANSWER);
+        assertThat(title()).hasText("No answer yet");
+        till.reload();
+        assertThat(answer()).containsText("No answer yet 20 ");
+
+        line = Line.OPEN;
+
+        assertThat(answer()).containsText("Paid 20 ");
+        sales().body("sales", hasSize(3));
+    }
+
+    private void showsNoSuccessBeforeFinality() {
+        mining = false;
+        charge("30", Line.IMPATIENT);
+        assertThat(title()).hasText("Not final yet");
+        line = Line.DOWN;
+        assertThat(title()).hasText("No answer yet");
+
+        mining = true;
+        line = Line.OPEN;
+
+        assertThat(answer()).containsText("Paid 30 ");
+        sales().body("sales", hasSize(4));
+    }
+
+    private void doesNotChargeACustomerWhoHasLeft() {
+        charge("40", Line.DOWN);
+        assertThat(title()).hasText("No answer yet");
+
+        till.evaluate("() => { const now = Date.now; Date.now = () => now() + 60_000; }");
+        line = Line.OPEN;
+
+        assertThat(title()).hasText("Not charged");
+        button(till, "Discard").click();
+        sales().body("sales", hasSize(4));
+    }
+
+    private void namesTheCauseOfARefusal() {
+        scan();
+        till.getByLabel("Earn").fill("43");
+        button(till, "Give 43 " + points).click();
+
+        assertThat(title()).hasText("No points given");
+        assertThat(answer().locator(".cause")).containsText("50");
+    }
+
+    private void refundsAPartOnceAfterALostAnswer() {
+        till.locator(".sales li").last().getByRole(AriaRole.BUTTON).click();
+        till.getByLabel("Refund").fill("30");
+        line = Line.LOSES_ANSWER;
+        button(till, "Undo the sale").click();
+        assertThat(title()).hasText("No answer yet");
+
+        line = Line.OPEN;
+
+        assertThat(answer()).containsText("Refunded 30 %1$s 2 %1$s taken back".formatted(points));
+        sales().body("totals.refunds", equalTo(1));
+    }
+
+    private void closesTheDay() {
+        assertThat(till.locator(".day .net .sum")).hasText("150 " + points);
+        assertThat(till.locator(".totals dd")).hasText(new String[] {"180", "30", "8", "2"});
+        narrow(till);
+        Chromium.requireAccessible(till);
+    }
+
+    private void showsTheCardUntilItIsLost() {
+        Page phone = open("ja", ColorScheme.DARK, PHONE);
+        List<String> sent = new ArrayList<>();
+        phone.onRequest(request -> sent.add(request.url() + request.headers()));
+        phone.navigate(link);
+        assertThat(phone.locator(".pass .sum")).hasText("856 " + points);
+        assertThat(phone.locator(".pass code")).hasText(cards.getFirst());
+        assertThat(phone.locator(".visits li")).hasCount(4);
+        Chromium.requireAccessible(phone);
+        Chromium.shoot(phone, "card-ja-phone");
+        String secret = link.substring(link.indexOf('#') + 1);
+        Assertions.assertThat(sent).isNotEmpty().noneMatch(request -> request.contains(secret));
+
+        office.navigate("/#/wallets/" + hanako + "/cards");
+        button(office, "Replace a lost card").click();
+        office.getByRole(AriaRole.DIALOG).getByText("Replace a lost card").click();
+        String fresh = office.locator(".new-card code").innerText();
+
+        link(phone, "English").click();
+        assertThat(phone.getByRole(AriaRole.ALERT)).containsText("no longer valid");
+        till.keyboard().type(fresh + "\n");
+        assertThat(till.locator(".entry .sum")).hasText("856 " + points);
+    }
+
+    private void movesThePointsOfALostKey() {
+        button(office, "Done").click();
+        office.navigate("/#/assets/" + points + "/reclaim");
+        office.getByLabel("From account").fill(WalletSteps.address(hanako));
+        office.getByLabel("To account").fill(WalletSteps.address(bakery));
+        office.getByLabel("The key is lost").check();
+        button(office, "Review").click();
+        button(office, "Confirm").click();
+
+        assertThat(office.locator("#said")).hasText("The account is frozen, and 856 " + points + " have moved.");
+    }
+
+    private void letsAnEnrollerSignUpACustomer() {
+        button(office, "Sign out").click();
+        enterKey(
+                office,
+                given().contentType(ContentType.JSON)
+                        .body(Map.of("name", "desk", "role", "enroller"))
+                        .post("/keys")
+                        .path("secret"));
+        office.locator("#customer-label").fill("Taro");
+        button(office, "Create the card").click();
+
+        till.keyboard().type(office.locator(".new-card code").innerText() + "\n");
+        assertThat(till.locator(".entry .sum")).hasText("0 " + points);
+    }
+
+    private void charge(String quantity, Line then) {
+        scan();
+        till.getByLabel("Spend").fill(quantity);
+        line = then;
+        till.keyboard().press("Enter");
+    }
+
+    private void scan() {
+        String card = cards.get(scans++ % 2);
+        till.waitForResponse("**/cards/balance", () -> till.keyboard().type(card + "\n"));
+        assertThat(till.locator(".entry")).isVisible();
+    }
+
+    private void carry(Route route) {
+        boolean orders =
+                route.request().method().equals("POST") && route.request().url().contains("/sales");
+        if (line == Line.DOWN) {
+            route.abort();
+        } else if (line == Line.LOSES_ANSWER && orders) {
+            Assertions.assertThat(route.fetch().status()).isEqualTo(202);
+            line = Line.DOWN;
+            route.abort();
+        } else if (line == Line.IMPATIENT) {
+            Map<String, String> headers = new HashMap<>(route.request().headers());
+            headers.put("prefer", "handling=strict");
+            route.resume(new Route.ResumeOptions().setHeaders(headers));
+        } else {
+            route.resume();
+        }
+    }
+
+    private static void enterKey(Page page, String key) {
+        page.getByLabel("API key", new Page.GetByLabelOptions().setExact(true)).fill(key);
+        page.keyboard().press("Enter");
+    }
+
+    private ValidatableResponse sales() {
+        return when().get("/sales?shop=" + bakery + "&asset=" + points).then();
+    }
+
+    private Locator answer() {
+        return till.locator(".answer");
+    }
+
+    private Locator title() {
+        return answer().locator("h2");
+    }
+}
