@@ -2,6 +2,7 @@ package example;
 
 import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.TillDesk;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.RefusalException;
@@ -16,34 +17,40 @@ public final class Cafe {
     private static final String POINT = "POINT";
 
     private final Rensa rensa;
-    private final RensaWallet cafe;
+    private final TillDesk till;
 
     /** Opens the café. The first time, it gets test coins and defines its points. */
     public Cafe(Rensa rensa) {
         this.rensa = rensa;
-        this.cafe = rensa.wallets().getOrCreate("cafe");
+        RensaWallet cafe = rensa.wallets().getOrCreate("cafe");
         if (rensa.assets().find(POINT).isEmpty()) {
             rensa.faucet(Coins.of(10), cafe.address()).sendAndWait();
-            cafe.define(NewAsset.of(POINT, "Café points").validity(DefaultValidity.months(6)).controllable())
+            cafe.define(NewAsset.of(POINT, "Café points")
+                            .validity(DefaultValidity.months(6))
+                            .controllable())
                     .sendAndWait();
         }
+        // An administrator names the shop. A program with a till's key calls rensa.till().
+        this.till = rensa.till(cafe.id());
     }
 
-    /** Gives points for an order. The order's number is the idempotency key, so a second call gives nothing. */
-    public void reward(String customer, long points, String order) {
-        cafe.issue(Quantity.of(points, POINT), card(customer).address())
-                .memo("order " + order)
-                .idempotencyKey("reward-" + order)
-                .sendAndWait();
+    /** Gives a customer a card, and returns its code. The wallet service shows the code only this once. */
+    public String enrol(String customer) {
+        return rensa.cards()
+                .create(rensa.wallets().getOrCreate(customer).id())
+                .code()
+                .orElseThrow();
     }
 
-    /** Takes points as payment for an order. Returns false if the customer has too few. */
-    public boolean charge(String customer, long points, String order) {
+    /** Gives points for an order. Each order number counts once, so a second call gives nothing. */
+    public void reward(String card, long points, String order) {
+        till.sale(order, card).earn(Quantity.of(points, POINT)).sendAndWait();
+    }
+
+    /** Takes points as payment for an order. Returns false if the card has too few. */
+    public boolean charge(String card, long points, String order) {
         try {
-            card(customer).redeem(Quantity.of(points, POINT), cafe.address())
-                    .memo("order " + order)
-                    .idempotencyKey("charge-" + order)
-                    .sendAndWait();
+            till.sale(order, card).spend(Quantity.of(points, POINT)).sendAndWait();
             return true;
         } catch (RefusalException e) {
             if (e.reason() == RefusalReason.INSUFFICIENT_FUNDS) {
@@ -53,20 +60,21 @@ public final class Cafe {
         }
     }
 
-    public Quantity points(String customer) {
-        return card(customer).balance(POINT);
+    public void undo(String order) {
+        till.refund(order).sendAndWait();
     }
 
-    private RensaWallet card(String customer) {
-        return rensa.wallets().getOrCreate(customer);
+    public Quantity points(String card) {
+        return till.balance(card, POINT).quantity();
     }
 
     public static void main(String[] arguments) {
         try (Rensa rensa = Rensa.fromEnvironment()) {
             Cafe cafe = new Cafe(rensa);
-            cafe.reward("taro", 500, UUID.randomUUID().toString());
-            cafe.charge("taro", 120, UUID.randomUUID().toString());
-            System.out.println("taro has " + cafe.points("taro"));
+            String card = cafe.enrol("taro");
+            cafe.reward(card, 500, UUID.randomUUID().toString());
+            cafe.charge(card, 120, UUID.randomUUID().toString());
+            System.out.println("taro has " + cafe.points(card));
         }
     }
 }

@@ -15,24 +15,30 @@ import org.junit.jupiter.api.Test;
 class CafeTest {
 
     @Test
-    void shouldRewardAnOrderOnceAndTakeThePoints(Rensa rensa) {
+    void shouldRewardAnOrderOnceAndUndoASale(Rensa rensa) {
         Cafe cafe = new Cafe(rensa);
+        String card = cafe.enrol("hanako");
 
-        cafe.reward("hanako", 500, "4711");
-        cafe.reward("hanako", 500, "4711");
+        cafe.reward(card, 500, "4711");
+        cafe.reward(card, 500, "4711");
 
-        assertTrue(cafe.charge("hanako", 120, "4712"));
-        assertEquals(Quantity.of(380, "POINT"), cafe.points("hanako"));
+        assertTrue(cafe.charge(card, 120, "4712"));
+        assertEquals(Quantity.of(380, "POINT"), cafe.points(card));
+
+        cafe.undo("4712");
+
+        assertEquals(Quantity.of(500, "POINT"), cafe.points(card));
     }
 
     @Test
     void shouldLetPointsExpire(Rensa rensa, RensaNetwork network) {
         Cafe cafe = new Cafe(rensa);
-        cafe.reward("taro", 500, "4713");
+        String card = cafe.enrol("taro");
+        cafe.reward(card, 500, "4713");
 
         network.moveClock(Period.ofMonths(7));
 
-        assertEquals(Quantity.of(0, "POINT"), cafe.points("taro"));
-        assertFalse(cafe.charge("taro", 120, "4714"));
+        assertEquals(Quantity.of(0, "POINT"), cafe.points(card));
+        assertFalse(cafe.charge(card, 120, "4714"));
     }
 }

@@ -60,7 +60,7 @@ public final class IssuerCommands {
     @Command(
             name = "freeze",
             description = "Keep a holder from spending and receiving a controllable asset.",
-            footer = "freeze POINT --holder hanako --memo \"card lost\"")
+            footer = "freeze POINT --holder hanako --memo \"under review\"")
     static void freeze(@Mixin Holder holder, @Mixin Sending sending) {
         Asset asset = sending.session().asset(holder.symbol);
         Operation freeze =
@@ -90,7 +90,7 @@ public final class IssuerCommands {
     @Command(
             name = "reclaim",
             description = {
-                "Move a holder's points, after a lost card or a mistake.",
+                "Move a holder's points, for example after a mistake.",
                 "They keep their last days. The asset must be controllable."
             },
             footer = {"reclaim all POINT --from hanako --to hanako-2", "reclaim 50 POINT --from taro --to hanako"})

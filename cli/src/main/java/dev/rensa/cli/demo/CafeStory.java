@@ -2,6 +2,8 @@ package dev.rensa.cli.demo;
 
 import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.TillDesk;
+import dev.rensa.client.TillOrder;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RefusalReason;
@@ -10,6 +12,9 @@ import dev.rensa.client.receipt.ReceiptVerifier;
 import dev.rensa.client.request.DefaultValidity;
 import dev.rensa.client.request.NewAsset;
 import dev.rensa.client.request.Operation;
+import dev.rensa.client.view.CustomerCard;
+import dev.rensa.client.view.ShopRefund;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -20,7 +25,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Points that are issued, spent, moved to a new card and expire, and a proof of the figures.
+ * Points that are earned, spent with a card, refunded and expire, and a proof of the figures.
  *
  * <p>Only a past day can be proven, and a demo must not move a network's clock by hours. Each run therefore defines an
  * asset of its own, with an offset from UTC at which a day is about to end.
@@ -38,12 +43,13 @@ final class CafeStory {
     private final Rensa rensa;
     private final boolean hasLab;
     private final RensaWallet cafe;
-    private final RensaWallet card;
-    private final RensaWallet newCard;
+    private final RensaWallet customer;
+    private final TillDesk till;
 
     /** Filled by the first step, for the later ones. */
     private String symbol = "";
 
+    private String card = "";
     private Instant midnight = Instant.EPOCH;
     private LocalDate day = LocalDate.EPOCH;
 
@@ -53,16 +59,17 @@ final class CafeStory {
         this.rensa = stage.wallet();
         this.hasLab = hasLab;
         this.cafe = stage.a();
-        this.card = stage.b();
-        this.newCard = rensa.wallets().getOrCreate("B's new card of the demo");
+        this.customer = stage.b();
+        this.till = rensa.till(cafe.id());
     }
 
     List<Step> steps() {
         return List.of(
                 new Step("A opens a café with points of its own", this::define),
-                new Step("B earns 500 points, and a bonus of 200 for today only", this::issue),
-                new Step("B spends 120 points", this::redeem),
-                new Step("B loses the card: A freezes it and moves its points to a new one", this::replaceCard),
+                new Step("B gets a card, 500 points, and a bonus of 200 for today only", this::issue),
+                new Step("B pays 120 points with the card, and the till sends the sale twice", this::charge),
+                new Step("The cashier makes a mistake, and undoes the sale", this::refund),
+                new Step("B loses the card, and gets a new one", this::replaceCard),
                 new Step("The day ends, and the rest of the bonus expires", this::endTheDay),
                 new Step("The validators certify the day, and anybody can verify that offline", this::prove));
     }
@@ -93,31 +100,49 @@ final class CafeStory {
     }
 
     private void issue() {
+        card = rensa.cards().create(customer.id()).code().orElseThrow();
         cafe.perform(
-                        Operation.issue(points(500), card.address()).memo("order 4711"),
-                        Operation.issue(points(200), card.address(), day).memo("opening bonus"))
+                        Operation.issue(points(500), customer.address()).memo("welcome"),
+                        Operation.issue(points(200), customer.address(), day).memo("opening bonus"))
                 .sendAndWait();
-        expect("B", card, 700);
+        expect(700);
     }
 
-    private void redeem() {
-        card.redeem(points(120), cafe.address()).memo("order 4712").sendAndWait();
-        expect("B", card, 580);
+    private void charge() {
+        TillOrder sale = till.sale(symbol + "-1", card).spend(points(120));
+        sale.sendAndWait();
+        StoryPrinter.check(sale.sendAndWait().isRepeated(), "The second request counts as a new sale");
+        printer.say("The wallet knows the order number, and charges it once.");
+        expect(580);
+    }
+
+    private void refund() {
+        if (!rensa.status().hasRefunds()) {
+            printer.say("The rules of this network have no refunds yet. ./rensa validators arm upgrades them.");
+            return;
+        }
+        String order = symbol + "-2";
+        till.sale(order, card).spend(points(300)).earn(points(15)).sendAndWait();
+        expect(295);
+        ShopRefund refund = till.refund(order).sendAndWait();
+        printer.say("%s return with their last days, and %s are taken back.", refund.refunded(), refund.takenBack());
+        expect(580);
     }
 
     private void replaceCard() {
-        cafe.perform(
-                        Operation.freeze(symbol, card.address()),
-                        Operation.reclaimAll(symbol, card.address(), newCard.address()))
-                .memo("card lost")
-                .sendAndWait();
-        expect("The lost card", card, 0);
-        expect("The new card", newCard, 580);
+        CustomerCard fresh = rensa.cards().replaceLost(customer.id());
+        Quantity kept = till.balance(fresh.code().orElseThrow(), symbol).quantity();
+        StoryPrinter.check(kept.equals(points(580)), "The new card has %s", kept);
+        URI wallet = rensa.connection().url();
+        printer.say(
+                "The new card has %s. B's phone shows it: %s",
+                kept, fresh.link(wallet).orElseThrow());
+        printer.say("Charge it yourself at %s/till. docs/shop.md says how to get a till's key.", wallet);
         try {
-            card.redeem(points(1), cafe.address()).sendAndWait();
+            till.sale(symbol + "-3", card).spend(points(1)).sendAndWait();
         } catch (RefusalException e) {
             StoryPrinter.check(
-                    e.reason() == RefusalReason.ACCOUNT_FROZEN, "The lost card is not frozen: %s", e.detail());
+                    e.reason() == RefusalReason.CARD_REVOKED, "The lost card is not revoked: %s", e.detail());
             printer.say("Whoever finds the lost card is refused: %s", e.code());
             return;
         }
@@ -136,7 +161,7 @@ final class CafeStory {
                 DemoStage.WALLET_LIMIT.plusSeconds(seconds),
                 () -> rensa.assets().get(symbol).today().isAfter(day),
                 () -> "The day has not ended");
-        expect("The new card", newCard, 500);
+        expect(500);
     }
 
     private void prove() {
@@ -170,17 +195,17 @@ final class CafeStory {
         }
     }
 
-    private void expect(String who, RensaWallet wallet, long amount) {
+    private void expect(long amount) {
         StoryPrinter.await(
                 DemoStage.WALLET_LIMIT,
-                () -> wallet.balance(symbol).equals(points(amount)),
-                () -> who + " has " + wallet.balance(symbol) + ", not " + amount);
-        String lots = wallet.holdings(symbol).stream()
+                () -> customer.balance(symbol).equals(points(amount)),
+                () -> "B has " + customer.balance(symbol) + ", not " + amount);
+        String lots = customer.holdings(symbol).stream()
                 .flatMap(held -> held.lots().stream())
                 .map(lot -> lot.quantity().value()
                         + lot.lastDay().map(last -> " until " + last).orElse(""))
                 .collect(Collectors.joining(", "));
-        printer.say("%s has %s%s", who, points(amount), lots.isEmpty() ? "" : ": " + lots);
+        printer.say("B has %s%s", points(amount), lots.isEmpty() ? "" : ": " + lots);
     }
 
     private Instant now() {

@@ -42,6 +42,9 @@ class QuorumDemoIT {
 
     private static RensaScript rensa;
 
+    /** It needs a key after the tutorial. */
+    private static Rensa.Builder wallet = Rensa.builder(WALLET.toString());
+
     @BeforeAll
     static void startTheNetwork() {
         rensa = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
@@ -69,6 +72,7 @@ class QuorumDemoIT {
                 .contains(
                         "is final on node-1, node-2, node-3, node-4",
                         "signed that it is final",
+                        "300 DEMO1 return with their last days, and 15 DEMO1 are taken back",
                         "700 DEMO1 issued, 120 redeemed, 80 expired, 500 outstanding",
                         "Every step held");
         assertThat(demo.exitCode()).isZero();
@@ -97,6 +101,7 @@ class QuorumDemoIT {
                 // ./rensa finds the wallet through its folder. The Java program needs to be told its port.
                 .replacing("\"$JAVA_HOME/bin/java\"", "RENSA_WALLET_URL=" + WALLET + " \"$JAVA_HOME/bin/java\"")
                 .play(work, home, leaveTheEndOfAMonth());
+        wallet = wallet.apiKey(Files.readString(work.resolve("owner.key")));
     }
 
     /** The tutorial's statements expect all its payments in one month. */
@@ -108,7 +113,7 @@ class QuorumDemoIT {
     @Order(3)
     void shouldGiveTheSameStatementsInWalletAndExplorer() {
         TwoStatements statements = new TwoStatements(
-                Rensa.at(WALLET.toString()),
+                wallet.build(),
                 new ExplorerClient(EXPLORER),
                 days -> assertThat(rensa.run("clock", "+" + days + "days").exitCode())
                         .isZero());
