@@ -171,6 +171,8 @@ class TillPageTest extends PageTestBase {
 
         till = open("en", ColorScheme.LIGHT, DESKTOP);
         till.route(Pattern.compile("/(sales|cards/balance)"), this::carry);
+        // The page's clock stands still, so that a slow machine does not end its time for repetitions.
+        till.addInitScript("Date.now = () => 1_800_000_000_000 + (window.later ?? 0)");
         till.navigate("/till/");
         enterKey(till, GuardedSettings.ADMIN_KEY);
         assertThat(till.getByRole(AriaRole.ALERT)).containsText("not a till's key");
@@ -252,7 +254,7 @@ class TillPageTest extends PageTestBase {
         charge("40", Line.DOWN);
         assertThat(title()).hasText("No answer yet");
 
-        till.evaluate("() => { const now = Date.now; Date.now = () => now() + 60_000; }");
+        till.evaluate("window.later = 60_000");
         line = Line.OPEN;
 
         assertThat(title()).hasText("Not charged");
