@@ -344,6 +344,11 @@ public final class NodeCore implements PeerEvents {
             }
 
             @Override
+            public boolean isDownloadingSince(long millis) {
+                return synchroniser.isDownloadingSince(millis);
+            }
+
+            @Override
             public Optional<BlockHash> proven(NodeKey peer) {
                 return synchroniser.provenTip(peer);
             }

@@ -47,6 +47,8 @@ final class ClaimedTipTimeout {
             sinceMillis = now;
             headerMillis = reached;
         }
-        return now - sinceMillis > TIMEOUT_MILLIS;
+        // A mined branch moves the best header only when it overtakes, which may be at the end of a long download.
+        long endMillis = sinceMillis + TIMEOUT_MILLIS;
+        return now > endMillis && !tips.isDownloadingSince(endMillis);
     }
 }

@@ -19,7 +19,8 @@
 /// stored. If a branch with more work that forks below the base appears later, the node is not ready until its
 /// own branch has more work. An operator must decide which accounts are right.
 ///
-/// **Claims delay a join for a minute at most.** The minute restarts only while headers of the past arrive.
+/// **Claims delay a join for a minute at most.** The minute restarts only while headers of the past arrive. A
+/// download that began within it may finish, as long as each answer comes in time and leads a whole page further.
 ///
 /// **Slow peers cannot keep the requests.** All peers are asked for the bucket roots. A free request for buckets
 /// goes to the peer that has held such requests for the shortest time.

@@ -101,10 +101,12 @@ final class HeaderSync {
                 || chain.find(peer.tip()).isPresent()) {
             peer.headerProof = null;
             peer.lastHeader = null;
+            peer.downloadSinceMillis = Long.MAX_VALUE;
             return;
         }
         resume(peer);
         if (peer.ask(new Message.GetHeaders(locator(peer)))) {
+            peer.downloadSinceMillis = Math.min(peer.downloadSinceMillis, clock.millis());
             peer.headerRequest = new HeaderRequest(
                     peer.tip(),
                     peer.work(),
@@ -174,6 +176,13 @@ final class HeaderSync {
         } else {
             take(peer, request, headers, before);
         }
+        if (heightOf(peer.lastHeader) < heightOf(before) + MessageLimits.MAX_HEADERS) {
+            peer.downloadSinceMillis = Long.MAX_VALUE;
+        }
+    }
+
+    private static long heightOf(@Nullable BlockEntry entry) {
+        return entry == null ? 0 : entry.header().height();
     }
 
     /**

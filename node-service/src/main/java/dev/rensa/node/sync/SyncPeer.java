@@ -76,6 +76,9 @@ final class SyncPeer {
     @Nullable
     BlockEntry lastHeader;
 
+    /** Since when it is asked for headers without a break, each answer a whole page further; else the greatest long. */
+    long downloadSinceMillis = Long.MAX_VALUE;
+
     /** The end of the backoff, after which the peer may be asked for headers again. */
     long headersNotBeforeMillis;
 
@@ -188,6 +191,7 @@ final class SyncPeer {
      */
     void distrust() {
         distrusted = true;
+        downloadSinceMillis = Long.MAX_VALUE;
     }
 
     void trust() {

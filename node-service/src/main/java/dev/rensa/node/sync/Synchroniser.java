@@ -167,6 +167,11 @@ public final class Synchroniser {
                 && Readiness.isWithin(new ChainHead(peer.tip(), head.header(), peer.work()), head.work(), blocks);
     }
 
+    /** Whether a download of headers that began by this time still goes on at full speed. */
+    public boolean isDownloadingSince(long millis) {
+        return peers.values().stream().anyMatch(peer -> peer.downloadSinceMillis <= millis);
+    }
+
     /** The tip of a peer, if its header is known here. */
     public Optional<BlockHash> provenTip(NodeKey key) {
         return Optional.ofNullable(peers.get(key))

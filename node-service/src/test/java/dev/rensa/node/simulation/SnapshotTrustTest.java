@@ -7,8 +7,10 @@ import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Trial;
 import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.node.snapshot.SnapshotProgress.State;
+import dev.rensa.node.sync.SyncProgress;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
@@ -122,6 +124,55 @@ class SnapshotTrustTest {
 
         assertThat(joiner.chain().baseHeight()).isPositive();
         assertThat(joiner.chain().head()).isEqualTo(honest.chain().head());
+    }
+
+    /** The better branch needs two answers. Its first one does not move the best header. */
+    @Test
+    void shouldFinishADownloadThatBeganWhileClaimsWereWaitedFor() {
+        World world = new World(42);
+        SimulatedNode liar = world.addNode(Mischief.NONE);
+        mine(liar, MessageLimits.MAX_HEADERS + 10);
+        SimulatedNode honest = world.addNode(Mischief.NONE);
+        mine(honest, MessageLimits.MAX_HEADERS + 20);
+        SimulatedNode joiner = world.addJoiner();
+        world.network().separate(List.of(honest));
+        world.network().start();
+        for (int turn = 0; turn < 22; turn++) {
+            new ScriptedPeer(joiner, turn, FalseClaims.of(liar, 1));
+            world.runFor(2_500);
+        }
+
+        ScriptedPeer slow = new ScriptedPeer(joiner, 100, honest.chain().head());
+        for (int answer = 0; answer < 2; answer++) {
+            world.runFor(4_800);
+            assertThat(joiner.core().snapshot().state()).isEqualTo(State.CHOOSING);
+            List<BlockHash> locator =
+                    slow.heard(Message.GetHeaders.class).getFirst().locator();
+            slow.says(new Message.Headers(honest.chain().headersAfter(locator, MessageLimits.MAX_HEADERS)));
+        }
+
+        assertThat(joiner.chain().bestHeader()).isEqualTo(honest.chain().head());
+        assertThat(joiner.core().snapshot().state()).isNotEqualTo(State.CHOOSING);
+    }
+
+    /** A full answer for each new block would never end. */
+    @Test
+    void shouldNotWaitForAPeerWhoseFullAnswersOverlap() {
+        World world = new World(43);
+        SimulatedNode source = world.addNode(Mischief.NONE);
+        mine(source, MessageLimits.MAX_HEADERS + 20);
+        SimulatedNode joiner = world.addJoiner();
+        ScriptedPeer sliding = new ScriptedPeer(joiner, 0, FalseClaims.of(source, 1));
+
+        for (int height = 0; height < 16; height++) {
+            List<BlockHash> before =
+                    List.of(source.chain().canonicalHash(height).orElseThrow());
+            sliding.says(new Message.Headers(source.chain().headersAfter(before, MessageLimits.MAX_HEADERS)));
+            world.runFor(4_000);
+        }
+
+        assertThat(joiner.core().progress().state()).isEqualTo(SyncProgress.State.HEADERS);
+        assertThat(joiner.core().snapshot().state()).isNotEqualTo(State.CHOOSING);
     }
 
     @Test

@@ -214,6 +214,11 @@ final class JoinStory {
         }
 
         @Override
+        public boolean isDownloadingSince(long millis) {
+            return false;
+        }
+
+        @Override
         public Optional<BlockHash> proven(NodeKey peer) {
             return Optional.of(proven.getOrDefault(peer, chain.bestHeader().hash()));
         }
