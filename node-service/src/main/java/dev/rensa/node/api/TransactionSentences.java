@@ -31,7 +31,7 @@ final class TransactionSentences {
                 ? "Nothing comes before it"
                 : (queue.orMore() ? "At least " : "") + count(queue.ahead(), "transaction") + " of "
                         + queue.bytesAhead() + " bytes come before it";
-        return "It can be mined. " + before + " by fee, so at the current load it will be in "
+        return "It can be mined. " + before + " by fee. At the current load it will be in "
                 + (queue.blocks() == 1
                         ? "the next block."
                         : "block " + queue.blocks() + " from now" + (queue.orMore() ? " or later." : "."))

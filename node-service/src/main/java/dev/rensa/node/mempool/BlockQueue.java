@@ -1,5 +1,7 @@
 package dev.rensa.node.mempool;
 
+import dev.rensa.protocol.transaction.CoinTransaction;
+
 /**
  * The position of a pending transaction in the current mining order. It cannot rank higher than the cheapest earlier
  * transaction of its sender, which must be mined first.
@@ -20,6 +22,7 @@ public record BlockQueue(int ahead, long bytesAhead, long blocks, boolean orMore
         long bytes = 0;
         int walked = 0;
         boolean orMore = false;
+        Selection.Demand demand = new Selection.Demand(1, blockBytes);
         for (PooledTransaction other : byFee) {
             if (other.compareTo(last) > 0) {
                 break;
@@ -32,9 +35,13 @@ public record BlockQueue(int ahead, long bytesAhead, long blocks, boolean orMore
             if (!afterIt && other.isPending()) {
                 ahead++;
                 bytes += other.transaction().size();
+                demand.add(other.transaction().size(), other.earlier());
             }
         }
-        return new BlockQueue(ahead, bytes, 1 + (bytes + entry.transaction().size() - 1) / blockBytes, orMore);
+        int size = entry.transaction().size();
+        boolean fitsShare =
+                !orMore && entry.earlier() == 0 && size <= Math.min(demand.roomBytes(), CoinTransaction.MAX_BYTES);
+        return new BlockQueue(ahead, bytes, fitsShare ? 1 : 1 + (bytes + size - 1) / blockBytes, orMore);
     }
 
     private static PooledTransaction worstOfItsSender(PooledTransaction entry) {

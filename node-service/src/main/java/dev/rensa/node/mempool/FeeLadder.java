@@ -4,13 +4,13 @@ import dev.rensa.node.mempool.FeeEstimate.Basis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
 
 /**
  * Estimates fees. To be mined within n blocks, a transaction must outbid the one that is n blocks deep in the fee
- * order, and pay more than n recent full blocks required. Future arrivals are not predicted. Thread-safe.
+ * order, and pay more than n recent full blocks required. Other senders count only with what {@link Selection} gives
+ * them. Future arrivals are not predicted. Thread-safe.
  */
 final class FeeLadder {
 
@@ -35,21 +35,28 @@ final class FeeLadder {
      */
     List<FeeEstimate> estimate(Amount minimum, Amount entry) {
         List<FeeEstimate> estimates = new ArrayList<>();
-        Iterator<PooledTransaction> walk = index.byFee().values().iterator();
-        long bytes = 0;
-        OptionalLong boundary = OptionalLong.empty();
+        boolean isContested = true;
         for (int blocks : TARGETS) {
-            long capacity = (long) blocks * blockBytes;
-            while (bytes <= capacity && walk.hasNext()) {
-                PooledTransaction entryWalked = walk.next();
-                if (entryWalked.isPending()) {
-                    bytes += entryWalked.transaction().size();
-                    boundary = OptionalLong.of(entryWalked.feeRate());
-                }
-            }
-            estimates.add(estimate(blocks, bytes > capacity ? boundary : OptionalLong.empty(), minimum, entry));
+            // What fits into a few blocks also fits into more, so the mempool is walked to its end at most once.
+            OptionalLong waiting = isContested ? rateThatOverflows(blocks) : OptionalLong.empty();
+            isContested = waiting.isPresent();
+            estimates.add(estimate(blocks, waiting, minimum, entry));
         }
         return estimates;
+    }
+
+    /** The rate of the first pending transaction for which these blocks have no room. */
+    private OptionalLong rateThatOverflows(int blocks) {
+        Selection.Demand demand = new Selection.Demand(blocks, blockBytes);
+        for (PooledTransaction entry : index.byFee().values()) {
+            if (entry.isPending()) {
+                demand.add(entry.transaction().size(), entry.earlier());
+                if (demand.roomBytes() < 0) {
+                    return OptionalLong.of(entry.feeRate());
+                }
+            }
+        }
+        return OptionalLong.empty();
     }
 
     private FeeEstimate estimate(int blocks, OptionalLong waiting, Amount minimum, Amount entry) {

@@ -83,6 +83,11 @@ public final class PooledTransaction extends FeePosition {
      */
     public record Waiting(long nonce, long availableMon, OptionalLong neededMon) {}
 
+    /** How many transactions of its sender must be mined before it. */
+    long earlier() {
+        return nonce - queue.view().account().nextNonce();
+    }
+
     /** Whether it was ever applied successfully. Writer thread only. */
     boolean hasSucceeded() {
         return hasSucceeded;

@@ -2,10 +2,13 @@ package dev.rensa.node.mempool;
 
 import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** The fees that were needed to get into the newest blocks. The writer thread follows the chain, any thread reads. */
 final class RecentBlocks {
@@ -18,7 +21,7 @@ final class RecentBlocks {
 
     private final int capacityBytes;
 
-    /** The lowest fee rate of each full block, newest last. A block that is not full has no rate. */
+    /** The lowest fee rate of each full block, newest last. A block with room for another sender has no rate. */
     private volatile List<OptionalLong> newest = List.of();
 
     RecentBlocks(int capacityBytes) {
@@ -56,11 +59,15 @@ final class RecentBlocks {
     }
 
     private OptionalLong lowestRateIfFull(Block block) {
-        long bytes = 0;
-        for (Transaction transaction : block.transactions()) {
-            bytes += transaction.size();
+        if (block.transactionBytes() < FULL_SHARE * capacityBytes) {
+            return OptionalLong.empty();
         }
-        return bytes < FULL_SHARE * capacityBytes
+        Selection.Demand demand = new Selection.Demand(1, capacityBytes);
+        Set<PublicKey> senders = new HashSet<>();
+        for (Transaction transaction : block.transactions()) {
+            demand.add(transaction.size(), senders.add(transaction.sender()) ? 0 : 1);
+        }
+        return demand.roomBytes() > (1 - FULL_SHARE) * capacityBytes
                 ? OptionalLong.empty()
                 : block.transactions().stream().mapToLong(FeeRate::of).min();
     }

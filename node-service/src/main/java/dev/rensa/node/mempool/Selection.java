@@ -5,6 +5,7 @@ import dev.rensa.protocol.execution.CalendarLoad;
 import dev.rensa.protocol.execution.StateOverlay;
 import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
@@ -80,6 +81,37 @@ final class Selection {
     private static final Comparator<Turn> FEWEST_BYTES = Comparator.<Turn>comparingInt(
                     turn -> turn.bytesTaken + turn.entry.transaction().size())
             .thenComparing(Comparator.naturalOrder());
+
+    /**
+     * Adds up the space that transactions deny to the payment of another sender. Beyond three quarters, a sender denies it
+     * only one ordinary payment in each block.
+     */
+    static final class Demand {
+
+        private final int blocks;
+        private final long capacityBytes;
+        private long bytes;
+
+        Demand(int blocks, int blockBytes) {
+            this.blocks = blocks;
+            this.capacityBytes = (long) blocks * blockBytes;
+        }
+
+        /**
+         * Adds the next transaction in the order of fees.
+         *
+         * @param earlier how many of its sender's must be mined before it
+         */
+        void add(int size, long earlier) {
+            long byFee = Math.min(size, capacityBytes - capacityBytes / 4 - bytes);
+            bytes += Math.max(byFee, earlier < blocks ? Math.min(size, CoinTransaction.MAX_BYTES) : 0);
+        }
+
+        /** Negative if the blocks overflow. */
+        long roomBytes() {
+            return capacityBytes - bytes;
+        }
+    }
 
     private final StateOverlay state;
     private final BlockContext context;

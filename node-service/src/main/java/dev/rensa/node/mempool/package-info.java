@@ -30,7 +30,7 @@
 ///
 /// **Fee advice comes from two visible figures.** These are the mempool's content compared with the space of
 /// the next blocks, and whether recent blocks were full. Without competition the advice is the minimum fee of
-/// the genesis.
+/// the genesis. A few senders who flood are no competition, because they cannot take the last quarter of a block.
 ///
 /// **Rejections and departures are remembered separately.** A rejected transaction costs its sender nothing. In
 /// a common memory, rejected ones could displace the reasons why accepted transactions left.

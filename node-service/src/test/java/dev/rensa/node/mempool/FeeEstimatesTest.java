@@ -57,6 +57,39 @@ class FeeEstimatesTest {
     }
 
     @Test
+    void shouldAdviseTheMinimumWhileOneSenderFloods() {
+        flood(25 * BLOCK, 50);
+        List<FeeEstimate> estimates = mempool.estimateFees();
+
+        Transaction advised = offer(mempool, 1, MINIMUM).getFirst();
+
+        assertThat(estimates).extracting(FeeEstimate::basis).containsOnly(Basis.MINIMUM);
+        assertThat(nextBlock()).contains(advised);
+        assertThat(queueBefore(advised).blocks()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldAdviseMoreThanThoseWhoFillWhatAFloodLeaves() {
+        flood(25 * BLOCK, 50);
+        offer(mempool, 3, 20);
+        long fee = mempool.estimateFees().getFirst().transferFee().mon();
+
+        Transaction cheaper = offer(mempool, 1, fee - 1).getFirst();
+        Transaction advised = offer(mempool, 1, fee).getFirst();
+
+        assertThat(fee).isEqualTo(21);
+        assertThat(nextBlock()).contains(advised).doesNotContain(cheaper);
+        assertThat(queueBefore(cheaper).blocks()).isGreaterThan(1);
+    }
+
+    @Test
+    void shouldSeeRoomInABlockThatOneSenderFilled() {
+        mine(flood(BLOCK, 40));
+
+        assertThat(mempool.estimateFees().getFirst().basis()).isEqualTo(Basis.MINIMUM);
+    }
+
+    @Test
     void shouldSayThatThereAreMoreBeforeOneThanItCounts() {
         offer(mempool, 8, 50);
         List<PooledTransaction> waiting = mempool.snapshotForSaving().stream()
@@ -114,7 +147,7 @@ class FeeEstimatesTest {
     }
 
     private Mempool withRoomFor(int transactions) {
-        MempoolLimits limits = new MempoolLimits((long) transactions * CoinTransaction.MIN_BYTES, 100, 100, 1_000);
+        MempoolLimits limits = new MempoolLimits((long) transactions * CoinTransaction.MIN_BYTES, 1_000, 1_000, 1_000);
         return new Mempool(chain, limits, new RecordingListener());
     }
 
@@ -126,6 +159,25 @@ class FeeEstimatesTest {
             offered.add(transaction);
         }
         return offered;
+    }
+
+    private List<Transaction> flood(int count, long fee) {
+        PublicKey flooder = Offers.key("flooder");
+        chain.fund(flooder, 1_000_000);
+        List<Transaction> offered = new ArrayList<>();
+        for (int nonce = 0; nonce < count; nonce++) {
+            offered.add(Offers.from(chain, flooder).nonce(nonce).fee(fee).build());
+            assertThat(mempool.admit(offered.getLast(), NOW)).isEqualTo(new Admission.Pending());
+        }
+        return offered;
+    }
+
+    private List<Transaction> nextBlock() {
+        return mempool.select(BLOCK * CoinTransaction.MIN_BYTES);
+    }
+
+    private BlockQueue queueBefore(Transaction transaction) {
+        return mempool.queueBefore(mempool.findPooled(transaction.id()).orElseThrow());
     }
 
     private PublicKey fund() {
