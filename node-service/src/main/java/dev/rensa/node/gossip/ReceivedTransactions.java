@@ -6,12 +6,16 @@ import dev.rensa.node.mempool.TransactionIntake;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Predicate;
 
 /** Validates transactions from peers, and remembers which need not be fetched again. Writer thread only. */
@@ -37,6 +41,7 @@ final class ReceivedTransactions {
     private final WantedTransactions requests;
     private final Listener listener;
     private final DeferredTransactions deferred = new DeferredTransactions();
+    private final SurplusTransactions surplus = new SurplusTransactions();
     private final RecentIds mined;
     private final RecentIds refused;
     private final ShortIdMap<Transaction> checking;
@@ -111,14 +116,22 @@ final class ReceivedTransactions {
         submit(from, offered);
     }
 
-    /** Retries deferred transactions, which a new block may have made valid. */
+    /** Retries transactions that a new block may have made valid, or made room for. */
     void tryAgain() {
+        retry(deferred.takeAll(clock.millis()));
+        retry(surplus.takeFirstOfEach(clock.millis()));
+    }
+
+    private void retry(List<Deferred> waiting) {
         Map<NodeKey, List<Deferred>> byPeer = new LinkedHashMap<>();
-        for (Deferred again : deferred.takeAll(clock.millis())) {
+        Queue<Deferred> open = new ArrayDeque<>(waiting);
+        for (Deferred again = open.poll(); again != null; again = open.poll()) {
             long id = again.transaction().id().prefix();
             if (!isSettled(id)) {
                 checking.put(id, again.transaction());
                 byPeer.computeIfAbsent(again.from(), key -> new ArrayList<>()).add(again);
+            } else {
+                surplusAfter(again).ifPresent(open::add);
             }
         }
         byPeer.forEach((from, offered) -> {
@@ -136,11 +149,21 @@ final class ReceivedTransactions {
         intake.offerAside(offered.stream().map(Deferred::transaction).toList(), admissions -> {
             requests.checking(from, -offered.size());
             countChecking(from, -bytes);
+            List<Deferred> next = new ArrayList<>();
             for (int i = 0; i < admissions.size(); i++) {
+                if (!(admissions.get(i) instanceof Admission.Refused)) {
+                    surplusAfter(offered.get(i)).ifPresent(next::add);
+                }
                 onAdmission(offered.get(i), admissions.get(i));
             }
+            retry(next);
             listener.checked(from);
         });
+    }
+
+    /** The mempool may have room for the next transaction of this sender too. */
+    private Optional<Deferred> surplusAfter(Deferred done) {
+        return surplus.takeFirst(done.transaction().sender(), clock.millis());
     }
 
     private void countChecking(NodeKey from, long bytes) {
@@ -163,7 +186,10 @@ final class ReceivedTransactions {
             deferred.defer(offered);
             return;
         }
-        if (!isOfTheMoment(rejection)) {
+        if (lacksRoom(rejection)) {
+            surplus.keep(offered);
+        } else if (rejection.reason() != RejectionReason.REPLACEMENT_FEE_TOO_LOW) {
+            // A refused replacement may be fetched again, because the other transaction can leave the mempool.
             refused.add(offered.transaction().id().prefix());
         }
         if (isPeersFault(rejection)) {
@@ -186,11 +212,7 @@ final class ReceivedTransactions {
         };
     }
 
-    /** Local limits that may no longer apply when another peer announces the same transaction. */
-    private static boolean isOfTheMoment(Rejection rejection) {
-        return switch (rejection.reason()) {
-            case MEMPOOL_FULL, SENDER_LIMIT, REPLACEMENT_FEE_TOO_LOW -> true;
-            default -> false;
-        };
+    private static boolean lacksRoom(Rejection rejection) {
+        return rejection.reason() == RejectionReason.MEMPOOL_FULL || rejection.reason() == RejectionReason.SENDER_LIMIT;
     }
 }

@@ -29,7 +29,8 @@
 /// would send it again. Such transfers are kept for a minute and checked again at each new head. No peer is
 /// blamed for a result that depends on the head or the time. The same holds for operations on assets. A
 /// transaction that was dropped as invalid is announced again when it is accepted again, because peers
-/// dropped it too.
+/// dropped it too. Transactions for which the mempool has no room wait apart from the others, so that a flood does
+/// not displace those.
 ///
 /// **Limits count bytes as well as transactions.** A transaction of version 2 can be a hundred times as large as
 /// a coin payment.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.gossip.RelayListener.CompactOutcome;
 import dev.rensa.node.gossip.ShortIdKey;
+import dev.rensa.node.mempool.MempoolLimits;
 import dev.rensa.node.peer.EncodedBodies;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.ShortIds;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One node that relays transactions and compact blocks with peers that follow a script. */
 class RelayTest {
@@ -172,6 +175,25 @@ class RelayTest {
         node.letItThink();
 
         assertThat(node.mempool().contains(early.id())).isTrue();
+    }
+
+    /** The first mempool limits the sender's transactions, the second one all bytes. */
+    @ParameterizedTest
+    @CsvSource({"1000000, 90", "15100, 1000"})
+    void shouldTakeWhatFoundNoRoomOnceBlocksHaveMadeSome(long maxBytes, int maxPerSender) {
+        world.limitMempools(new MempoolLimits(maxBytes, maxPerSender, 1_000, 3_600_000));
+        SimulatedNode small = world.addNode(Mischief.NONE);
+        ScriptedPeer peer = new ScriptedPeer(small, 1, small.chain().head());
+        peer.says(new Message.Transactions(
+                LongStream.range(0, 360).mapToObj(this::transfer).toList()));
+        assertThat(small.mempool().view().pending()).isEqualTo(90);
+
+        for (int block = 0; block < 4; block++) {
+            small.mine();
+            world.runFor(2_000);
+        }
+
+        assertThat(small.chain().account(RICH.publicKey()).nextNonce()).isEqualTo(360);
     }
 
     @Test
