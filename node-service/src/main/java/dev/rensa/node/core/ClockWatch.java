@@ -1,5 +1,6 @@
 package dev.rensa.node.core;
 
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.core.ClockReport.State;
 import dev.rensa.node.peer.AddressGroups;
@@ -48,7 +49,24 @@ final class ClockWatch {
                 .map(link -> -link.clockAheadMillis().orElse(0))
                 .toList();
         // R-H6 does not apply to quorum networks.
-        report = evaluate(offsets, chain.genesis().quorum().isPresent() ? 0 : chain.blockedMillis(clock.millis()));
+        ClockReport ofPeers =
+                evaluate(offsets, chain.genesis().quorum().isPresent() ? 0 : chain.blockedMillis(clock.millis()));
+        report = ofPeers.isWrong() && isConfirmedByHead()
+                ? new ClockReport(State.DIFFERS, ofPeers.offsetMillis(), ofPeers.peers(), ofPeers.blockedMillis())
+                : ofPeers;
+    }
+
+    /**
+     * Whether the newest final block is recent by this clock. Its time is signed by a quorum, whereas strangers could
+     * make every node unready with their pings. The slack covers a malicious leader and the clocks of its voters.
+     */
+    private boolean isConfirmedByHead() {
+        long slackMillis = 2 * AdjustedClock.WINDOW_MILLIS;
+        long ageMillis = clock.millis() - chain.head().header().timestampMillis();
+        return chain.genesis()
+                .quorum()
+                .filter(rules -> ageMillis >= -slackMillis && ageMillis <= rules.heartbeatMillis() + slackMillis)
+                .isPresent();
     }
 
     /**

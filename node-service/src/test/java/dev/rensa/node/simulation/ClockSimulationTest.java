@@ -6,6 +6,8 @@ import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.core.ClockReport.State;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clocks that are wrong, and what nodes say of them. */
 class ClockSimulationTest {
@@ -36,6 +38,23 @@ class ClockSimulationTest {
 
         assertThat(late.core().clock().problem()).isEmpty();
         assertThat(late.core().progress().ready()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-HALF_AN_HOUR, HALF_AN_HOUR})
+    void shouldBelieveTheNewestFinalBlockMoreThanMostPeers(long errorMillis) {
+        World world = World.ofValidators(1, 1).addNodes(1);
+        SimulatedNode validator = world.nodes().getFirst();
+        world.addNodes(3).nodes().subList(1, 4).forEach(node -> node.setClock(errorMillis));
+        SimulatedNode twiceAsWrong = world.addNode(Mischief.NONE);
+        twiceAsWrong.setClock(2 * errorMillis);
+        world.network().mesh().start();
+
+        world.runFor(30_000);
+
+        assertThat(validator.core().clock().state()).isEqualTo(State.DIFFERS);
+        assertThat(validator.core().progress().ready()).isTrue();
+        assertThat(twiceAsWrong.core().progress().ready()).isFalse();
     }
 
     /** Whatever the clocks show, the node whose clock is the middle one has no majority against it. */
