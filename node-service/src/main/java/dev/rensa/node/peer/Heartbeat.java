@@ -1,6 +1,7 @@
 package dev.rensa.node.peer;
 
 import dev.rensa.node.peer.message.Message;
+import dev.rensa.service.limit.TokenBucket;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -16,6 +17,11 @@ final class Heartbeat {
     /** At most one ping in this time is answered, so that a flood of pings does not become a flood of pongs. */
     private static final long MIN_ANSWER_NANOS = 100_000_000;
 
+    /** Pings and pongs bypass the limits of other messages. Many can arrive at once after reading was paused. */
+    private static final int MAX_BEATS_PER_SECOND = 100;
+
+    private static final int MAX_BEATS_AT_ONCE = 1_000;
+
     /** A peer that blocks others is detected within about this time. */
     private static final int MAX_CHECK_MILLIS = 1_000;
 
@@ -26,6 +32,7 @@ final class Heartbeat {
 
     private final InstantSource clock;
     private final PeerClock peerClock = new PeerClock();
+    private final TokenBucket beats = new TokenBucket(MAX_BEATS_AT_ONCE, System.nanoTime());
     private final long intervalNanos;
     private final long silenceNanos;
     private long lastHeardNanos;
@@ -63,6 +70,11 @@ final class Heartbeat {
         lastSentNanos = now;
         token = PeerClock.token(clock.millis());
         return Optional.of(new Message.Ping(token));
+    }
+
+    /** Counts a ping or a pong. Returns false if there are too many. */
+    boolean allowsBeat() {
+        return beats.take(1, MAX_BEATS_PER_SECOND, MAX_BEATS_AT_ONCE, System.nanoTime());
     }
 
     /** The answer to a ping, unless they come too fast. */

@@ -35,6 +35,12 @@ final class InboundFrames implements FrameGate {
 
     private static final int SHARED_PART = 2;
 
+    /**
+     * One peer's unsolicited messages get much less. Its requests can wait for as long as it reads slowly, and those of 64
+     * peers must leave room for the others' announcements.
+     */
+    private static final int PEER_UNASKED_PART = 256;
+
     /** The owner of the quota for unsolicited messages. This quota leaves room for responses. */
     private static final Object UNASKED = new Object();
 
@@ -109,6 +115,7 @@ final class InboundFrames implements FrameGate {
         this.maxBlockBytes = scope.config().maxBlockBytes();
         this.asked = quotas(scope, ConnectionScope.addressOf(socket).host());
         this.unasked = new ArrayList<>(asked);
+        unasked.addFirst(new ReceiveBudget.Quota(new Object(), budget.maximumBytes() / PEER_UNASKED_PART));
         unasked.add(new ReceiveBudget.Quota(UNASKED, budget.maximumBytes() / SHARED_PART));
         this.graceNanos = limits.silenceMillis() * 1_000_000L / 4;
         this.sink = sink;

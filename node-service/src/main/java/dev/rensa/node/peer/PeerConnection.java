@@ -90,7 +90,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
      */
     void start(long openMillis) {
         socket.handler(this::onBytes);
-        socket.exceptionHandler(e -> closeSilently(TlsFailures.explain(e)));
+        socket.exceptionHandler(this::onFailure);
         socket.closeHandler(_ -> onClosed());
         handshakeTimer = scope.vertx()
                 .setTimer(
@@ -228,7 +228,9 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     }
 
     private void beat(Message message) {
-        if (message instanceof Message.Ping ping) {
+        if (!heartbeat.allowsBeat()) {
+            misbehaved(new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent a flood of pings or pongs"));
+        } else if (message instanceof Message.Ping ping) {
             heartbeat.answer(ping).ifPresent(pong -> outgoing.offer(Frames.of(pong)));
         } else if (message instanceof Message.Pong pong) {
             heartbeat.answered(pong);
@@ -349,6 +351,14 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
             socket.close();
             scope.vertx().setTimer(GOODBYE_MILLIS, _ -> outgoing.abandon());
         }
+    }
+
+    /** P-16: a flood inside TLS counts against the address, because keys cost nothing. */
+    private void onFailure(Throwable failure) {
+        if (!dialed && TlsFailures.isFlood(failure)) {
+            scope.bans().badHandshake(remoteAddress.host());
+        }
+        closeSilently(TlsFailures.explain(failure));
     }
 
     private void onClosed() {

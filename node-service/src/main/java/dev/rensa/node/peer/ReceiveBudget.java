@@ -2,6 +2,7 @@ package dev.rensa.node.peer;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,8 +14,8 @@ import java.util.Set;
  * be completed. The memory is released when the writer has processed the frame. If none is free, the connection stops
  * reading and waits in order.
  *
- * <p>Each frame also counts against quotas that are smaller than the whole budget. A frame whose quota is used up waits
- * without blocking later ones. Thread-safe.
+ * <p>Each frame also counts against quotas that are smaller than the whole budget. A frame whose quota is used up holds
+ * up only later frames of that quota. Otherwise a stream of short frames could keep a long one out. Thread-safe.
  */
 final class ReceiveBudget {
 
@@ -93,10 +94,17 @@ final class ReceiveBudget {
         return maximumBytes;
     }
 
-    /** Asks for room; {@code whenGranted} runs, on any thread, only if it is not granted within this call. */
+    /**
+     * Asks for room; {@code whenGranted} runs, on any thread, only if it is not granted within this call.
+     *
+     * @param quotas the narrowest first
+     */
     synchronized Share ask(int bytes, List<Quota> quotas, Runnable whenGranted) {
         Share share = new Share(bytes, quotas, whenGranted);
-        if (quotasAllow(share) && fits(share) && waiting.stream().noneMatch(this::quotasAllow)) {
+        Set<Quota> contested = new HashSet<>();
+        if (waiting.stream().noneMatch(earlier -> isNext(earlier, contested))
+                && isNext(share, contested)
+                && fits(share)) {
             grant(share);
         } else {
             waiting.add(share);
@@ -115,9 +123,10 @@ final class ReceiveBudget {
 
     private List<Share> grantWaiting() {
         List<Share> granted = new ArrayList<>();
+        Set<Quota> contested = new HashSet<>();
         for (Iterator<Share> inTurn = waiting.iterator(); inTurn.hasNext(); ) {
             Share next = inTurn.next();
-            if (quotasAllow(next)) {
+            if (isNext(next, contested)) {
                 if (!fits(next)) {
                     break;
                 }
@@ -127,6 +136,21 @@ final class ReceiveBudget {
             }
         }
         return granted;
+    }
+
+    /**
+     * Whether its quotas allow a share now. If not, it waits for the narrowest one that does not.
+     *
+     * @param contested the quotas for which earlier shares wait; it is extended
+     */
+    private boolean isNext(Share share, Set<Quota> contested) {
+        for (Quota quota : share.quotas) {
+            if (contested.contains(quota) || !holds(quota, share.bytes)) {
+                contested.add(quota);
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean fits(Share share) {

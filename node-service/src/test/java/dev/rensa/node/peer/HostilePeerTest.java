@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.FrameType;
+import dev.rensa.node.peer.message.Frames;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.peer.message.MessageLimits;
@@ -234,15 +235,32 @@ class HostilePeerTest {
             wire.shakeHands(2);
             node.nextConnected();
 
-            for (int i = 0; i < 10_000; i++) {
+            for (int i = 0; i < 900; i++) {
                 wire.send(MessageCodec.encode(new Message.Ping(i)));
             }
             wire.send(MessageCodec.encode(new Message.GetHeaders(List.of())));
 
             assertThat(node.nextMessage()).isEqualTo(new Message.GetHeaders(List.of()));
-            assertThat(node.transport.peers().getFirst().bytesOut()).isLessThan(10_000);
+            assertThat(node.transport.peers().getFirst().bytesOut()).isLessThan(5_000);
         }
         assertThat(node.nextDisconnected().reason()).isEqualTo(RejectionReason.UNREACHABLE);
+    }
+
+    @Test
+    void shouldLeaveAPeerThatSendsPongsWithoutEnd() throws Exception {
+        try (Wire wire = new Wire(node)) {
+            wire.shakeHands(2);
+            node.nextConnected();
+            byte[] pong = Frames.of(new Message.Pong(1));
+            ByteBuffer flood = ByteBuffer.allocate(3_000 * pong.length);
+            while (flood.hasRemaining()) {
+                flood.put(pong);
+            }
+
+            wire.write(flood.array());
+
+            assertThat(node.nextDisconnected().detail()).contains("flood");
+        }
     }
 
     /** Responses are large, so an unsolicited one is rejected after the frame header, before memory is allocated. */

@@ -74,6 +74,31 @@ class ReceiveBudgetTest {
     }
 
     @Test
+    void shouldNotLetShortFramesKeepALongOneOutOfACommonQuota() {
+        List<ReceiveBudget.Quota> common = List.of(new ReceiveBudget.Quota("common", 40));
+        ReceiveBudget.Share first = ask("first", 15, common);
+        ReceiveBudget.Share second = ask("second", 15, common);
+        ask("long", 30, common);
+
+        assertThat(ask("short", 10, common).isGranted()).isFalse();
+        first.release();
+        assertThat(granted).isEmpty();
+        second.release();
+
+        assertThat(granted).containsExactly("long", "short");
+    }
+
+    @Test
+    void shouldNotHoldUpACommonQuotaForAFrameThatWaitsForItsOwn() {
+        ReceiveBudget.Quota common = new ReceiveBudget.Quota("common", 40);
+        List<ReceiveBudget.Quota> greedy = List.of(new ReceiveBudget.Quota("greedy", 10), common);
+        ask("first", 20, greedy);
+        ask("second", 30, greedy);
+
+        assertThat(ask("other", 10, List.of(common)).isGranted()).isTrue();
+    }
+
+    @Test
     void shouldGrantAFirstFrameThatIsLongerThanThePurse() {
         List<ReceiveBudget.Quota> small = List.of(new ReceiveBudget.Quota("small", 10));
 

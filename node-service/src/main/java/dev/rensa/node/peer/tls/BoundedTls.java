@@ -15,16 +15,21 @@ import javax.net.ssl.SSLParameters;
 final class BoundedTls extends SslHandler {
 
     /**
-     * TLS answers each key update, also to a peer that reads nothing. An honest peer sends one or two session tickets,
-     * and a key update after 128 GiB.
+     * The bytes of all records without data. TLS answers each key update, also to a peer that reads nothing, and one
+     * record can hold thousands. An honest peer sends one of about 40 bytes after 128 GiB.
      */
-    private static final int MAX_RECORDS_WITHOUT_DATA = 16;
+    private static final int MAX_BYTES = 1 << 10;
 
-    private int recordsWithoutData;
+    /** The same for a side that gets certificates, at the end of the handshake and in session tickets. */
+    private static final int MAX_BYTES_WITH_CERTIFICATES = 32 << 10;
+
+    private final int maxBytes;
+    private int bytesWithoutData;
     private boolean sawData;
 
     BoundedTls(SSLEngine engine) {
         super(withoutFiniteFields(engine));
+        maxBytes = engine.getUseClientMode() || engine.getNeedClientAuth() ? MAX_BYTES_WITH_CERTIFICATES : MAX_BYTES;
     }
 
     /** A stranger could choose a group of 8,192 bits, and keep the event loop busy at no cost of its own. */
@@ -51,19 +56,19 @@ final class BoundedTls extends SslHandler {
     /** With the JDK's engine, each call takes at most one record and passes its data on at once. */
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws SSLException {
-        if (recordsWithoutData > MAX_RECORDS_WITHOUT_DATA) {
+        if (bytesWithoutData > maxBytes) {
             in.skipBytes(in.readableBytes());
             return;
         }
-        boolean isEstablished = handshakeFuture().isSuccess();
         int unread = in.readableBytes();
         sawData = false;
         super.decode(context, in, out);
-        if (isEstablished && !sawData && in.readableBytes() < unread) {
-            recordsWithoutData++;
+        // The record that ends the handshake counts too, because key updates can follow in it.
+        if (handshakeFuture().isSuccess() && !sawData) {
+            bytesWithoutData += unread - in.readableBytes();
         }
-        if (recordsWithoutData > MAX_RECORDS_WITHOUT_DATA) {
-            throw new SSLException("the peer sent more than " + MAX_RECORDS_WITHOUT_DATA + " records without data");
+        if (bytesWithoutData > maxBytes) {
+            throw new TlsFailures.FloodException(maxBytes);
         }
     }
 }

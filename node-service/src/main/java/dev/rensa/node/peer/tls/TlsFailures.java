@@ -27,6 +27,20 @@ public final class TlsFailures {
         }
     }
 
+    /** The peer exceeded the limit of {@link BoundedTls}. */
+    static final class FloodException extends SSLException {
+        private static final long serialVersionUID = 1;
+
+        FloodException(int maxBytes) {
+            super("the peer sent more than " + maxBytes + " bytes in records without data");
+        }
+    }
+
+    /** Whether the peer itself caused the failure of an established session. A relay can cause all others. */
+    public static boolean isFlood(Throwable failure) {
+        return find(failure, FloodException.class) != null;
+    }
+
     public static Rejection explain(Throwable failure) {
         if (find(failure, SslHandshakeTimeoutException.class) != null) {
             return tooLong("the peer did not complete the TLS handshake in time (" + messageOf(failure) + ")");

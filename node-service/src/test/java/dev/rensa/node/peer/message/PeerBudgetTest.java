@@ -10,6 +10,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -182,6 +183,24 @@ class PeerBudgetTest {
         assertThat(node.transport.receivingBytes()).isLessThan((41L << 20) / 2);
         for (Wire wire : wires) {
             wire.close();
+        }
+    }
+
+    /** At one unit of work per second, these requests wait for minutes. */
+    @Test
+    void shouldLetWaitingRequestsOfOnePeerHoldLittleMemory() throws Exception {
+        restart(TestLimits.withBudgets(PeerNode.LIMITS, 256, 16 << 20, 64L << 20, 64L << 20, 1));
+        byte[] request = MessageCodec.encode(
+                new Message.GetBodies(Collections.nCopies(MessageLimits.MAX_BODIES, PeerNode.NETWORK)));
+        try (Wire wire = new Wire(node)) {
+            wire.shakeHands(2);
+
+            for (int i = 0; i < 17; i++) {
+                wire.send(request);
+            }
+
+            PeerNode.await("a pause", () -> node.transport.waitingForRoom() == 1);
+            assertThat(node.transport.receivingBytes()).isLessThanOrEqualTo(256 << 10);
         }
     }
 

@@ -191,7 +191,8 @@ class DefaultTlsTest {
             }
             assertThat(a.nextMessage()).isEqualTo(LONG);
 
-            for (int updates = 1; updates <= 16; updates++) {
+            // Each has 43 bytes. With the handshake's last record, only the last one exceeds 1,024 bytes.
+            for (int updates = 2; updates <= 23; updates++) {
                 socket.startHandshake();
             }
 
