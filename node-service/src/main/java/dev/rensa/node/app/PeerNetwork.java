@@ -42,7 +42,7 @@ final class PeerNetwork implements AutoCloseable {
             NodeConfig config,
             NodeIdentity identity,
             NodeFacts facts,
-            ChainView chain,
+            OpenedChain store,
             PeerEvents logic,
             WriterThread writer,
             AddressBook book,
@@ -51,6 +51,12 @@ final class PeerNetwork implements AutoCloseable {
         this.lab = config.lab().enabled()
                 ? Optional.of(new Lab(logic, clock, writer, SplittableRandom::new))
                 : Optional.empty();
+        ChainView chain = store.chain;
+        LinkRule ofLab = lab.<LinkRule>map(it -> it::check).orElse(LinkRule.ALLOW_ALL);
+        LinkRule rule = store.consensus
+                .<LinkRule>map(votes -> new ValidatorLinks(
+                        identity.nodeKey(), () -> votes.state().validators(), ofLab))
+                .orElse(ofLab);
         PeerTransportConfig settings = NodeSettings.transport(
                 config, chain.networkHash(), chain.genesis().maxBlockBytes(), facts);
         HostLookups names = new HostLookups();
@@ -61,7 +67,7 @@ final class PeerNetwork implements AutoCloseable {
                 () -> localTip(chain.head()),
                 clock,
                 names,
-                lab.<LinkRule>map(it -> it::check).orElse(LinkRule.ALLOW_ALL),
+                rule,
                 lab.<PeerEvents>map(it -> it).orElse(logic),
                 writer);
         this.search =

@@ -76,7 +76,7 @@ final class RunningNode {
                 QuorumStart.armedRules(config.armRules(), genesis),
                 config.lab().enabled());
         this.logic = new NodeLogic(config, store, writer, self, book, events, clock);
-        this.peers = new PeerNetwork(config, identity, facts, chain, logic.peerEvents(), writer, book, vertx, clock);
+        this.peers = new PeerNetwork(config, identity, facts, store, logic.peerEvents(), writer, book, vertx, clock);
         events.whenAddressesLearned(peers.search::learned);
         BlockMaker maker = new BlockMaker(writer, chain, logic.mempool, logic.core, this::progress, clock);
         this.miner = new MinerThread(maker, config.mining(), minerAccount);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -40,6 +41,9 @@ public final class Discovery {
 
     /** Further addresses of connected nodes that are asked again in one run. */
     static final int MAX_FURTHER_PER_RUN = 8;
+
+    /** Addresses at which one run looks for missing nodes while all slots are in use. */
+    static final int MAX_SOUGHT_PER_RUN = 32;
 
     /** The number of addresses from before the restart that are dialled first. */
     static final int ANCHORS = 2;
@@ -78,11 +82,14 @@ public final class Discovery {
         /** Connects; the stage must not fail. */
         CompletionStage<DialOutcome> dial(PeerAddress address);
 
-        /** Identifies the node at an address without keeping the connection; the stage must not fail. */
+        /** Identifies the node at an address, and stays connected only if it is {@link #missing}; must not fail. */
         CompletionStage<DialOutcome> feel(PeerAddress address);
 
         /** Links that are open. */
         List<PeerLink> links();
+
+        /** The nodes that have a reserved place and no link. */
+        Set<NodeKey> missing();
 
         /** How many more nodes may be dialled. */
         int freePlaces();
@@ -219,14 +226,40 @@ public final class Discovery {
                 .subList(0, Math.min(MAX_FURTHER_PER_RUN, due.further().size()));
         int places = network.freePlaces();
         if (places == 0) {
-            List<PeerAddress> felt =
-                    Stream.concat(further.stream(), feeler(due.open()).stream()).toList();
-            return feel(felt);
+            return feel(Stream.of(
+                            sought(due.open(), connected),
+                            further,
+                            feeler(due.open()).stream().toList())
+                    .flatMap(List::stream)
+                    .distinct()
+                    .toList());
         }
         // Dial no more nodes at a time than there are free slots, to avoid useless handshakes.
         return feel(further)
                 .thenCompose(_ ->
                         attempt(inOrder(due.open(), connected), Math.min(places, MAX_DIALS_IN_FLIGHT), network::dial));
+    }
+
+    /** Where missing nodes may be: at their former addresses, or at any that does not come only from peers. */
+    private List<PeerAddress> sought(List<DialOrder.Due> due, Connected connected) {
+        Set<NodeKey> missing = network.missing();
+        List<DialOrder.Due> possible = due.stream()
+                .filter(each -> !missing.isEmpty() && (!each.fromPeers() || hadAny(each.address(), missing)))
+                .toList();
+        return missingFirst(order.of(possible, connected.outbound()))
+                .limit(MAX_SOUGHT_PER_RUN)
+                .toList();
+    }
+
+    private Stream<PeerAddress> missingFirst(List<PeerAddress> addresses) {
+        Set<NodeKey> missing = network.missing();
+        List<PeerAddress> former =
+                addresses.stream().filter(address -> hadAny(address, missing)).toList();
+        return Stream.concat(former.stream(), addresses.stream()).distinct();
+    }
+
+    private boolean hadAny(PeerAddress address, Set<NodeKey> keys) {
+        return keys.stream().anyMatch(key -> book.isProved(address, key));
     }
 
     private CompletionStage<Void> feel(List<PeerAddress> addresses) {
@@ -243,7 +276,7 @@ public final class Discovery {
             addresses.addAll(0, anchors);
         }
         return Multi.createFrom()
-                .items(addresses.stream().limit(MAX_DIALS_PER_RUN))
+                .items(missingFirst(addresses).limit(MAX_DIALS_PER_RUN))
                 .select()
                 .first(_ -> network.freePlaces() > 0);
     }

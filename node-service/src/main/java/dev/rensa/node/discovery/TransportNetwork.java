@@ -3,10 +3,12 @@ package dev.rensa.node.discovery;
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.PeerTransport;
 import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** The connections of a transport as discovery sees them. */
@@ -25,6 +27,11 @@ public record TransportNetwork(PeerTransport transport) implements Discovery.Net
     @Override
     public List<PeerLink> links() {
         return transport.links();
+    }
+
+    @Override
+    public Set<NodeKey> missing() {
+        return transport.missing();
     }
 
     @Override

@@ -6,6 +6,9 @@
 /// alternates between networks. A flood of addresses therefore cannot fill all slots. Addresses that proved to
 /// be nodes are saved and dialled first after a restart.
 ///
+/// **A validator keeps looking for the other validators,** also when its slots are in use. Votes need direct links,
+/// so these are admitted beyond all limits on peers.
+///
 /// **Addresses from peers are limited by the networks of the peers that sent them.** Keys cost nothing, so a
 /// limit per key would not help. All host names from peers count as one network, because a hundred names may
 /// lead to one host. Addresses from the operator are removed last.

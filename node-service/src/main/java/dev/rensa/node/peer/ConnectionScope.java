@@ -66,7 +66,7 @@ record ConnectionScope(
                 own,
                 binding,
                 hello -> check(hello, purpose, remote).or(() -> checkDowngrade(hello, binding, remote)),
-                key -> purpose == ConnectionPurpose.FEELER
+                key -> purpose == ConnectionPurpose.FEELER && !links.isReserved(key)
                         ? Optional.of(LinkTable.enough())
                         : links.checkProven(key, link));
     }

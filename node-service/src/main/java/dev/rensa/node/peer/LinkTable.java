@@ -7,9 +7,11 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -62,10 +64,11 @@ public final class LinkTable {
         return links.values();
     }
 
-    /** Whether there is room for one more inbound handshake. */
+    /** Whether there is room for one more inbound handshake. An address without one finds room beyond the total. */
     synchronized boolean beginHandshake(String address) {
         int fromThere = handshakes.getOrDefault(address, 0);
-        if (closed || handshakeCount >= MAX_HANDSHAKES || fromThere >= MAX_HANDSHAKES_PER_ADDRESS) {
+        int maxCount = fromThere == 0 ? 2 * MAX_HANDSHAKES : MAX_HANDSHAKES;
+        if (closed || handshakeCount >= maxCount || fromThere >= MAX_HANDSHAKES_PER_ADDRESS) {
             return false;
         }
         handshakes.put(address, fromThere + 1);
@@ -76,6 +79,17 @@ public final class LinkTable {
     synchronized void endHandshake(String address) {
         handshakes.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
         handshakeCount--;
+    }
+
+    boolean isReserved(NodeKey key) {
+        return rule.reserved().contains(key);
+    }
+
+    /** The nodes that have a reserved place and no link. */
+    Set<NodeKey> missing() {
+        Set<NodeKey> missing = new HashSet<>(rule.reserved());
+        open().forEach(link -> missing.remove(link.key()));
+        return missing;
     }
 
     /** How many more nodes may be dialled. */
@@ -118,7 +132,7 @@ public final class LinkTable {
                 + dials.keySet().stream()
                         .filter(dialled -> !links.containsKey(dialled))
                         .count();
-        if (outbound >= limits.maxOutbound()) {
+        if (outbound >= limits.maxOutbound() && !isReserved(key)) {
             return Optional.of(enough());
         }
         dials.put(key, link);
@@ -151,7 +165,7 @@ public final class LinkTable {
         if (present != null && !present.isClosing() && !replaces(link, present)) {
             return Optional.of(alreadyConnected(key));
         }
-        Optional<Rejection> noPlace = present == null ? makePlace(link) : Optional.empty();
+        Optional<Rejection> noPlace = present == null && !isReserved(key) ? makePlace(link) : Optional.empty();
         if (noPlace.isPresent()) {
             return noPlace;
         }
@@ -184,8 +198,13 @@ public final class LinkTable {
         if (links.size() < limits.maxPeers() && inbound.size() < limits.maxInbound()) {
             return Optional.empty();
         }
+        Set<NodeKey> reserved = rule.reserved();
         Optional<PeerConnection> victim = InboundEviction.chooseVictim(
-                inbound.stream().map(LinkTable::place).toList(), AddressGroups.of(host));
+                inbound.stream()
+                        .filter(other -> !reserved.contains(other.key()))
+                        .map(LinkTable::place)
+                        .toList(),
+                AddressGroups.of(host));
         victim.ifPresent(other -> {
             links.remove(other.key(), other);
             dismiss(other, tooMany());

@@ -25,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -212,6 +213,11 @@ public final class PeerTransport implements AutoCloseable {
         return links.freePlaces();
     }
 
+    /** The nodes that have a reserved place and no link. */
+    public Set<NodeKey> missing() {
+        return links.missing();
+    }
+
     /** The reason not to dial now, if all outbound slots are in use. */
     public Optional<Rejection> noPlace() {
         return links.checkDialing();
@@ -230,7 +236,7 @@ public final class PeerTransport implements AutoCloseable {
 
     /**
      * Connects, identifies the node, and closes: the outcome is a refusal that holds the node's key, and the reason
-     * {@code too-many-peers} where that node could be a peer.
+     * {@code too-many-peers} where that node could be a peer. A node with a reserved place stays connected.
      */
     public CompletionStage<DialOutcome> feel(PeerAddress address) {
         return dial(address, ConnectionPurpose.FEELER);

@@ -297,6 +297,11 @@ class MeshTest {
         }
 
         @Override
+        public Set<NodeKey> missing() {
+            return transport.missing();
+        }
+
+        @Override
         public int freePlaces() {
             return transport.freePlaces();
         }

@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,7 @@ class DiscoveryTest {
     private final List<PeerAddress> felt = new ArrayList<>();
     private Optional<Rejection> noPlace = Optional.empty();
     private final List<PeerLink> links = new ArrayList<>();
+    private Set<NodeKey> missing = Set.of();
     private long nowMillis = 1_000_000;
     private Function<PeerAddress, CompletionStage<DialOutcome>> network = _ -> refused(RejectionReason.UNREACHABLE);
 
@@ -65,6 +67,40 @@ class DiscoveryTest {
         assertThat(candidate.state()).isEqualTo(Candidate.State.REFUSED);
         assertThat(candidate.rejection()).contains(new Rejection(RejectionReason.WRONG_GENESIS, "because"));
         assertThat(candidate.lastAttemptMillis()).hasValue(nowMillis);
+    }
+
+    @Test
+    void shouldLookForAMissingNodeWhereItWasAndWhereTheOperatorSaysThoughAllSlotsAreInUse() {
+        Discovery discovery = discovery(source("exchange", addresses(100)), source("static", HERE, THERE));
+        network = address -> address.equals(HERE)
+                ? CompletableFuture.completedFuture(new DialOutcome.Connected(KEY))
+                : refused(RejectionReason.CUT_BY_LAB);
+        discovery.run();
+        noPlace = Optional.of(new Rejection(RejectionReason.TOO_MANY_PEERS, "because"));
+        discovery.run();
+        assertThat(felt).as("nothing is missing").hasSize(1);
+        felt.clear();
+
+        missing = Set.of(KEY);
+        discovery.run();
+
+        assertThat(felt).startsWith(HERE, THERE).hasSizeLessThanOrEqualTo(3);
+    }
+
+    @Test
+    void shouldDialTheFormerAddressOfAMissingNodeFirst() {
+        Discovery discovery = discovery(source("static", addresses(20)), source("exchange", HERE));
+        links.add(new FakeLink(new NodeKey(PublicKey.ZERO), THERE, true));
+        network = address -> address.equals(HERE)
+                ? CompletableFuture.completedFuture(new DialOutcome.Connected(KEY))
+                : refused(RejectionReason.UNREACHABLE);
+        discovery.run();
+        dialled.clear();
+
+        missing = Set.of(KEY);
+        discovery.run();
+
+        assertThat(dialled).hasSize(21).startsWith(HERE);
     }
 
     @Test
@@ -501,6 +537,11 @@ class DiscoveryTest {
             @Override
             public List<PeerLink> links() {
                 return List.copyOf(links);
+            }
+
+            @Override
+            public Set<NodeKey> missing() {
+                return missing;
             }
 
             @Override

@@ -55,6 +55,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     final NodeIdentity identity;
     public final PeerTransport transport;
     final Set<NodeKey> ruledOut = ConcurrentHashMap.newKeySet();
+    final Set<NodeKey> reserved = ConcurrentHashMap.newKeySet();
     final ExecutorService writer = Executors.newSingleThreadExecutor();
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
@@ -64,9 +65,19 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     private PeerNode(Vertx vertx, PeerTransportConfig config, NodeIdentity identity, HostResolver names) {
         this.identity = identity;
         LocalTip tip = new LocalTip(7, BlockHash.fromHex("22".repeat(32)), new Work(BigInteger.TEN));
-        LinkRule rule = key -> ruledOut.contains(key)
-                ? Optional.of(new Rejection(RejectionReason.CUT_BY_LAB, "the test says so"))
-                : Optional.empty();
+        LinkRule rule = new LinkRule() {
+            @Override
+            public Optional<Rejection> judge(NodeKey key) {
+                return ruledOut.contains(key)
+                        ? Optional.of(new Rejection(RejectionReason.CUT_BY_LAB, "the test says so"))
+                        : Optional.empty();
+            }
+
+            @Override
+            public Set<NodeKey> reserved() {
+                return reserved;
+            }
+        };
         InstantSource clock = () -> Instant.now().plusMillis(skewMillis);
         this.transport = new PeerTransport(vertx, config, identity, () -> tip, clock, names, rule, this, writer);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rensa.node.peer.link.LinkRule;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.LocalTip;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -308,6 +310,42 @@ class PeerTransportTest {
         assertThat(reason(node(3).dial(small))).isEqualTo(RejectionReason.TOO_MANY_PEERS);
         assertThat(small.dial(node(4))).isInstanceOf(DialOutcome.Connected.class);
         assertThat(limits.withPeers(1, 1, 8).maxInbound()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldLinkReservedNodesInBothDirectionsThoughOthersHaveAllPlaces() {
+        PeerNode full = kept(PeerNode.start(VERTX, 1, PeerNode.NETWORK, PeerNode.LIMITS.withPeers(2, 1, 8), Set.of()));
+        PeerNode dialing = node(4);
+        PeerNode listening = node(5);
+        full.reserved.addAll(Set.of(dialing.key(), listening.key()));
+        full.dial(node(2));
+        node(3).dial(full);
+
+        assertThat(dialing.dial(full)).isInstanceOf(DialOutcome.Connected.class);
+        assertThat(full.transport.missing()).containsExactly(listening.key());
+        assertThat(full.transport
+                        .feel(listening.address())
+                        .toCompletableFuture()
+                        .join())
+                .isEqualTo(new DialOutcome.Connected(listening.key()));
+        assertThat(full.transport.links()).hasSize(4);
+    }
+
+    @Test
+    void shouldBeginAHandshakeWithAnotherAddressWhileAFewHoldAllOthers() {
+        PeerNode events = node(1);
+        BanList bans = new BanList(InstantSource.system(), 0);
+        LinkTable table = new LinkTable(events.key(), PeerNode.LIMITS, bans, LinkRule.ALLOW_ALL, events, Runnable::run);
+        for (int i = 0; i < LinkTable.MAX_HANDSHAKES; i++) {
+            table.beginHandshake("flooder " + i % 4);
+        }
+
+        assertThat(IntStream.range(0, 1_000)
+                        .filter(i -> table.beginHandshake("other " + i / 2))
+                        .boxed()
+                        .toList())
+                .hasSize(LinkTable.MAX_HANDSHAKES)
+                .allMatch(i -> i % 2 == 0);
     }
 
     @Test

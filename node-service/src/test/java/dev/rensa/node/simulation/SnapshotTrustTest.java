@@ -128,6 +128,7 @@ class SnapshotTrustTest {
 
     /** The better branch needs two answers. Its first one does not move the best header. */
     @Test
+    @Tag("slow")
     void shouldFinishADownloadThatBeganWhileClaimsWereWaitedFor() {
         World world = new World(42);
         SimulatedNode liar = world.addNode(Mischief.NONE);
@@ -157,6 +158,7 @@ class SnapshotTrustTest {
 
     /** A full answer for each new block would never end. */
     @Test
+    @Tag("slow")
     void shouldNotWaitForAPeerWhoseFullAnswersOverlap() {
         World world = new World(43);
         SimulatedNode source = world.addNode(Mischief.NONE);

@@ -3,6 +3,7 @@ package dev.rensa.node.peer.link;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.Optional;
+import java.util.Set;
 
 /** A local rule about which nodes may connect, in addition to the protocol's rules. It never penalises a peer. */
 @FunctionalInterface
@@ -16,4 +17,9 @@ public interface LinkRule {
      * thread-safe.
      */
     Optional<Rejection> judge(NodeKey key);
+
+    /** The nodes whose links are admitted beyond the limits on peers, and never evicted. Fast and thread-safe. */
+    default Set<NodeKey> reserved() {
+        return Set.of();
+    }
 }
