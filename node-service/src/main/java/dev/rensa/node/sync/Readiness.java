@@ -37,10 +37,10 @@ final class Readiness {
     /**
      * Updates the readiness.
      *
-     * @param best the most work that valid headers prove
+     * @param best the valid header with the most work
      * @param missing height of the lowest block of the best header's branch whose body is not stored
      */
-    boolean update(ChainHead newHead, Work best, long missing, long nowMillis) {
+    boolean update(ChainHead newHead, ChainHead best, long missing, long nowMillis) {
         // Once the node continues without the missing bodies, its own blocks do not count as progress on them.
         boolean moved = missing != firstMissing || (!withheld && !newHead.hash().equals(head));
         if (moved || (ready && !withheld)) {
@@ -49,7 +49,10 @@ final class Readiness {
         head = newHead.hash();
         firstMissing = missing;
         Lag permitted = ready && !withheld ? UNREADY_BEYOND : READY_WITHIN;
-        boolean near = isWithin(newHead, best, permitted.blocksAt(spacingMillis));
+        // A network with distant validators makes fewer blocks than its spacing permits.
+        boolean isRecent = best.header().timestampMillis() - newHead.header().timestampMillis() <= permitted.millis();
+        boolean near =
+                isWithin(newHead, best.work(), isRecent ? permitted.blocksAt(spacingMillis) : permitted.blocks());
         boolean isStalled = nowMillis - movedMillis >= STALL_MILLIS;
         withheld = !near && !moved && (withheld || (isStalled && !ready));
         ready = near || withheld;

@@ -224,8 +224,7 @@ public final class Synchroniser {
             state = SyncProgress.State.BODIES;
         }
         long now = clock.millis();
-        boolean ready =
-                readiness.update(head, bestHeader.work(), chain.missing().first(), now);
+        boolean ready = readiness.update(head, bestHeader, chain.missing().first(), now);
         return new SyncProgress(
                 state,
                 head.height(),

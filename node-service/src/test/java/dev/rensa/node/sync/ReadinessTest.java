@@ -34,6 +34,13 @@ class ReadinessTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"21, 5000, true", "21, 5001, false", "20, 60000, true"})
+    void shouldMeasureTheLagByTheTimesOfBlocksOnANetworkBelowItsPace(int blocks, long millis, boolean isReady) {
+        assertThat(new Readiness(100).update(head(), best(OWN_BLOCKS + blocks, millis), firstMissing, nowMillis))
+                .isEqualTo(isReady);
+    }
+
+    @ParameterizedTest
     @CsvSource({"5000, 2", "100, 10"})
     void shouldBecomeReadyOnlyCloseToTheBestPeer(long spacingMillis, int blocks) {
         readiness = new Readiness(spacingMillis);
@@ -45,7 +52,7 @@ class ReadinessTest {
 
     @Test
     void shouldBeReadyAheadOfAllPeers() {
-        assertThat(readiness.update(head(), Work.ZERO, 0, 0)).isTrue();
+        assertThat(readiness.update(head(), best(0, 0), 0, 0)).isTrue();
     }
 
     @Test
@@ -66,7 +73,7 @@ class ReadinessTest {
         update(2 * OWN_BLOCKS);
         nowMillis += Readiness.STALL_MILLIS;
         assertThat(update(2 * OWN_BLOCKS)).isTrue();
-        assertThat(readiness.update(head(OWN_BLOCKS + 1), workOf(2 * OWN_BLOCKS), firstMissing, nowMillis))
+        assertThat(readiness.update(head(OWN_BLOCKS + 1), best(2 * OWN_BLOCKS, 0), firstMissing, nowMillis))
                 .as("a block of its own is no sign of them")
                 .isTrue();
 
@@ -89,7 +96,13 @@ class ReadinessTest {
     }
 
     private boolean update(int bestBlocks) {
-        return readiness.update(head(), workOf(bestBlocks), firstMissing, nowMillis);
+        return readiness.update(head(), best(bestBlocks, 0), firstMissing, nowMillis);
+    }
+
+    private static ChainHead best(int blocks, long timeMillis) {
+        BlockHeader header =
+                new BlockHeader(blocks, BlockHash.ZERO, Hash.ZERO, Hash.ZERO, timeMillis, TARGET, PublicKey.ZERO, 0);
+        return new ChainHead(header.hash(), header, workOf(blocks));
     }
 
     private static ChainHead head() {
