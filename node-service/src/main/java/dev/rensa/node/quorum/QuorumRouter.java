@@ -72,7 +72,7 @@ final class QuorumRouter {
             case Message.Headers(var headers)
             when peer.forkSearch().isWaiting() -> {
                 peer.forkSearch().answered(headers, hash -> chain.find(hash).isPresent());
-                restores.received(headers, peer.offered());
+                restores.received(headers, peer);
             }
             default -> passOn(peer, message, nowMillis);
         }
@@ -81,7 +81,7 @@ final class QuorumRouter {
 
     private void passOn(QuorumPeer peer, Message message, long nowMillis) {
         List<BlockHeader> headers = headersIn(message);
-        restores.received(headers, peer.offered());
+        restores.received(headers, peer);
         if (message instanceof Message.AnnounceTip || message instanceof Message.CompactBlock) {
             restores.announced(peer, headers.getLast(), nowMillis);
         }

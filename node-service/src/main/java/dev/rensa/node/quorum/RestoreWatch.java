@@ -6,6 +6,8 @@ import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,12 +42,9 @@ final class RestoreWatch {
         return problem;
     }
 
-    /**
-     * Examines the headers of a peer.
-     *
-     * @param offered the peer's unverified certificates
-     */
-    void received(List<BlockHeader> headers, Map<BlockHash, Certificate> offered) {
+    /** Examines the headers of a peer, with the certificates that it has offered. */
+    void received(List<BlockHeader> headers, QuorumPeer peer) {
+        Map<BlockHash, Certificate> offered = peer.offered();
         if (isAbandoned
                 || headers.isEmpty()
                 || !isAfterRestore(offered.get(headers.getLast().hash()))) {
@@ -66,11 +65,23 @@ final class RestoreWatch {
             parent = header.hash();
             Certificate certificate = offered.get(parent);
             if (certificate != null && isAfterRestore(certificate)) {
-                if (consensus.isSignedByValidatorsAt(height, certificate, header)) {
-                    report(consensus.epochs().endsBelow(height).size());
-                }
+                verify(height, certificate, header, peer);
                 return;
             }
+        }
+    }
+
+    /** A certificate of other validators than those at the fork may be true, and costs no verification. */
+    private void verify(long height, Certificate certificate, BlockHeader header, QuorumPeer peer) {
+        long epoch = consensus.epochs().endsBelow(height).size();
+        if (consensus.isSignedByValidatorsAt(height, certificate, header)) {
+            report(epoch);
+        } else if (certificate
+                .statement()
+                .epoch()
+                .equals(consensus.epochs().validatorsAt(height).epochId(epoch))) {
+            peer.certified()
+                    .penalise(100, new Rejection(RejectionReason.INVALID_CERTIFICATE, "the peer forged a restore"));
         }
     }
 

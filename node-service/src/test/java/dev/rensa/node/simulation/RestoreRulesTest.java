@@ -16,6 +16,8 @@ import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A ledger is restored up to block 1. One node has the setting of the restore, and one has missed it. */
 class RestoreRulesTest {
@@ -112,6 +114,25 @@ class RestoreRulesTest {
                 new Message.Headers(List.of(early)));
 
         assertThat(standing().problem()).isEmpty();
+    }
+
+    /** Each repetition would otherwise cost a verification. */
+    @ParameterizedTest
+    @CsvSource({"0,100", "1,0"})
+    void shouldBanForAForgedRestoreUnlessItNamesOtherValidators(long epoch, int points) {
+        BlockHeader tip = newBlocks(2).getLast();
+        survivor.announce(survivor.block());
+        survivor.announce(survivor.block());
+        Certificate real = certificate(tip);
+        VoteStatement claim = new VoteStatement(
+                survivor.node.epoch().validators().epochId(epoch), SLOT + 9, VoteKind.FINALIZE, tip.hash());
+
+        survivor.tell(
+                survivor.peer,
+                ConsensusMessages.certificates(new Certificate(claim, real.signers(), real.signatures())),
+                new Message.AnnounceTip(tip, ScriptedValidator.workAt(0)));
+
+        assertThat(survivor.peer.points()).isEqualTo(points);
     }
 
     @Test

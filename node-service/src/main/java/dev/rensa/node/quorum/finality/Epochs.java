@@ -44,7 +44,7 @@ public record Epochs(Validators first, List<End> ends) {
     }
 
     /** The validators that voted on the block at a height. */
-    Validators validatorsAt(long height) {
+    public Validators validatorsAt(long height) {
         Validators validators = first;
         for (End end : endsBelow(height)) {
             validators = validators.changedBy(end.key());
