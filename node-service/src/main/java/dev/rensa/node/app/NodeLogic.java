@@ -15,6 +15,8 @@ import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.peer.link.PeerEvents;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.quorum.ValidatorLab;
+import dev.rensa.node.quorum.time.Clocks;
+import dev.rensa.node.quorum.time.StepLimit;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -45,6 +47,7 @@ final class NodeLogic implements AutoCloseable {
             NodeEvents events,
             InstantSource clock) {
         Chain chain = store.chain;
+        StepLimit stepLimit = QuorumStart.stepLimit(config.production(), config.confirmedDate());
         this.ledgerClock = new AdjustedClock(chain, clock);
         this.checks = new ParallelSignatureChecks(chain.networkHash(), writer);
         this.serving = new BackgroundThread("rensa-serving", writer);
@@ -71,11 +74,13 @@ final class NodeLogic implements AutoCloseable {
                 core,
                 block -> core.mined(block, _ -> {}),
                 self,
-                new QuorumNode.Time(ledgerClock, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), writer),
+                new Clocks(ledgerClock, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), writer, stepLimit),
                 new SecureRandom(),
                 events.validatorReporter()));
         quorum.map(QuorumNode::pacemaker).ifPresent(events::drive);
         quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);
+        quorum.filter(_ -> QuorumStart.isNewNetwork(config.newNetwork(), chain.genesis(), clock.instant()))
+                .ifPresent(QuorumNode::expectNewNetwork);
         this.validatorLab = quorum.filter(_ -> config.lab().enabled())
                 .map(it -> new ValidatorLab(it, store.consensus.orElseThrow(), self, store.storage));
     }

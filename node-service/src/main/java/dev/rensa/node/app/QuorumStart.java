@@ -5,6 +5,7 @@ import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.node.quorum.time.StepLimit;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.Genesis;
@@ -14,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /** Applies what the operator tells a node of a quorum network before it starts. */
@@ -24,6 +27,9 @@ final class QuorumStart {
 
     /** How far the clock of the restoring machine may be ahead of a node's. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
+
+    /** How long after the genesis {@code rensa.new-network} counts. */
+    private static final Duration INSTALLATION_TIME = Duration.ofHours(1);
 
     private QuorumStart() {}
 
@@ -78,6 +84,25 @@ final class QuorumStart {
                             + RulesVersion.NEWEST + ". Correct the setting, or upgrade the node.");
         }
         return setting.orElse(0);
+    }
+
+    /**
+     * Reads {@code rensa.confirmed-date}.
+     *
+     * @throws CannotStartException if the setting is wrong
+     */
+    static StepLimit stepLimit(boolean isProduction, Optional<String> setting) {
+        try {
+            return new StepLimit(isProduction, setting.map(LocalDate::parse));
+        } catch (DateTimeParseException _) {
+            throw new CannotStartException("rensa.confirmed-date must be a date such as 2027-01-31.");
+        }
+    }
+
+    /** Whether {@code rensa.new-network} counts. A setting outlasts the volumes, so it must lapse. */
+    static boolean isNewNetwork(boolean setting, Genesis genesis, Instant now) {
+        Duration age = Duration.between(Instant.ofEpochMilli(genesis.timestampMillis()), now);
+        return setting && age.abs().compareTo(INSTALLATION_TIME) <= 0;
     }
 
     private static void requireOnChain(TrustedBlock trusted, ChainView chain) {

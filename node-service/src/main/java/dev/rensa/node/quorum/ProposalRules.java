@@ -11,6 +11,8 @@ import dev.rensa.node.mining.BlockAssembler;
 import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.quorum.rules.RulesSwitch;
+import dev.rensa.node.quorum.time.Clocks;
+import dev.rensa.node.quorum.time.TimeRules;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
@@ -26,9 +28,6 @@ import java.util.function.Consumer;
 /** Makes the blocks that this validator proposes, and validates those of the others. Writer thread only. */
 final class ProposalRules {
 
-    /** Under rules 1, how far a block may be ahead of a validator's clock: clocks of a cluster may differ by minutes. */
-    static final long MAX_FUTURE_MILLIS = 600_000;
-
     private static final long ROOT_POLL_MILLIS = 5;
 
     private final Chain chain;
@@ -38,26 +37,28 @@ final class ProposalRules {
     private final AdjustedClock clock;
     private final RulesSwitch rules;
     private final Timers timers;
+    private final TimeRules times;
 
     ProposalRules(
             Chain chain,
             VotingConsensus consensus,
             Mempool mempool,
             SignatureChecks checks,
-            AdjustedClock clock,
+            Clocks clocks,
             RulesSwitch rules,
-            Timers timers) {
+            TimeRules times) {
         this.rules = rules;
         this.chain = chain;
         this.consensus = consensus;
         this.mempool = mempool;
         this.checks = checks;
-        this.clock = clock;
-        this.timers = timers;
+        this.clock = clocks.clock();
+        this.timers = clocks.timers();
+        this.times = times;
     }
 
     /**
-     * A new block on top of the head; empty while the state root is being computed, or the genesis lies in the future.
+     * A new block on top of the head; empty while the state root is being computed, or its time is not permitted.
      *
      * @param ballot the validator to add or remove, or the zero key
      */
@@ -74,7 +75,7 @@ final class ProposalRules {
 
     private Optional<Block> draft(int version, long slot, PublicKey rewards, PublicKey ballot) {
         HeaderTemplate template = chain.template(version, clock.millis());
-        if (version >= RulesVersion.ASSETS && !isInWindow(template.timestampMillis())) {
+        if (version >= RulesVersion.ASSETS && !times.permits(version, template.timestampMillis())) {
             return Optional.empty();
         }
         Block block = BlockAssembler.assemble(template, chain.genesis().maxBlockBytes(), mempool, rewards)
@@ -129,24 +130,7 @@ final class ProposalRules {
 
     /** See {@link ValidatorHost#isInTime}. */
     boolean isInTime(BlockHeader header) {
-        return rules.permits(header)
-                && (header.version() >= RulesVersion.ASSETS
-                        ? isInWindow(header.timestampMillis())
-                        : header.timestampMillis() <= clock.millis() + MAX_FUTURE_MILLIS);
-    }
-
-    /**
-     * R-V5. A parent that is ahead must not stop the network, so the earliest time after it is never too far ahead. The
-     * exceptions are parents that no window has checked: block 0, and a block of rules 1.
-     */
-    private boolean isInWindow(long timeMillis) {
-        BlockHeader parent = chain.head().header();
-        boolean isEarliest = parent.height() > 0
-                && parent.version() >= RulesVersion.ASSETS
-                && timeMillis == parent.timestampMillis() + 1;
-        long aheadMillis = timeMillis - clock.millis();
-        return aheadMillis >= -AdjustedClock.WINDOW_MILLIS
-                && (aheadMillis <= AdjustedClock.WINDOW_MILLIS || isEarliest);
+        return rules.permits(header) && times.permits(header.version(), header.timestampMillis());
     }
 
     private static boolean areAll(boolean[] values) {

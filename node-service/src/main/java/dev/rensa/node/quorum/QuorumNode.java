@@ -1,6 +1,5 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BlockState;
@@ -18,6 +17,9 @@ import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.quorum.rules.ArmingOrder;
 import dev.rensa.node.quorum.rules.RulesStatus;
 import dev.rensa.node.quorum.rules.RulesSwitch;
+import dev.rensa.node.quorum.time.ClockComparison;
+import dev.rensa.node.quorum.time.Clocks;
+import dev.rensa.node.quorum.time.TimeRules;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -47,6 +49,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final Chain chain;
     private final VotingConsensus consensus;
     private final Mempool mempool;
+    private final TimeRules times;
     private final ProposalRules blocks;
     private final PeerEvents node;
     private final Consumer<Block> finalBlocks;
@@ -88,14 +91,6 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             boolean hasLab) {}
 
     /**
-     * Clocks.
-     *
-     * @param clock the ledger clock
-     * @param monotonicMillis a clock that never goes back
-     */
-    public record Time(AdjustedClock clock, LongSupplier monotonicMillis, Timers timers) {}
-
-    /**
      * Creates the consensus of one node.
      *
      * @param storage where this validator's votes are kept
@@ -111,7 +106,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             PeerEvents node,
             Consumer<Block> finalBlocks,
             Self self,
-            Time time,
+            Clocks time,
             RandomGenerator random,
             ValidatorEvents events) {
         this.chain = chain;
@@ -122,7 +117,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.rules = new RulesSwitch(chain, time.clock(), new ArmingOrder(storage, self.armedRules()), host);
         this.labClock =
                 self.hasLab() ? Optional.of(new LabClock(chain, storage, time.clock(), peers)) : Optional.empty();
-        this.blocks = new ProposalRules(chain, consensus, mempool, checks, time.clock(), rules, time.timers());
+        this.times = new TimeRules(chain, time);
+        this.blocks = new ProposalRules(chain, consensus, mempool, checks, time, rules, times);
         this.node = node;
         this.finalBlocks = finalBlocks;
         this.self = self;
@@ -144,7 +140,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.pacemaker = new Pacemaker(timers, validator::millisUntilNewBlock, this::hasWork, this::step);
         this.proposals = new Proposals(mempool, random, validator::proposed);
         this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, rules, labClock, random);
-        this.stalls = new StallDetector(self.key(), validator);
+        this.stalls = new StallDetector(self.key(), validator, chain, times);
         this.restores = new RestoreWatch(chain, consensus);
         this.router =
                 new QuorumRouter(chain, consensus, peers, validator.candidates(), proposals, inbox, restores, node);
@@ -159,6 +155,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         if (!own.isKnown()) {
             own.permitFrom(0, List.of());
         }
+    }
+
+    /** Lets a quorum of validators without a history begin at block 0. Call it before {@link #start}. */
+    public void expectNewNetwork() {
+        validator.expectNewNetwork();
     }
 
     /** Starts participating in the consensus. Call it once. */
@@ -177,18 +178,13 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         step();
         inbox.askQuietValidators(peers, nowMillis());
         boolean isDue = !chain.isImporting() && hasWork();
-        Optional<String> stall = stalls.look(nowMillis(), height(), isDue, validators, others);
+        Optional<String> stall = stalls.look(nowMillis(), isDue, validators, others, clocks);
         role = new ConsensusRole(
                 validator.isActive(),
                 validator.isVoting() && !restores.isAbandoned() && !chain.needsNewerRules(),
                 restores.isAbandoned(),
                 validator.slots().current(),
-                RulesStatus.outdated(chain)
-                        .or(restores::problem)
-                        .or(() -> validator.isActive()
-                                ? clocks.problem(chain.head().header())
-                                : Optional.empty())
-                        .or(() -> stall));
+                RulesStatus.outdated(chain).or(restores::problem).or(() -> stall));
     }
 
     private void step() {
@@ -323,6 +319,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         return height() == 0
                 || consensus.isRestoredAt(chain.head().hash())
                 || consensus.epochs().ends().contains(new Epochs.End(height(), self.key()));
+    }
+
+    @Override
+    public boolean isHeadFresh() {
+        return times.isHeadFresh();
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 final class RecentVotes {
 
-    /** Votes are kept for this many slots before the newest final block. */
+    /** Votes are kept for this many slots before the newest final block. It bounds the memory, so it is no duration. */
     private static final int KEPT_SLOTS = 256;
 
     private final NavigableMap<Long, Map<Signer, Vote>> slots = new TreeMap<>();

@@ -1,6 +1,9 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.chain.Chain;
 import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.quorum.time.ClockComparison;
+import dev.rensa.node.quorum.time.TimeRules;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Validators;
 import java.util.ArrayList;
@@ -20,14 +23,22 @@ final class StallDetector {
             + " restored, start this node with the rensa.trusted-block of that restore. Do not call POST"
             + " /validators/resume without it: this node would continue the lost history.";
 
+    private static final String FIRST_START = "This validator does not vote until more validators confirm that the"
+            + " network is new. Start them. If this key has never voted, you can instead create the file first-start in"
+            + " the data directory and restart this node.";
+
     private final PublicKey self;
     private final Validator validator;
+    private final Chain chain;
+    private final TimeRules times;
     private long height = -1;
     private long sinceMillis;
 
-    StallDetector(PublicKey self, Validator validator) {
+    StallDetector(PublicKey self, Validator validator, Chain chain, TimeRules times) {
         this.self = self;
         this.validator = validator;
+        this.chain = chain;
+        this.times = times;
     }
 
     /**
@@ -37,16 +48,28 @@ final class StallDetector {
      * @param others the links to the other validators
      */
     Optional<String> look(
-            long nowMillis, long newHeight, boolean hasWork, Validators validators, List<PeerLink> others) {
-        if (newHeight != height || !hasWork) {
+            long nowMillis, boolean hasWork, Validators validators, List<PeerLink> others, ClockComparison clocks) {
+        // A validator that reaches no quorum may only lack the newer blocks.
+        Optional<String> question = validator.isActive() && clocks.isConfirmed() ? times.question() : Optional.empty();
+        long newHeight = chain.head().height();
+        if (newHeight != height || (!hasWork && question.isEmpty())) {
             height = newHeight;
             sinceMillis = nowMillis;
         }
         long passed = nowMillis - sinceMillis;
+        Optional<String> wrongClock =
+                validator.isActive() ? clocks.problem(chain.head().header()) : Optional.empty();
+        if (wrongClock.isPresent()) {
+            return wrongClock;
+        }
         if (passed < NOTICED_MILLIS) {
             // One validator's word is no problem for a node that votes.
             return validator.isActive() && validator.isWaitingForOthers() ? missedRestore() : Optional.empty();
         }
+        return question.or(() -> Optional.of(explain(passed, validators, others)));
+    }
+
+    private String explain(long passedMillis, Validators validators, List<PeerLink> others) {
         List<PublicKey> connected =
                 others.stream().map(link -> link.key().key()).toList();
         List<String> causes = new ArrayList<>();
@@ -63,8 +86,8 @@ final class StallDetector {
                                     + " the links between them."
                             : "This node is a follower and sees no votes. GET /validators of a validator says more.");
         }
-        return Optional.of("No block has become final for " + passed / 1_000 + " s, although transactions are waiting. "
-                + String.join(" ", causes));
+        return "No block has become final for " + passedMillis / 1_000 + " s, although transactions are waiting. "
+                + String.join(" ", causes);
     }
 
     private Optional<String> missedRestore() {
@@ -85,6 +108,9 @@ final class StallDetector {
         if (validator.isHalted()) {
             return Optional.of("This validator does not vote, because another process uses its key. Stop that process,"
                     + " then restart this one.");
+        }
+        if (validator.isWaitingForOthers() && validator.slots().current() == 1 && chain.trustedHeight() == 0) {
+            return Optional.of(FIRST_START);
         }
         if (validator.isWaitingForOthers()) {
             return Optional.of("This validator does not vote until the others confirm that it cannot contradict an"

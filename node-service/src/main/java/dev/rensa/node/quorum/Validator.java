@@ -127,6 +127,10 @@ final class Validator {
         return isActive() && tally.attendance().isQuiet(validator, slots().current(), validators());
     }
 
+    void expectNewNetwork() {
+        permit.expectNewNetwork();
+    }
+
     void beSilent(boolean shouldBeSilent) {
         isSilent = shouldBeSilent;
     }
@@ -199,7 +203,7 @@ final class Validator {
     /** Performs all actions that are due. */
     void step() {
         if (permit.isAsking(validators()) && !node.isBeforeTrustedBlock()) {
-            permit.look(tally.epoch(), node.height(), slots(), node.isNewValidator());
+            permit.look(tally.epoch(), slots(), node);
         }
         boolean again = true;
         while (again) {

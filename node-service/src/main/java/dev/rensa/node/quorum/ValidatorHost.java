@@ -25,6 +25,9 @@ interface ValidatorHost {
     /** Whether the head is the block that made this node a validator, or the last one of a restored backup. */
     boolean isNewValidator();
 
+    /** Whether the time of the head shows that it got its votes after this process started. */
+    boolean isHeadFresh();
+
     /** Whether the head is a block that changed the validators. */
     boolean isAtEndOfEpoch();
 

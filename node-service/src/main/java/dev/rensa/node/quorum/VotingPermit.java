@@ -15,6 +15,10 @@ import java.util.Map;
  * waits until every slot in which it may have voted has ended. Writer thread only.
  */
 final class VotingPermit {
+
+    /** A validator without a history may have voted one slot after the one that it has caught up with. */
+    static final int WAIT_SLOTS = 2;
+
     private final PublicKey self;
     private final OwnVotes own;
     private final ValidatorEvents events;
@@ -22,6 +26,7 @@ final class VotingPermit {
     /** The newest answer of each validator of this epoch. Its certificates and this node's newest vote came before. */
     private final Map<PublicKey, QuorumMessage.Position> answers = new HashMap<>();
 
+    private boolean isNetworkNew;
     private boolean hasLostVotes;
     private boolean isGranted;
 
@@ -29,6 +34,11 @@ final class VotingPermit {
         this.self = self;
         this.own = own;
         this.events = events;
+    }
+
+    /** The network is being installed for the first time. That does not prove that this key has never voted. */
+    void expectNewNetwork() {
+        isNetworkNew = true;
     }
 
     boolean isGranted() {
@@ -44,14 +54,10 @@ final class VotingPermit {
         answers.put(validator, position);
     }
 
-    /**
-     * Whether a validator has answered with a slot that only a restore can have reached. A validator with more blocks
-     * may have reached any slot by counting.
-     */
+    /** Whether a validator has answered with a slot that only a restore can have reached. */
     boolean hasAnswerAfterRestore(long height, long slot) {
         return answers.values().stream()
-                .filter(answer -> height >= answer.height())
-                .anyMatch(answer -> TrustedBlock.isRestoreBetween(slot, answer.slot()));
+                .anyMatch(answer -> TrustedBlock.isRestoreBetween(slot, answer.slot(), answer.height() - height));
     }
 
     /** Whether a vote of this node in that slot would be the first sign of lost votes. */
@@ -93,43 +99,63 @@ final class VotingPermit {
         isGranted = true;
     }
 
-    /**
-     * Grants the permit if the answers allow it.
-     *
-     * @param height of the newest final block here
-     * @param isNew whether that block made this node a validator
-     */
-    void look(EpochState epoch, long height, Slots slots, boolean isNew) {
+    /** Grants the permit if the answers allow it. */
+    void look(EpochState epoch, Slots slots, ValidatorHost node) {
         Validators validators = epoch.validators();
         if (hasAllVotes()) {
             // The answers are a chance to notice a restored copy.
-            isGranted = answers.size() >= validators.quorum() - 1;
-        } else if (hasCaughtUp(validators, height, slots.current())) {
+            isGranted = hasQuorum(validators);
+        } else if (isNetworkNew && validators.contains(self) && hasQuorum(validators) && isAllAtBeginning(slots)) {
+            grantAsNew(epoch);
+        } else if (hasCaughtUp(validators, node, slots.current())) {
             if (!validators.contains(self)) {
                 // An undecided block may have ended the epoch already, and made this node a validator.
                 if (slots.undecided().isEmpty()) {
                     grantAsNew(epoch);
                 }
-            } else if (isNew && !own.isKnown() && !hasLostVotes && slots.current() == slots.finalSlot() + 1) {
+            } else if (node.isNewValidator() && knowsNoVote() && slots.current() == slots.finalSlot() + 1) {
                 // The epoch has just begun, and the others may have no quorum without this validator.
                 grantAsNew(epoch);
             } else {
-                grant(slots.current() + 2, List.of());
+                grant(slots.current() + WAIT_SLOTS, List.of());
                 events.historyMissing(self, own.fromSlot());
             }
         }
     }
 
+    private boolean hasQuorum(Validators validators) {
+        return answers.size() >= validators.quorum() - 1;
+    }
+
+    private boolean knowsNoVote() {
+        return !own.isKnown() && !hasLostVotes;
+    }
+
+    /** One validator with a ledger outweighs a quorum without one. */
+    private boolean isAllAtBeginning(Slots slots) {
+        return knowsNoVote()
+                && slots.current() == 1
+                && answers.values().stream().allMatch(answer -> answer.slot() == 1);
+    }
+
+    private boolean hasCaughtUp(Validators validators, ValidatorHost node, long current) {
+        int others = validators.size() - (validators.contains(self) ? 1 : 0);
+        return answers.values().stream()
+                        .filter(answer -> answer.height() <= node.height() && answer.slot() <= current)
+                        .count()
+                >= Math.min(others, neededAnswers(validators, node.isHeadFresh()));
+    }
+
     /**
      * This node can have voted in slot s + 1 only after a quorum voted in s. So many answers include one of an honest
      * member of that quorum, whose position is at least s.
+     *
+     * <p>A liar can withhold its answer, but it cannot keep fresh blocks from a running network. Such a block proves by
+     * itself that the old slots have ended, if the clocks are right. If they are not, the remaining answers prove it
+     * while this node counts as one of the faulty validators.
      */
-    private boolean hasCaughtUp(Validators validators, long height, long current) {
-        int others = validators.size() - (validators.contains(self) ? 1 : 0);
-        int needed = Math.min(others, validators.size() - validators.quorum() + validators.tolerated() + 1);
-        return answers.values().stream()
-                        .filter(answer -> answer.height() <= height && answer.slot() <= current)
-                        .count()
-                >= needed;
+    static int neededAnswers(Validators validators, boolean isHeadFresh) {
+        int liars = Math.max(0, validators.tolerated() - (isHeadFresh ? 1 : 0));
+        return validators.size() - validators.quorum() + liars + 1;
     }
 }

@@ -12,8 +12,11 @@
 /// **Blocks are pulled.** A validator rebuilds, validates and keeps only the blocks that a leader's vote or a
 /// certificate names. So a flood of proposals costs one compact block of memory per peer, and no work.
 ///
-/// **A first start is never inferred from a quorum of answers.** One of them can be a lie, and one can come from a
-/// validator that has just started. See `VotingPermit`.
+/// **A first start is never inferred from a quorum of answers alone.** One of them can be a lie, and one can come from
+/// a validator that has just started. The installation must say that the network is new. See `VotingPermit`.
+///
+/// **The time of a block proves that it is fresh.** A random number of the returning validator would need a field in
+/// the header, and a liar could vote only for blocks without it. Every block has a time.
 ///
 /// **A validator is a node key.** The handshake proves it, so links between validators are authenticated.
 @NullMarked

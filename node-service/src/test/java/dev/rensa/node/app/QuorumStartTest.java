@@ -8,12 +8,14 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.maintenance.FinalChain;
 import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.node.quorum.time.StepLimit;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +44,23 @@ class QuorumStartTest {
 
         assertThat(QuorumStart.takeFirstStartMark(directory)).isTrue();
         assertThat(QuorumStart.takeFirstStartMark(directory)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,59,true", "true,61,false", "true,-61,false", "false,0,false"})
+    void shouldTakeANetworkForNewOnlyWithinAnHourOfItsGenesis(boolean setting, long minutes, boolean isNew) {
+        Instant now = Instant.ofEpochMilli(mined.genesis().timestampMillis()).plusSeconds(60 * minutes);
+
+        assertThat(QuorumStart.isNewNetwork(setting, mined.genesis(), now)).isEqualTo(isNew);
+    }
+
+    @Test
+    void shouldReadTheConfirmedDate() {
+        assertThat(QuorumStart.stepLimit(true, Optional.of("2027-01-31")))
+                .isEqualTo(new StepLimit(true, Optional.of(LocalDate.of(2027, 1, 31))));
+        assertThatThrownBy(() -> QuorumStart.stepLimit(true, Optional.of("31.1.2027")))
+                .isInstanceOf(CannotStartException.class)
+                .hasMessageContaining("rensa.confirmed-date");
     }
 
     @ParameterizedTest

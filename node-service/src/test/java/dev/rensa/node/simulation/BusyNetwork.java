@@ -1,10 +1,12 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.simulation.FloodingMember.Flood;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
@@ -26,12 +28,14 @@ final class BusyNetwork {
     final ServiceAudit audit;
 
     private final Random random;
+    private final List<SimulatedNode> far;
     private final Set<SimulatedNode> emptied = new HashSet<>();
 
-    /** Mostly four validators, because seven cost five times as much. */
+    /** Mostly four validators, because seven cost five times as much. A third of the networks come from the chart. */
     static World world(long seed) {
-        return World.atDefaultSpacing(seed, Math.floorMod(seed, 16) == 0 ? 7 : 4)
+        World world = World.atDefaultSpacing(seed, Math.floorMod(seed, 16) == 0 ? 7 : 4)
                 .limitMempools(FloodingMember.LIMITS);
+        return Math.floorMod(seed, 3) == 0 ? world.asNewNetwork().inProduction(Optional.empty()) : world;
     }
 
     /** Starts the validators at random sites, and runs until each has had a turn. */
@@ -43,10 +47,12 @@ final class BusyNetwork {
         // One far validator is the hardest case, because the others have a quorum without it.
         int farCount = random.nextInt(3) > 0 ? 1 : random.nextInt(count);
         List<SimulatedNode> shuffled = some(count);
-        shuffled.subList(0, farCount).forEach(node -> world.network().place(node, random.nextInt(1, 4)));
+        far = shuffled.subList(0, farCount);
+        far.forEach(node -> world.network().place(node, random.nextInt(1, 4)));
         world.network().mesh().latency(1, 3).distance(random.nextInt(75, 151)).start();
         audit = new ServiceAudit(
                 world, new Customers(world, shuffled.subList(random.nextBoolean() ? 0 : farCount, count)));
+        world.await("all vote", () -> validators.stream().allMatch(SimulatedNode::isDoingItsPart));
         world.awaitFinalBlocks(count);
     }
 
@@ -59,10 +65,11 @@ final class BusyNetwork {
             Flood[] floods = Flood.values();
             new FloodingMember(world, some(1).getFirst(), floods[random.nextInt(floods.length)]);
         }
-        if (random.nextInt(4) == 0) {
-            needOneThatIsBehind();
-        } else {
-            suffer();
+        switch (random.nextInt(20)) {
+            case 0 -> starveAFollower();
+            case 1, 2, 3, 4, 5 -> needOneThatIsBehind();
+            case 6, 7 -> restartAFarOne();
+            default -> suffer();
         }
         recover();
         check(validators);
@@ -98,6 +105,28 @@ final class BusyNetwork {
         crashing.forEach(SimulatedNode::start);
     }
 
+    /** A follower gets headers and no bodies, for longer than a ready node may be behind. */
+    private void starveAFollower() {
+        SimulatedNode follower = world.addNode(Mischief.NONE);
+        world.await("the follower has a block", () -> follower.height() > 0);
+        world.network().use((message, _, to) -> switch (message) {
+            case Message.CompactBlock block
+            when to == follower -> List.of(new Message.AnnounceTip(block.header(), block.work()));
+            case Message.Bodies _ when to == follower -> List.of();
+            default -> List.of(message);
+        });
+        world.runFor(ServiceAudit.NEAR_TIP_MILLIS + 1_000);
+        follower.kill();
+    }
+
+    /** No other fault makes the others pause, so it must catch up with a network at full pace. */
+    private void restartAFarOne() {
+        SimulatedNode node = (far.isEmpty() ? some(1) : far).getFirst();
+        node.kill();
+        world.runFor(FAULTS_MILLIS / 2);
+        node.start();
+    }
+
     private void restart() {
         for (SimulatedNode node : some(random.nextBoolean() ? 1 : random.nextInt(validators.size()) + 1)) {
             node.losePower();
@@ -130,8 +159,15 @@ final class BusyNetwork {
         world.network().breakOne();
     }
 
-    /** Fewer than a quorum agree on a wrong time. Others may be down, so that these are most of those that run. */
+    /**
+     * Fewer than a quorum agree on a wrong time. Others may be down, so that these are most of those that run. In
+     * production, all clocks may also jump by a year.
+     */
     private void setClocks() {
+        if (world.stepLimit().isEnforced() && random.nextBoolean()) {
+            validators.forEach(node -> node.setClock(YEAR_MILLIS));
+            return;
+        }
         long error = clockError();
         int quorum = validators.getFirst().epoch().validators().quorum();
         some(random.nextInt(1, quorum)).forEach(node -> node.setClock(error));

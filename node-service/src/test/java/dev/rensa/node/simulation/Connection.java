@@ -19,6 +19,9 @@ final class Connection {
     private final End listener;
     private boolean open = true;
 
+    /** Whether the wire has changed, added or dropped a message. Neither end is to blame for what follows. */
+    private boolean isTampered;
+
     Connection(World world, SimulatedNode dialer, SimulatedNode listener) {
         this.world = world;
         // Each says what it has now; by the time the other hears it, it may have more.
@@ -129,7 +132,7 @@ final class Connection {
             }
             world.traffic().sent(message);
             Optional<Message> sent = owner.mischief().alter(message, remote);
-            sent.map(m -> world.network().wire().carry(m, owner, remote))
+            sent.map(this::carry)
                     .orElse(List.of())
                     .forEach(m -> otherEnd().expect(m, owner.mischief().delayMillis()));
             owner.mischief().besides(message).forEach(m -> otherEnd().expect(m, 0));
@@ -137,6 +140,12 @@ final class Connection {
                 at(world.schedule().nowMillis() + latencyMillis(), Connection.this::breakDown);
             }
             return true;
+        }
+
+        private List<Message> carry(Message message) {
+            List<Message> carried = world.network().wire().carry(message, owner, remote);
+            isTampered |= !carried.equals(List.of(message));
+            return carried;
         }
 
         @Override
@@ -183,7 +192,11 @@ final class Connection {
         @Override
         public void penalise(int points, Rejection rejection) {
             world.trace().add(owner + " blames " + remote + " " + points + ": " + rejection);
-            world.network().penalised(owner, remote, points, rejection);
+            if (isTampered) {
+                breakDown();
+            } else {
+                world.network().penalised(owner, remote, points, rejection);
+            }
         }
     }
 }

@@ -3,7 +3,9 @@ package dev.rensa.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.mempool.FairShareTest;
+import dev.rensa.node.quorum.ReturnModelTest;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -39,6 +41,7 @@ class ConsensusMutantsTest {
             VotingRulesTest.class,
             HostilePeerTest.class,
             VotingPermitTest.class,
+            ReturnModelTest.class,
             AttendanceTest.class,
             FormerAnswersTest.class,
             TrustedBlockTest.class,
@@ -50,11 +53,19 @@ class ConsensusMutantsTest {
             UnknownRulesTest.class,
             ValidatorOperationTest.class);
 
-    private record Mutant(String type, String code, String replacement) {
+    /** Seeds of {@link BusyNetwork} in which its checks must find a mutant. */
+    private static final int BUSY_SEEDS = 400;
+
+    /** The message is that of a check of {@link BusyNetwork}; empty if one of {@link #TESTS} must fail. */
+    private record Mutant(String type, String code, String replacement, String message) {
 
         static Mutant of(String line) {
             List<String> parts = List.of((line + " ").split(" \\| ", -1));
-            return new Mutant(parts.get(0), parts.get(1), parts.get(2));
+            return new Mutant(
+                    parts.get(0),
+                    parts.get(1),
+                    parts.get(2),
+                    parts.size() > 3 ? parts.get(3).strip() : "");
         }
 
         Path file() {
@@ -94,8 +105,11 @@ class ConsensusMutantsTest {
         return Stream.concat(Stream.of(HARMLESS), lines().stream())
                 .map(line -> DynamicTest.dynamicTest(line, () -> {
                     Path mutated = Files.createTempDirectory(directory, "mutant");
-                    compile(Mutant.of(line), mutated);
-                    assertThat(failsWith(mutated)).as("a test notices %s", line).isEqualTo(!line.equals(HARMLESS));
+                    Mutant mutant = Mutant.of(line);
+                    compile(mutant, mutated);
+                    assertThat(mutant.message().isEmpty() ? failsWith(mutated) : failsASeed(mutated, mutant.message()))
+                            .as("a test notices %s", line)
+                            .isEqualTo(!line.equals(HARMLESS));
                 }));
     }
 
@@ -106,6 +120,18 @@ class ConsensusMutantsTest {
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
                 .as("compilation of %s", mutant)
                 .isZero();
+    }
+
+    private static boolean failsASeed(Path mutated, String message) throws IOException, ReflectiveOperationException {
+        try (NodeLoader loader = new NodeLoader(mutated)) {
+            Method failureOf = loader.loadClass(BusySeeds.class.getName()).getMethod("failureOf", long.class);
+            for (long seed = 0; seed < BUSY_SEEDS; seed++) {
+                if (failureOf.invoke(null, seed).toString().contains(message)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static boolean failsWith(Path mutated) throws IOException, ClassNotFoundException {

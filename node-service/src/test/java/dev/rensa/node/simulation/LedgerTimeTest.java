@@ -13,9 +13,14 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.money.Amount;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.data.Offset;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +95,80 @@ class LedgerTimeTest {
         wrong.setClock(0);
         world.runFor(100);
         assertThat(problemOf(wrong)).isEmpty();
+    }
+
+    @Test
+    void shouldHoldLedgerTimeInProductionUntilClocksThatJumpedTogetherAreCorrected() {
+        World world = withABlock(World.ofValidators(1, 4, ASSETS).inProduction(Optional.empty()));
+        SimulatedNode first = world.nodes().getFirst();
+
+        world.nodes().forEach(node -> node.setClock(HALF_YEAR_MILLIS));
+        world.runFor(30_000);
+
+        assertThat(ledgerAheadMillis(world)).isNegative();
+        assertThat(problemOf(first)).get().asString().contains("expire for good", "rensa.confirmed-date");
+        world.nodes().forEach(node -> node.setClock(0));
+        world.awaitFinalBlocks(1);
+        world.runFor(1_000);
+        assertThat(problemOf(first)).isEmpty();
+    }
+
+    /** The days count from the stop. */
+    @ParameterizedTest
+    @CsvSource({
+        "true,3,,true",
+        "true,5,,false",
+        "true,30,30,true",
+        "true,30,20,false",
+        "true,30,395,false",
+        "false,30,,true"
+    })
+    void shouldGoOnAfterALongStopOnlyWithTheDateConfirmed(
+            boolean isProduction, long days, @Nullable Long confirmedDays, boolean goesOn) {
+        World world = World.ofValidators(1, 1, ASSETS);
+        SimulatedNode node = world.addNode(Mischief.NONE);
+        world.awaitFinalBlocks(1);
+        LocalDate today =
+                LocalDate.ofInstant(Instant.ofEpochMilli(world.schedule().nowMillis()), ZoneOffset.UTC);
+
+        node.kill();
+        node.setClock(Duration.ofDays(days).toMillis());
+        if (isProduction) {
+            world.inProduction(Optional.ofNullable(confirmedDays).map(today::plusDays));
+        }
+        node.start();
+        world.runFor(25_000);
+
+        assertThat(ledgerAheadMillis(world) > 0).isEqualTo(goesOn);
+        assertThat(problemOf(node).isEmpty()).isEqualTo(goesOn);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,1,false", "2,0,true", "1,1,true"})
+    void shouldRefuseALargeStepOfALeaderOnlyIfPointsCanExist(int rules, int blocks, boolean votes) {
+        LoneValidator scene = new LoneValidator(rules);
+        scene.world.inProduction(Optional.empty());
+        scene.restartAfterPowerFailure();
+        scene.answerAll();
+        if (blocks > 0) {
+            scene.announce(scene.block());
+        }
+
+        scene.node.setClock(HALF_YEAR_MILLIS);
+
+        assertThat(scene.votesFor(scene.block(HALF_YEAR_MILLIS, List.of()))).isEqualTo(votes);
+    }
+
+    private static World withABlock(World world) {
+        world.network().mesh().start();
+        world.addNodes(4).awaitFinalBlocks(1);
+        world.runFor(1_000);
+        return world;
+    }
+
+    private static long ledgerAheadMillis(World world) {
+        return world.nodes().getFirst().chain().head().header().timestampMillis()
+                - world.schedule().nowMillis();
     }
 
     private static World fourValidators() {

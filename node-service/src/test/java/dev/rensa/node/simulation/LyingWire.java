@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
 
-/** Changes the times in pings and the numbers in positions, and replays messages of the consensus. */
+/** Changes the times in pings, the numbers in positions and the work of tips, and replays any message of any link. */
 final class LyingWire implements Wire {
 
     private final Random random;
@@ -28,10 +28,10 @@ final class LyingWire implements Wire {
 
     @Override
     public List<Message> carry(Message message, SimulatedNode from, SimulatedNode to) {
-        if (!(message instanceof Message.Consensus)) {
-            return List.of(message);
-        }
         recorded.add(message);
+        if (message instanceof Message.AnnounceTip tip && random.nextInt(10) == 0) {
+            return List.of(new Message.AnnounceTip(tip.header(), ScriptedValidator.workAt(random.nextInt(1_000))));
+        }
         if (ConsensusMessages.isPosition(message) && random.nextBoolean()) {
             return List.of(ConsensusMessages.moved(message, error(to), error(to)));
         }

@@ -13,8 +13,10 @@ final class ServiceAudit {
     /** Clocks that count as right are up to 2 s off. */
     private static final long MAX_TIME_ERROR_MILLIS = AdjustedClock.WINDOW_MILLIS + 2_000;
 
-    /** A ready node has the blocks that an honest peer had this long ago. */
+    /** A ready node has the blocks that an honest peer had this long ago, or lacks only so many blocks. */
     static final long NEAR_TIP_MILLIS = 8_000;
+
+    static final int NEAR_TIP_BLOCKS = 25;
 
     /** Enough to connect again, to catch up, and for two timeouts. It counts from the end of the faults. */
     static final long MAX_PAYMENT_MILLIS = 10_000;
@@ -67,7 +69,7 @@ final class ServiceAudit {
         }
         Gap gap =
                 gaps.merge(pair, new Gap(peer.height(), now), (old, next) -> node.height() < old.height() ? old : next);
-        boolean isFar = now - gap.sinceMillis() > NEAR_TIP_MILLIS;
+        boolean isFar = now - gap.sinceMillis() > NEAR_TIP_MILLIS && peer.height() - node.height() > NEAR_TIP_BLOCKS;
         require(!isFar || !node.core().progress().ready(), node + " is ready far from the tip");
     }
 

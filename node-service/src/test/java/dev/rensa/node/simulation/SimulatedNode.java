@@ -31,6 +31,7 @@ import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.quorum.rules.RulesSwitch;
+import dev.rensa.node.quorum.time.Clocks;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.protocol.block.Block;
@@ -199,6 +200,7 @@ final class SimulatedNode implements NodeListener {
             }
             core.start();
             quorum.filter(_ -> life == 1 && world.marksFirstStartOf(this)).ifPresent(QuorumNode::markFirstStart);
+            quorum.filter(_ -> world.isNewNetwork()).ifPresent(QuorumNode::expectNewNetwork);
             quorum.ifPresent(QuorumNode::start);
         });
     }
@@ -213,7 +215,7 @@ final class SimulatedNode implements NodeListener {
                 core,
                 block -> core.mined(block, _ -> {}),
                 self(),
-                new QuorumNode.Time(ledgerClock, world.schedule()::nowMillis, timers),
+                new Clocks(ledgerClock, world.schedule()::nowMillis, timers, world.stepLimit()),
                 new Random(random.nextLong()),
                 world.validatorEvents(this));
     }

@@ -94,6 +94,16 @@ class ValidatorOperationTest {
         assertThat(problemOf(waiting)).contains("POST /validators/resume");
     }
 
+    @Test
+    void shouldNotAdviseResumingAtAFirstStart() {
+        world.withoutFirstStartMarks();
+        start(3);
+
+        world.transferEvery(500).runFor(20_000);
+
+        assertThat(problemOf(first())).contains("first-start").doesNotContain("resume");
+    }
+
     private static String problemOf(SimulatedNode node) {
         return node.quorum().orElseThrow().role().problem().orElseThrow();
     }

@@ -9,11 +9,13 @@ import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteStatement;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +42,99 @@ class VotingPermitTest {
 
         scene.tell(scene.others.getLast(), ConsensusMessages.answer(0, 1));
         assertThat(scene.isVoting()).isTrue();
+    }
+
+    @Test
+    void shouldBeginANewNetworkWithAQuorumAndAdmitTheLastValidatorLater() {
+        World world = World.ofValidators(1, 4).asNewNetwork();
+        world.network().mesh().start();
+        world.addNodes(3).transferEvery(500).awaitFinalBlocks(2);
+
+        SimulatedNode late = world.addNode(Mischief.NONE);
+
+        world.await("the last one votes", late::isDoingItsPart);
+        world.audit().check(world.honest());
+    }
+
+    @Test
+    void shouldNotBeginANewNetworkWithoutAQuorumOrAgainstAValidatorWithALedger() {
+        scene.world.asNewNetwork();
+        loseVolume();
+
+        scene.tell(scene.peer, ConsensusMessages.answer(0, 1));
+        assertThat(scene.isVoting()).isFalse();
+        scene.tell(scene.others.getLast(), ConsensusMessages.answer(20, 21));
+        scene.tell(scene.others.get(1), ConsensusMessages.answer(0, 1));
+
+        assertThat(scene.isVoting()).isFalse();
+    }
+
+    @Test
+    void shouldNotBeginANewNetworkAfterItsFirstSlotOrAfterALostVote() {
+        scene.world.asNewNetwork();
+        loseVolume();
+        skip();
+        answerAllButOne(0, 1);
+        assertThat(scene.isVoting()).isFalse();
+
+        loseVolume();
+        Vote lost =
+                Vote.sign(scene.statement(1, SKIP, BlockHash.ZERO), node.chain().networkHash(), SimulatedNode.keyOf(0));
+        scene.tell(scene.peer, ConsensusMessages.votes(lost));
+        answerAllButOne(0, 1);
+        assertThat(scene.isVoting()).isFalse();
+    }
+
+    /** The validator has run for 20 s. Under rules 1, a block may have got its votes ten minutes before its time. */
+    @ParameterizedTest
+    @CsvSource({"2,155,false", "2,165,true", "2,185,false", "1,695,false", "1,705,true"})
+    void shouldDoWithoutOneAnswerAfterABlockThatIsNewerThanItsStart(int rules, long aheadSeconds, boolean votes) {
+        LoneValidator lone = new LoneValidator(rules);
+        lone.node.loseDisk();
+        lone.node.start();
+        lone.world.runFor(20_000);
+
+        lone.announce(lone.block(1_000 * aheadSeconds, List.of()));
+        lone.others.subList(0, 2).forEach(other -> lone.tell(other, ConsensusMessages.answer(1, lone.node.slot())));
+        lone.decide(lone.node.slot(), SKIP, BlockHash.ZERO);
+        lone.decide(lone.node.slot(), SKIP, BlockHash.ZERO);
+
+        assertThat(lone.isVoting()).isEqualTo(votes);
+    }
+
+    @Test
+    void shouldNotTakeBlock0ForAFreshOne() {
+        loseVolume();
+        // Block 0 is then twelve minutes ahead of a moment of this run.
+        node.setClock(-790_000);
+        scene.world.runFor(20_000);
+
+        answerAllButOne(0, 1);
+
+        assertThat(scene.isVoting()).isFalse();
+    }
+
+    @Test
+    void shouldReturnAlthoughAValidatorVotesAndClaimsToBeAhead() {
+        World world = World.ofValidators(1, 4, RulesVersion.ASSETS);
+        world.network().mesh().start();
+        world.addNodes(4).transferEvery(5_000).awaitFinalBlocks(2);
+        SimulatedNode liar = world.nodes().getFirst();
+        SimulatedNode returning = world.nodes().getLast();
+        world.network()
+                .use((message, from, _) -> from == liar && ConsensusMessages.isPosition(message)
+                        ? List.of(ConsensusMessages.moved(message, 1_000, 1_000))
+                        : List.of(message));
+
+        returning.loseDisk();
+        returning.start();
+        world.runFor(170_000);
+        assertThat(returning.isDoingItsPart()).isFalse();
+        world.await("it votes", returning::isDoingItsPart);
+        liar.kill();
+
+        world.awaitFinalBlocks(2);
+        world.audit().check(world.honest());
     }
 
     @Test
@@ -222,13 +317,20 @@ class VotingPermitTest {
         world.awaitFinalBlocks(3);
     }
 
-    /** A busy network reaches that slot in 14 hours. */
+    /** A busy network counts 504,000 slots in 14 hours. Two restores as far apart differ by 50 billion. */
     @ParameterizedTest
-    @CsvSource({"0,true", "504000,false"})
-    void shouldSuspectARestoreOnlyIfNoBlocksExplainASlot(long height, boolean isSuspected) {
+    @CsvSource({
+        "0,504001,true",
+        "504000,504001,false",
+        "504000,30000000,false",
+        "1,1772370000000000,true",
+        "9000000,50000000000,true",
+        "9223372036854775807,9223372036854775807,false"
+    })
+    void shouldSuspectARestoreOnlyIfNoBlocksExplainASlot(long height, long reported, boolean isSuspected) {
         loseVolume();
 
-        scene.tell(scene.peer, ConsensusMessages.answer(height, 504_001));
+        scene.tell(scene.peer, ConsensusMessages.answer(height, reported));
 
         assertThat(node.quorum()
                         .orElseThrow()
@@ -237,6 +339,10 @@ class VotingPermitTest {
                         .filter(text -> text.contains("after a restore"))
                         .isPresent())
                 .isEqualTo(isSuspected);
+    }
+
+    private void answerAllButOne(long height, long reported) {
+        scene.others.subList(0, 2).forEach(other -> scene.tell(other, ConsensusMessages.answer(height, reported)));
     }
 
     private void skip() {

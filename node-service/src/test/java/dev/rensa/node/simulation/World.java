@@ -8,6 +8,7 @@ import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.MempoolLimits;
 import dev.rensa.node.quorum.ValidatorEvents;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.node.quorum.time.StepLimit;
 import dev.rensa.node.sync.SyncProgress;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
@@ -21,6 +22,7 @@ import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.transaction.Transaction;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,6 +63,8 @@ final class World {
     private final long seed;
     private boolean hasLabClocks;
     private boolean marksFirstStarts = true;
+    private boolean isNewNetwork;
+    private StepLimit stepLimit = StepLimit.NONE;
     private long blocksMined;
 
     /** Validators that contradicted themselves. */
@@ -146,6 +150,26 @@ final class World {
     World withoutFirstStartMarks() {
         marksFirstStarts = false;
         return this;
+    }
+
+    /** The nodes that start from now on have {@code rensa.new-network}, as after the chart's first installation. */
+    World asNewNetwork() {
+        isNewNetwork = true;
+        return withoutFirstStartMarks();
+    }
+
+    boolean isNewNetwork() {
+        return isNewNetwork;
+    }
+
+    /** The nodes that start from now on run in production, with this {@code rensa.confirmed-date}. */
+    World inProduction(Optional<LocalDate> confirmed) {
+        stepLimit = new StepLimit(true, confirmed);
+        return this;
+    }
+
+    StepLimit stepLimit() {
+        return stepLimit;
     }
 
     /** Only the validators of the genesis get the mark, and not their clones. */

@@ -46,6 +46,19 @@ public interface NodeConfig {
      */
     Optional<Integer> armRules();
 
+    /**
+     * Says that the network is installed for the first time, so that a quorum of its validators can begin. It counts
+     * only for a start within an hour of the genesis.
+     */
+    @WithDefault("false")
+    boolean newNetwork();
+
+    /**
+     * Today's date, such as {@code 2027-01-31}. In production, a validator needs it to vote for a block that moves
+     * ledger time by more than four days.
+     */
+    Optional<String> confirmedDate();
+
     /** Whether the node runs in production. It then refuses the development network, whose faucet key is public. */
     @WithDefault("false")
     boolean production();

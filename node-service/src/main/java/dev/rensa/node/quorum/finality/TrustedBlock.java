@@ -23,6 +23,9 @@ public record TrustedBlock(long height, BlockHash hash, long slot) {
     /** The slot of a restore is its time in microseconds. No network decides slots that fast. */
     private static final long SLOTS_PER_SECOND = 1_000_000;
 
+    /** More than a block takes on average, even if the most validators fail in their turns. */
+    private static final long SLOTS_PER_BLOCK = 100;
+
     private static final Pattern FORM = Pattern.compile("([0-9]{1,18}):([0-9a-fA-F]{64})(?::([0-9]{1,18}))?");
 
     public TrustedBlock(long height, BlockHash hash) {
@@ -45,6 +48,12 @@ public record TrustedBlock(long height, BlockHash hash, long slot) {
      */
     public static boolean isRestoreBetween(long earlierSlot, long laterSlot) {
         return laterSlot - earlierSlot >= SLOTS_PER_SECOND / 2;
+    }
+
+    /** The same for slots that have so many final blocks between them. A negative number counts as none. */
+    public static boolean isRestoreBetween(long earlierSlot, long laterSlot, long blocks) {
+        long counted = Math.clamp(blocks, 0, laterSlot / SLOTS_PER_BLOCK) * SLOTS_PER_BLOCK;
+        return isRestoreBetween(earlierSlot, laterSlot - counted);
     }
 
     /** Reads {@code HEIGHT:HASH} or {@code HEIGHT:HASH:SLOT}; empty for any other text. */

@@ -1,4 +1,4 @@
-package dev.rensa.node.quorum;
+package dev.rensa.node.quorum.time;
 
 import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.peer.link.PeerLink;
@@ -16,10 +16,10 @@ import java.util.stream.LongStream;
  *
  * @param aheadMillis how far the median of a quorum is ahead of this clock; empty if fewer are connected
  */
-record ClockComparison(OptionalLong aheadMillis) {
+public record ClockComparison(OptionalLong aheadMillis) {
 
     /** Takes the links to the other validators. */
-    static ClockComparison of(List<PeerLink> others, Validators validators) {
+    public static ClockComparison of(List<PeerLink> others, Validators validators) {
         long[] ahead = LongStream.concat(
                         LongStream.of(0), others.stream().flatMapToLong(link -> link.clockAheadMillis().stream()))
                 .sorted()
@@ -30,15 +30,14 @@ record ClockComparison(OptionalLong aheadMillis) {
     }
 
     /** Whether a quorum was compared, and agrees with this clock. */
-    boolean isConfirmed() {
+    public boolean isConfirmed() {
         return aheadMillis.isPresent() && !isWrong();
     }
 
     /** What a wrong clock means for a validator, as readable text. Rules 1 refuse only blocks far ahead. */
-    Optional<String> problem(BlockHeader head) {
+    public Optional<String> problem(BlockHeader head) {
         long ahead = aheadMillis.orElse(0);
-        boolean isRefusing =
-                head.version() >= RulesVersion.ASSETS ? isWrong() : ahead > ProposalRules.MAX_FUTURE_MILLIS;
+        boolean isRefusing = head.version() >= RulesVersion.ASSETS ? isWrong() : ahead > TimeRules.MAX_FUTURE_MILLIS;
         return isRefusing
                 ? Optional.of("This validator's clock is " + Math.abs(ahead / 1_000) + " s "
                         + (ahead < 0 ? "ahead of" : "behind")

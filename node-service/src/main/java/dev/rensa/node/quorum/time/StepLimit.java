@@ -1,0 +1,44 @@
+package dev.rensa.node.quorum.time;
+
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.genesis.Genesis;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Optional;
+
+/**
+ * Limits how far one block moves ledger time. Clocks with a common source can all be wrong, and expired points never
+ * return.
+ *
+ * @param isEnforced true in production
+ * @param confirmed a date that the operator has checked
+ */
+public record StepLimit(boolean isEnforced, Optional<LocalDate> confirmed) {
+
+    public static final StepLimit NONE = new StepLimit(false, Optional.empty());
+
+    /** A network that was stopped for a long weekend goes on by itself. */
+    private static final Duration MAX_STEP = Duration.ofDays(4);
+
+    /** Whether a block with this time may follow the parent. */
+    boolean permits(Genesis genesis, BlockHeader parent, long timeMillis) {
+        boolean mayHavePoints = parent.version() >= RulesVersion.ASSETS
+                && (parent.height() > 0 || !genesis.assetEntries().isEmpty());
+        long overdueMillis = timeMillis
+                - parent.timestampMillis()
+                - genesis.quorum().orElseThrow().heartbeatMillis();
+        return !isEnforced || !mayHavePoints || overdueMillis <= MAX_STEP.toMillis() || isConfirmed(timeMillis);
+    }
+
+    /** A mistyped year must not permit all times before it. */
+    private boolean isConfirmed(long timeMillis) {
+        return confirmed
+                .map(date -> Duration.between(
+                        date.atStartOfDay(ZoneOffset.UTC).toInstant(), Instant.ofEpochMilli(timeMillis)))
+                .filter(distance -> distance.abs().compareTo(MAX_STEP) <= 0)
+                .isPresent();
+    }
+}
