@@ -84,6 +84,13 @@ spec:
             # A pod without this file is a follower, and has its key in its volume.
             - name: RENSA_KEY_FILE
               value: /etc/rensa/validators/node-$(POD_INDEX).key
+            # It is true only after the first installation. The pod has no copy of it, so its change restarts none.
+            - name: RENSA_NEW_NETWORK
+              valueFrom:
+                configMapKeyRef:
+                  name: {{ include "rensa.fullname" . }}-installation
+                  key: new-network
+                  optional: true
             {{- end }}
             {{- if $ownAdminKeys }}
             - name: RENSA_ADMIN_KEY_FILE

@@ -4,9 +4,14 @@ import static dev.rensa.network.deploy.Manifest.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The keys, the genesis and the backup of a quorum network in the chart. */
 @Tag("system")
@@ -50,6 +55,49 @@ class ChartQuorumTest {
         assertThat(Scenario.find(QUORUM.render("--set", "node.replicas=9"), "StatefulSet", "rensa-node")
                         .pod())
                 .isEqualTo(QUORUM.object("StatefulSet", "rensa-node").pod());
+    }
+
+    @Test
+    void shouldCallTheNetworkNewOnlyAtTheInstallation() {
+        JsonNode pod = QUORUM.object("StatefulSet", "rensa-node").pod();
+        JsonNode source =
+                named(pod.at("/spec/containers/0/env"), "RENSA_NEW_NETWORK").at("/valueFrom/configMapKeyRef");
+        Manifest kept = QUORUM.object("ConfigMap", source.path("name").asText());
+        List<Manifest> upgraded = QUORUM.render("--is-upgrade");
+
+        assertThat(kept.at("/data/" + source.path("key").asText()).textValue()).isEqualTo("true");
+        assertThat(kept.at("/metadata/annotations/helm.sh~1resource-policy").asText())
+                .isEqualTo("keep");
+        assertThat(upgraded).map(Manifest::name).doesNotContain(kept.name());
+        assertThat(source.path("optional").asBoolean()).isTrue();
+        assertThat(Scenario.find(upgraded, "StatefulSet", "rensa-node").pod()).isEqualTo(pod);
+    }
+
+    /** Helm finds nothing without a cluster, so a copy of the chart gets the kept ConfigMap in place of the look-up. */
+    @Test
+    void shouldNotCallTheNetworkNewAtAReinstallation(@TempDir Path chart) throws IOException {
+        String kept = QUORUM.object("ConfigMap", "rensa-installation").tree().toString();
+        try (Stream<Path> files = Files.walk(KubeTools.CHART)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = chart.resolve(KubeTools.CHART.relativize(file).toString());
+                Files.createDirectories(copy.getParent());
+                Files.writeString(
+                        copy,
+                        Files.readString(file)
+                                .replace(
+                                        "lookup \"v1\" \"ConfigMap\" .Release.Namespace $name",
+                                        "fromJson `" + kept + "`"));
+            }
+        }
+
+        assertThat(List.of(
+                        QUORUM.renderFrom(chart),
+                        QUORUM.renderFrom(chart, "--is-upgrade"),
+                        QUORUM.renderFrom(chart, "--set", "node.validators.existingSecret=other-validators")))
+                .map(objects -> Scenario.find(objects, "ConfigMap", "rensa-installation")
+                        .at("/data/new-network")
+                        .textValue())
+                .containsExactly("false", "false", "true");
     }
 
     @Test
