@@ -163,6 +163,11 @@ final class CandidateTable {
         return true;
     }
 
+    /** Whether one of the operator's sources has named the address. */
+    synchronized boolean isOfOperator(PeerAddress address) {
+        return entries.containsKey(address) && !unsure.contains(address);
+    }
+
     /** Whether the source can omit the address, because it is connected or in backoff. */
     synchronized boolean canSkip(PeerAddress address, String source, Connected connected, long nowMillis) {
         Entry entry = entries.get(address);

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -67,6 +68,9 @@ public final class Discovery {
     private final AtomicInteger dialsInFlight = new AtomicInteger();
     private volatile boolean complete;
 
+    /** Nodes that were dialled at an address from peers or the book. It may be that of a relay, which can starve a link. */
+    private final Set<NodeKey> doubtful = ConcurrentHashMap.newKeySet();
+
     /** Identifies the run that admits no other one. */
     private final AtomicReference<@Nullable Object> running = new AtomicReference<>();
 
@@ -90,6 +94,8 @@ public final class Discovery {
 
         /** The nodes that have a reserved place and no link. */
         Set<NodeKey> missing();
+
+        boolean isReserved(NodeKey key);
 
         /** How many more nodes may be dialled. */
         int freePlaces();
@@ -240,14 +246,17 @@ public final class Discovery {
                         attempt(inOrder(due.open(), connected), Math.min(places, MAX_DIALS_IN_FLIGHT), network::dial));
     }
 
-    /** Where missing nodes may be: at their former addresses, or at any that does not come only from peers. */
+    /** Where reserved nodes may be that have no link or a doubtful one: at the operator's addresses, or at former ones. */
     private List<PeerAddress> sought(List<DialOrder.Due> due, Connected connected) {
         Set<NodeKey> missing = network.missing();
-        List<DialOrder.Due> possible = due.stream()
-                .filter(each -> !missing.isEmpty() && (!each.fromPeers() || hadAny(each.address(), missing)))
-                .toList();
-        return missingFirst(order.of(possible, connected.outbound()))
-                .limit(MAX_SOUGHT_PER_RUN)
+        if (missing.isEmpty() && doubtful.stream().noneMatch(network::isReserved)) {
+            return List.of();
+        }
+        List<PeerAddress> all =
+                missingFirst(order.of(due, connected.outbound())).toList();
+        return Stream.concat(
+                        all.stream().filter(table::isOfOperator).limit(MAX_SOUGHT_PER_RUN),
+                        all.stream().filter(address -> hadAny(address, missing)).limit(MAX_SOUGHT_PER_RUN))
                 .toList();
     }
 
@@ -310,12 +319,38 @@ public final class Discovery {
     private void ended(PeerAddress address, DialOutcome outcome) {
         table.dialEnded(address, outcome, clock.millis());
         switch (outcome) {
-            case DialOutcome.Connected(NodeKey key) -> book.proved(address, key);
+            case DialOutcome.Connected(NodeKey key) -> linked(address, key);
             case DialOutcome.Refused(Rejection why, Optional<NodeKey> key) -> {
                 if (why.reason() == RejectionReason.TOO_MANY_PEERS
                         || why.reason() == RejectionReason.ALREADY_CONNECTED) {
                     key.ifPresent(proved -> book.proved(address, proved));
+                    key.ifPresent(proved -> replaceDoubtful(address, proved));
                 }
+            }
+        }
+    }
+
+    private void linked(PeerAddress address, NodeKey key) {
+        book.proved(address, key);
+        synchronized (doubtful) {
+            doubtful.retainAll(connected().keys());
+            if (table.isOfOperator(address)) {
+                doubtful.remove(key);
+            } else {
+                doubtful.add(key);
+            }
+        }
+    }
+
+    /** Moves the link of a reserved node to the operator's address, at which it has just proved its key. */
+    private void replaceDoubtful(PeerAddress address, NodeKey key) {
+        if (!table.isOfOperator(address) || !network.isReserved(key) || !doubtful.remove(key)) {
+            return;
+        }
+        for (PeerLink link : network.links()) {
+            if (link.key().equals(key) && link.info().outbound()) {
+                link.disconnect(new Rejection(RejectionReason.ALREADY_CONNECTED, "the link moves to " + address));
+                var _ = attempt(address, network::feel).thenAccept(outcome -> ended(address, outcome));
             }
         }
     }

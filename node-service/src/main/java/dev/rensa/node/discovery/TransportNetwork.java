@@ -35,6 +35,11 @@ public record TransportNetwork(PeerTransport transport) implements Discovery.Net
     }
 
     @Override
+    public boolean isReserved(NodeKey key) {
+        return transport.isReserved(key);
+    }
+
+    @Override
     public int freePlaces() {
         return transport.freePlaces();
     }

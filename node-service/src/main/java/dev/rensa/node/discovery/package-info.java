@@ -7,7 +7,8 @@
 /// be nodes are saved and dialled first after a restart.
 ///
 /// **A validator keeps looking for the other validators,** also when its slots are in use. Votes need direct links,
-/// so these are admitted beyond all limits on peers.
+/// so these are admitted beyond all limits on peers. An address from a peer may lead through a relay that holds
+/// the votes up. Such a link gives way to one at the operator's address of that validator.
 ///
 /// **Addresses from peers are limited by the networks of the peers that sent them.** Keys cost nothing, so a
 /// limit per key would not help. All host names from peers count as one network, because a hundred names may

@@ -213,6 +213,10 @@ public final class PeerTransport implements AutoCloseable {
         return links.freePlaces();
     }
 
+    public boolean isReserved(NodeKey key) {
+        return links.isReserved(key);
+    }
+
     /** The nodes that have a reserved place and no link. */
     public Set<NodeKey> missing() {
         return links.missing();

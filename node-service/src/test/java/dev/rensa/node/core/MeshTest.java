@@ -302,6 +302,11 @@ class MeshTest {
         }
 
         @Override
+        public boolean isReserved(NodeKey key) {
+            return transport.isReserved(key);
+        }
+
+        @Override
         public int freePlaces() {
             return transport.freePlaces();
         }

@@ -545,6 +545,11 @@ class DiscoveryTest {
             }
 
             @Override
+            public boolean isReserved(NodeKey key) {
+                return missing.contains(key);
+            }
+
+            @Override
             public int freePlaces() {
                 return noPlace.isPresent() ? 0 : 100;
             }

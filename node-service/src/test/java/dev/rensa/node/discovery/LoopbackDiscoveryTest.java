@@ -9,6 +9,8 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetServer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -19,8 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -96,6 +102,53 @@ class LoopbackDiscoveryTest {
                 "each connected to both others",
                 () -> all.stream().allMatch(node -> node.transport().links().size() == 2));
         probes.forEach(ProbeSource::close);
+    }
+
+    /** The node has one outbound place. The relay passes the handshake on, so it proves the other node's key. */
+    @Test
+    void shouldMoveAReservedLinkFromARelayToTheOperatorsAddress() throws Exception {
+        PeerNode self = kept(PeerNode.start(VERTX, 1, PeerNode.NETWORK, PeerNode.LIMITS.withPeers(8, 1, 8), Set.of()));
+        PeerNode other = kept(PeerNode.start(VERTX, 2));
+        self.reserved.add(other.key());
+        NetClient client = VERTX.createNetClient();
+        NetServer relay = VERTX.createNetServer().connectHandler(dialer -> {
+            dialer.pause();
+            client.connect(port(other), "127.0.0.1").onSuccess(listener -> {
+                dialer.pipeTo(listener);
+                listener.pipeTo(dialer);
+            });
+        });
+        int relayPort = relay.listen(0, "127.0.0.1")
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join()
+                .actualPort();
+        List<PeerAddress> configured = new CopyOnWriteArrayList<>();
+        Discovery discovery = discovery(
+                self,
+                new Named("exchange", List.of(new PeerAddress("127.0.0.1", relayPort))),
+                new Named("static", configured));
+        run(discovery);
+        assertThat(linkedPorts(self)).containsExactly(relayPort);
+
+        configured.add(other.address());
+        run(discovery);
+
+        PeerNode.await("the direct link", () -> linkedPorts(self).equals(List.of(port(other))));
+        PeerNode.await("its other end", () -> other.transport().links().size() == 1);
+    }
+
+    private static List<Integer> linkedPorts(PeerNode node) {
+        return node.transport().links().stream()
+                .map(link -> link.info().remoteAddress().port())
+                .toList();
+    }
+
+    private record Named(String name, List<PeerAddress> addresses) implements CandidateSource {
+        @Override
+        public CompletionStage<List<PeerAddress>> find(Predicate<PeerAddress> leaveOut) {
+            return CompletableFuture.completedFuture(List.copyOf(addresses));
+        }
     }
 
     @Test
@@ -174,9 +227,9 @@ class LoopbackDiscoveryTest {
                 new OwnAddresses("127.0.0.1", self.transport()::listenPort, InstantSource.system()));
     }
 
-    private Discovery discovery(PeerNode self, CandidateSource source) {
+    private Discovery discovery(PeerNode self, CandidateSource... sources) {
         return new Discovery(
-                List.of(source),
+                List.of(sources),
                 new TransportNetwork(self.transport()),
                 AddressBook.open(directory, InstantSource.system()),
                 InstantSource.system(),

@@ -55,7 +55,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     final NodeIdentity identity;
     public final PeerTransport transport;
     final Set<NodeKey> ruledOut = ConcurrentHashMap.newKeySet();
-    final Set<NodeKey> reserved = ConcurrentHashMap.newKeySet();
+    public final Set<NodeKey> reserved = ConcurrentHashMap.newKeySet();
     final ExecutorService writer = Executors.newSingleThreadExecutor();
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
