@@ -14,7 +14,15 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
 data:
-  validators: {{ sha256sum $validators | quote }}
-  new-network: {{ and .Release.IsInstall (ne (dig "data" "validators" "" $earlier) (sha256sum $validators)) | quote }}
+  {{- $network := sha256sum (printf "%s %s" $validators .Values.genesis.networkHash) }}
+  {{- $kept := default dict (dig "data" dict $earlier) }}
+  {{- $isSame := eq (get $kept "network") $network }}
+  network: {{ quote $network }}
+  {{- /* An upgrade ends the first start, and remembers a reinstallation. */}}
+  {{- if .Release.IsInstall }}
+  new-network: {{ not $isSame | quote }}
+  {{- else if and $isSame (eq (get $kept "new-network") "false") }}
+  new-network: "false"
+  {{- end }}
 {{- end }}
 {{- end }}

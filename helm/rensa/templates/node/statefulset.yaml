@@ -84,7 +84,7 @@ spec:
             # A pod without this file is a follower, and has its key in its volume.
             - name: RENSA_KEY_FILE
               value: /etc/rensa/validators/node-$(POD_INDEX).key
-            # It is true only after the first installation. The pod has no copy of it, so its change restarts none.
+            # It is true after the first installation, and false after a later one. The pod has no copy of it, so its change restarts none.
             - name: RENSA_NEW_NETWORK
               valueFrom:
                 configMapKeyRef:

@@ -93,11 +93,11 @@ class ChartQuorumTest {
         assertThat(List.of(
                         QUORUM.renderFrom(chart),
                         QUORUM.renderFrom(chart, "--is-upgrade"),
-                        QUORUM.renderFrom(chart, "--set", "node.validators.existingSecret=other-validators")))
+                        QUORUM.renderFrom(chart, "--set", "genesis.networkHash=" + "ab".repeat(32))))
                 .map(objects -> Scenario.find(objects, "ConfigMap", "rensa-installation")
                         .at("/data/new-network")
                         .textValue())
-                .containsExactly("false", "false", "true");
+                .containsExactly("false", null, "true");
     }
 
     @Test

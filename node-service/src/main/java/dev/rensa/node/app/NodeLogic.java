@@ -79,8 +79,8 @@ final class NodeLogic implements AutoCloseable {
                 events.validatorReporter()));
         quorum.map(QuorumNode::pacemaker).ifPresent(events::drive);
         quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);
-        quorum.filter(_ -> QuorumStart.isNewNetwork(config.newNetwork(), chain.genesis(), clock.instant()))
-                .ifPresent(QuorumNode::expectNewNetwork);
+        quorum.ifPresent(it -> QuorumStart.isNewNetwork(config.newNetwork(), chain, clock.instant())
+                .ifPresent(it::expectNewNetwork));
         this.validatorLab = quorum.filter(_ -> config.lab().enabled())
                 .map(it -> new ValidatorLab(it, store.consensus.orElseThrow(), self, store.storage));
     }

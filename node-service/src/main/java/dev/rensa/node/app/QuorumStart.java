@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import org.jboss.logging.Logger;
 
 /** Applies what the operator tells a node of a quorum network before it starts. */
 final class QuorumStart {
@@ -99,10 +100,16 @@ final class QuorumStart {
         }
     }
 
-    /** Whether {@code rensa.new-network} counts. A setting outlasts the volumes, so it must lapse. */
-    static boolean isNewNetwork(boolean setting, Genesis genesis, Instant now) {
-        Duration age = Duration.between(Instant.ofEpochMilli(genesis.timestampMillis()), now);
-        return setting && age.abs().compareTo(INSTALLATION_TIME) <= 0;
+    /** Reads {@code rensa.new-network}. A setting outlasts the volumes, so true must lapse. */
+    static Optional<Boolean> isNewNetwork(Optional<Boolean> setting, ChainView chain, Instant now) {
+        if (setting.equals(Optional.of(false)) && chain.head().height() == 0) {
+            Logger.getLogger(QuorumStart.class)
+                    .warn("This network was installed before (rensa.new-network=false), so this node begins no new"
+                            + " ledger. If no peer has the chain, restore a backup, or see the first start in"
+                            + " docs/quorum.md.");
+        }
+        Duration age = Duration.between(Instant.ofEpochMilli(chain.genesis().timestampMillis()), now);
+        return setting.filter(isNew -> !isNew || age.abs().compareTo(INSTALLATION_TIME) <= 0);
     }
 
     private static void requireOnChain(TrustedBlock trusted, ChainView chain) {

@@ -157,9 +157,9 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         }
     }
 
-    /** Lets a quorum of validators without a history begin at block 0. Call it before {@link #start}. */
-    public void expectNewNetwork() {
-        validator.expectNewNetwork();
+    /** Whether a quorum without a history may begin at block 0, or not even all may. Call it before {@link #start}. */
+    public void expectNewNetwork(boolean isNew) {
+        validator.expectNewNetwork(isNew);
     }
 
     /** Starts participating in the consensus. Call it once. */

@@ -127,8 +127,8 @@ final class Validator {
         return isActive() && tally.attendance().isQuiet(validator, slots().current(), validators());
     }
 
-    void expectNewNetwork() {
-        permit.expectNewNetwork();
+    void expectNewNetwork(boolean isNew) {
+        permit.expectNewNetwork(isNew);
     }
 
     void beSilent(boolean shouldBeSilent) {

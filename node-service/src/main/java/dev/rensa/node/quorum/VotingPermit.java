@@ -19,6 +19,9 @@ final class VotingPermit {
     /** A validator without a history may have voted one slot after the one that it has caught up with. */
     static final int WAIT_SLOTS = 2;
 
+    /** A quorum without a ledger waits so long for a validator that proves one. A mere claim could be a lie. */
+    private static final long PROOF_WAIT_MILLIS = 10_000;
+
     private final PublicKey self;
     private final OwnVotes own;
     private final ValidatorEvents events;
@@ -27,6 +30,8 @@ final class VotingPermit {
     private final Map<PublicKey, QuorumMessage.Position> answers = new HashMap<>();
 
     private boolean isNetworkNew;
+    private boolean hasNetworkRun;
+    private long quorumSinceMillis = Long.MAX_VALUE;
     private boolean hasLostVotes;
     private boolean isGranted;
 
@@ -36,9 +41,13 @@ final class VotingPermit {
         this.events = events;
     }
 
-    /** The network is being installed for the first time. That does not prove that this key has never voted. */
-    void expectNewNetwork() {
-        isNetworkNew = true;
+    /**
+     * Whether the network is being installed for the first time, which does not prove that this key has never voted. If
+     * it is not, block 0 is never taken for its beginning.
+     */
+    void expectNewNetwork(boolean isNew) {
+        isNetworkNew = isNew;
+        hasNetworkRun = !isNew;
     }
 
     boolean isGranted() {
@@ -105,9 +114,9 @@ final class VotingPermit {
         if (hasAllVotes()) {
             // The answers are a chance to notice a restored copy.
             isGranted = hasQuorum(validators);
-        } else if (isNetworkNew && validators.contains(self) && hasQuorum(validators) && isAllAtBeginning(slots)) {
+        } else if (isNetworkNew && validators.contains(self) && mayBegin(validators, slots, node.nowMillis())) {
             grantAsNew(epoch);
-        } else if (hasCaughtUp(validators, node, slots.current())) {
+        } else if (!(hasNetworkRun && node.height() == 0) && hasCaughtUp(validators, node, slots.current())) {
             if (!validators.contains(self)) {
                 // An undecided block may have ended the epoch already, and made this node a validator.
                 if (slots.undecided().isEmpty()) {
@@ -131,11 +140,14 @@ final class VotingPermit {
         return !own.isKnown() && !hasLostVotes;
     }
 
-    /** One validator with a ledger outweighs a quorum without one. */
-    private boolean isAllAtBeginning(Slots slots) {
-        return knowsNoVote()
-                && slots.current() == 1
-                && answers.values().stream().allMatch(answer -> answer.slot() == 1);
+    private boolean mayBegin(Validators validators, Slots slots, long nowMillis) {
+        long beginners =
+                answers.values().stream().filter(answer -> answer.slot() == 1).count();
+        if (!knowsNoVote() || slots.current() > 1 || beginners < validators.quorum() - 1) {
+            return false;
+        }
+        quorumSinceMillis = Math.min(quorumSinceMillis, nowMillis);
+        return nowMillis - quorumSinceMillis >= PROOF_WAIT_MILLIS;
     }
 
     private boolean hasCaughtUp(Validators validators, ValidatorHost node, long current) {

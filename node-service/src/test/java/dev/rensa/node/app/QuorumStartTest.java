@@ -47,11 +47,12 @@ class QuorumStartTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true,59,true", "true,61,false", "true,-61,false", "false,0,false"})
-    void shouldTakeANetworkForNewOnlyWithinAnHourOfItsGenesis(boolean setting, long minutes, boolean isNew) {
+    @CsvSource({"true,59,true", "true,61,", "true,-61,", ",0,", "false,61,false"})
+    void shouldTakeANetworkForNewOnlyWithinAnHourOfItsGenesis(Boolean setting, long minutes, Boolean isNew) {
         Instant now = Instant.ofEpochMilli(mined.genesis().timestampMillis()).plusSeconds(60 * minutes);
 
-        assertThat(QuorumStart.isNewNetwork(setting, mined.genesis(), now)).isEqualTo(isNew);
+        assertThat(QuorumStart.isNewNetwork(Optional.ofNullable(setting), mined, now))
+                .isEqualTo(Optional.ofNullable(isNew));
     }
 
     @Test

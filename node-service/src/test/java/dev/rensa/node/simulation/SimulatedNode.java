@@ -200,7 +200,7 @@ final class SimulatedNode implements NodeListener {
             }
             core.start();
             quorum.filter(_ -> life == 1 && world.marksFirstStartOf(this)).ifPresent(QuorumNode::markFirstStart);
-            quorum.filter(_ -> world.isNewNetwork()).ifPresent(QuorumNode::expectNewNetwork);
+            quorum.ifPresent(it -> world.isNewNetwork().ifPresent(it::expectNewNetwork));
             quorum.ifPresent(QuorumNode::start);
         });
     }

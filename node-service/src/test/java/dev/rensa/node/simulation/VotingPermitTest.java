@@ -57,16 +57,35 @@ class VotingPermitTest {
     }
 
     @Test
-    void shouldNotBeginANewNetworkWithoutAQuorumOrAgainstAValidatorWithALedger() {
+    void shouldBeginANewNetworkAgainstAClaimButOnlyWithAQuorumAndAfterAWaitForProof() {
         scene.world.asNewNetwork();
         loseVolume();
-
         scene.tell(scene.peer, ConsensusMessages.answer(0, 1));
-        assertThat(scene.isVoting()).isFalse();
         scene.tell(scene.others.getLast(), ConsensusMessages.answer(20, 21));
-        scene.tell(scene.others.get(1), ConsensusMessages.answer(0, 1));
-
+        scene.world.runFor(11_000);
         assertThat(scene.isVoting()).isFalse();
+
+        scene.tell(scene.others.get(1), ConsensusMessages.answer(0, 1));
+        scene.world.runFor(9_000);
+        assertThat(scene.isVoting()).isFalse();
+
+        scene.world.runFor(2_000);
+        assertThat(scene.isVoting()).isTrue();
+    }
+
+    @Test
+    void shouldNotBeginASecondLedgerAfterAReinstallationButJoinTheFirst() {
+        scene.world.asNewNetwork(false);
+        loseVolume();
+        scene.others.forEach(other -> scene.tell(other, ConsensusMessages.answer(0, 1)));
+        scene.world.runFor(11_000);
+        assertThat(scene.isVoting()).isFalse();
+
+        scene.announce(scene.block(1_000, List.of()));
+        scene.others.forEach(other -> scene.tell(other, ConsensusMessages.answer(1, node.slot())));
+        skip();
+        skip();
+        assertThat(scene.isVoting()).isTrue();
     }
 
     @Test
@@ -75,6 +94,7 @@ class VotingPermitTest {
         loseVolume();
         skip();
         answerAllButOne(0, 1);
+        scene.world.runFor(11_000);
         assertThat(scene.isVoting()).isFalse();
 
         loseVolume();
@@ -82,6 +102,7 @@ class VotingPermitTest {
                 Vote.sign(scene.statement(1, SKIP, BlockHash.ZERO), node.chain().networkHash(), SimulatedNode.keyOf(0));
         scene.tell(scene.peer, ConsensusMessages.votes(lost));
         answerAllButOne(0, 1);
+        scene.world.runFor(11_000);
         assertThat(scene.isVoting()).isFalse();
     }
 

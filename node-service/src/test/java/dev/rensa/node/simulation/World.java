@@ -63,7 +63,7 @@ final class World {
     private final long seed;
     private boolean hasLabClocks;
     private boolean marksFirstStarts = true;
-    private boolean isNewNetwork;
+    private Optional<Boolean> isNewNetwork = Optional.empty();
     private StepLimit stepLimit = StepLimit.NONE;
     private long blocksMined;
 
@@ -154,11 +154,15 @@ final class World {
 
     /** The nodes that start from now on have {@code rensa.new-network}, as after the chart's first installation. */
     World asNewNetwork() {
-        isNewNetwork = true;
+        return asNewNetwork(true);
+    }
+
+    World asNewNetwork(boolean isNew) {
+        isNewNetwork = Optional.of(isNew);
         return withoutFirstStartMarks();
     }
 
-    boolean isNewNetwork() {
+    Optional<Boolean> isNewNetwork() {
         return isNewNetwork;
     }
 

@@ -48,10 +48,9 @@ public interface NodeConfig {
 
     /**
      * Says that the network is installed for the first time, so that a quorum of its validators can begin. It counts
-     * only for a start within an hour of the genesis.
+     * only for a start within an hour of the genesis. With false, validators never begin a ledger by themselves.
      */
-    @WithDefault("false")
-    boolean newNetwork();
+    Optional<Boolean> newNetwork();
 
     /**
      * Today's date, such as {@code 2027-01-31}. In production, a validator needs it to vote for a block that moves
