@@ -105,8 +105,8 @@ final class QuorumStart {
         if (setting.equals(Optional.of(false)) && chain.head().height() == 0) {
             Logger.getLogger(QuorumStart.class)
                     .warn("This network was installed before (rensa.new-network=false), so this node begins no new"
-                            + " ledger. If no peer has the chain, restore a backup, or see the first start in"
-                            + " docs/quorum.md.");
+                            + " ledger. If no peer has the chain, restore a backup, or, if no validator has ever run, see"
+                            + " the first start in docs/quorum.md.");
         }
         Duration age = Duration.between(Instant.ofEpochMilli(chain.genesis().timestampMillis()), now);
         return setting.filter(isNew -> !isNew || age.abs().compareTo(INSTALLATION_TIME) <= 0);

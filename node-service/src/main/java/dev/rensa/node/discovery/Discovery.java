@@ -8,6 +8,7 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.smallrye.mutiny.Multi;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -228,8 +229,11 @@ public final class Discovery {
     private CompletionStage<Void> dialInTurn() {
         Connected connected = connected();
         CandidateTable.Due due = table.due(connected, clock.millis());
-        List<PeerAddress> further = due.further()
-                .subList(0, Math.min(MAX_FURTHER_PER_RUN, due.further().size()));
+        List<PeerAddress> further = due.further().stream()
+                // Addresses from peers must not keep the operator's from being checked.
+                .sorted(Comparator.comparing(address -> !table.isOfOperator(address)))
+                .limit(MAX_FURTHER_PER_RUN)
+                .toList();
         int places = network.freePlaces();
         if (places == 0) {
             return feel(Stream.of(

@@ -243,6 +243,19 @@ class DiscoveryTest {
     }
 
     @Test
+    void shouldAskTheOperatorsAddressAgainBeforeThoseFromPeers() {
+        Discovery discovery = discovery(source("exchange", addresses(20)), source("dns", THERE));
+        links.add(new FakeLink(KEY, HERE, true));
+        network = _ -> refused(RejectionReason.ALREADY_CONNECTED, KEY);
+        runs(discovery, 3);
+
+        nowMillis += CandidateTable.MAX_PAUSE_MILLIS;
+        discovery.run();
+
+        assertThat(felt).hasSizeGreaterThan(1).startsWith(THERE);
+    }
+
+    @Test
     void shouldDialAtOnceWhenALinkIsGone() {
         Discovery discovery = discovery(source("static", HERE));
         network = _ -> CompletableFuture.completedFuture(new DialOutcome.Connected(KEY));
