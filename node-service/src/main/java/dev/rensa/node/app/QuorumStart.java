@@ -5,6 +5,7 @@ import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.node.quorum.time.StepLimit;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.Genesis;
@@ -14,7 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import org.jboss.logging.Logger;
 
 /** Applies what the operator tells a node of a quorum network before it starts. */
 final class QuorumStart {
@@ -24,6 +28,9 @@ final class QuorumStart {
 
     /** How far the clock of the restoring machine may be ahead of a node's. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
+
+    /** How long after the genesis {@code rensa.new-network} counts. */
+    private static final Duration INSTALLATION_TIME = Duration.ofHours(1);
 
     private QuorumStart() {}
 
@@ -78,6 +85,31 @@ final class QuorumStart {
                             + RulesVersion.NEWEST + ". Correct the setting, or upgrade the node.");
         }
         return setting.orElse(0);
+    }
+
+    /**
+     * Reads {@code rensa.confirmed-date}.
+     *
+     * @throws CannotStartException if the setting is wrong
+     */
+    static StepLimit stepLimit(boolean isProduction, Optional<String> setting) {
+        try {
+            return new StepLimit(isProduction, setting.map(LocalDate::parse));
+        } catch (DateTimeParseException _) {
+            throw new CannotStartException("rensa.confirmed-date must be a date such as 2027-01-31.");
+        }
+    }
+
+    /** Reads {@code rensa.new-network}. A setting outlasts the volumes, so true must lapse. */
+    static Optional<Boolean> isNewNetwork(Optional<Boolean> setting, ChainView chain, Instant now) {
+        if (setting.equals(Optional.of(false)) && chain.head().height() == 0) {
+            Logger.getLogger(QuorumStart.class)
+                    .warn("This network was installed before (rensa.new-network=false), so this node begins no new"
+                            + " ledger. If no peer has the chain, restore a backup, or, if no validator has ever run, see"
+                            + " the first start in docs/quorum.md.");
+        }
+        Duration age = Duration.between(Instant.ofEpochMilli(chain.genesis().timestampMillis()), now);
+        return setting.filter(isNew -> !isNew || age.abs().compareTo(INSTALLATION_TIME) <= 0);
     }
 
     private static void requireOnChain(TrustedBlock trusted, ChainView chain) {

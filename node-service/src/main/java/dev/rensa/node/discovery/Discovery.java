@@ -8,12 +8,15 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.smallrye.mutiny.Multi;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,6 +44,9 @@ public final class Discovery {
     /** Further addresses of connected nodes that are asked again in one run. */
     static final int MAX_FURTHER_PER_RUN = 8;
 
+    /** Addresses at which one run looks for missing nodes while all slots are in use. */
+    static final int MAX_SOUGHT_PER_RUN = 32;
+
     /** The number of addresses from before the restart that are dialled first. */
     static final int ANCHORS = 2;
 
@@ -63,6 +69,9 @@ public final class Discovery {
     private final AtomicInteger dialsInFlight = new AtomicInteger();
     private volatile boolean complete;
 
+    /** Nodes that were dialled at an address from peers or the book. It may be that of a relay, which can starve a link. */
+    private final Set<NodeKey> doubtful = ConcurrentHashMap.newKeySet();
+
     /** Identifies the run that admits no other one. */
     private final AtomicReference<@Nullable Object> running = new AtomicReference<>();
 
@@ -78,11 +87,16 @@ public final class Discovery {
         /** Connects; the stage must not fail. */
         CompletionStage<DialOutcome> dial(PeerAddress address);
 
-        /** Identifies the node at an address without keeping the connection; the stage must not fail. */
+        /** Identifies the node at an address, and stays connected only if it is {@link #missing}; must not fail. */
         CompletionStage<DialOutcome> feel(PeerAddress address);
 
         /** Links that are open. */
         List<PeerLink> links();
+
+        /** The nodes that have a reserved place and no link. */
+        Set<NodeKey> missing();
+
+        boolean isReserved(NodeKey key);
 
         /** How many more nodes may be dialled. */
         int freePlaces();
@@ -215,18 +229,50 @@ public final class Discovery {
     private CompletionStage<Void> dialInTurn() {
         Connected connected = connected();
         CandidateTable.Due due = table.due(connected, clock.millis());
-        List<PeerAddress> further = due.further()
-                .subList(0, Math.min(MAX_FURTHER_PER_RUN, due.further().size()));
+        List<PeerAddress> further = due.further().stream()
+                // Addresses from peers must not keep the operator's from being checked.
+                .sorted(Comparator.comparing(address -> !table.isOfOperator(address)))
+                .limit(MAX_FURTHER_PER_RUN)
+                .toList();
         int places = network.freePlaces();
         if (places == 0) {
-            List<PeerAddress> felt =
-                    Stream.concat(further.stream(), feeler(due.open()).stream()).toList();
-            return feel(felt);
+            return feel(Stream.of(
+                            sought(due.open(), connected),
+                            further,
+                            feeler(due.open()).stream().toList())
+                    .flatMap(List::stream)
+                    .distinct()
+                    .toList());
         }
         // Dial no more nodes at a time than there are free slots, to avoid useless handshakes.
         return feel(further)
                 .thenCompose(_ ->
                         attempt(inOrder(due.open(), connected), Math.min(places, MAX_DIALS_IN_FLIGHT), network::dial));
+    }
+
+    /** Where reserved nodes may be that have no link or a doubtful one: at the operator's addresses, or at former ones. */
+    private List<PeerAddress> sought(List<DialOrder.Due> due, Connected connected) {
+        Set<NodeKey> missing = network.missing();
+        if (missing.isEmpty() && doubtful.stream().noneMatch(network::isReserved)) {
+            return List.of();
+        }
+        List<PeerAddress> all =
+                missingFirst(order.of(due, connected.outbound())).toList();
+        return Stream.concat(
+                        all.stream().filter(table::isOfOperator).limit(MAX_SOUGHT_PER_RUN),
+                        all.stream().filter(address -> hadAny(address, missing)).limit(MAX_SOUGHT_PER_RUN))
+                .toList();
+    }
+
+    private Stream<PeerAddress> missingFirst(List<PeerAddress> addresses) {
+        Set<NodeKey> missing = network.missing();
+        List<PeerAddress> former =
+                addresses.stream().filter(address -> hadAny(address, missing)).toList();
+        return Stream.concat(former.stream(), addresses.stream()).distinct();
+    }
+
+    private boolean hadAny(PeerAddress address, Set<NodeKey> keys) {
+        return keys.stream().anyMatch(key -> book.isProved(address, key));
     }
 
     private CompletionStage<Void> feel(List<PeerAddress> addresses) {
@@ -243,7 +289,7 @@ public final class Discovery {
             addresses.addAll(0, anchors);
         }
         return Multi.createFrom()
-                .items(addresses.stream().limit(MAX_DIALS_PER_RUN))
+                .items(missingFirst(addresses).limit(MAX_DIALS_PER_RUN))
                 .select()
                 .first(_ -> network.freePlaces() > 0);
     }
@@ -277,12 +323,38 @@ public final class Discovery {
     private void ended(PeerAddress address, DialOutcome outcome) {
         table.dialEnded(address, outcome, clock.millis());
         switch (outcome) {
-            case DialOutcome.Connected(NodeKey key) -> book.proved(address, key);
+            case DialOutcome.Connected(NodeKey key) -> linked(address, key);
             case DialOutcome.Refused(Rejection why, Optional<NodeKey> key) -> {
                 if (why.reason() == RejectionReason.TOO_MANY_PEERS
                         || why.reason() == RejectionReason.ALREADY_CONNECTED) {
                     key.ifPresent(proved -> book.proved(address, proved));
+                    key.ifPresent(proved -> replaceDoubtful(address, proved));
                 }
+            }
+        }
+    }
+
+    private void linked(PeerAddress address, NodeKey key) {
+        book.proved(address, key);
+        synchronized (doubtful) {
+            doubtful.retainAll(connected().keys());
+            if (table.isOfOperator(address)) {
+                doubtful.remove(key);
+            } else {
+                doubtful.add(key);
+            }
+        }
+    }
+
+    /** Moves the link of a reserved node to the operator's address, at which it has just proved its key. */
+    private void replaceDoubtful(PeerAddress address, NodeKey key) {
+        if (!table.isOfOperator(address) || !network.isReserved(key) || !doubtful.remove(key)) {
+            return;
+        }
+        for (PeerLink link : network.links()) {
+            if (link.key().equals(key) && link.info().outbound()) {
+                link.disconnect(new Rejection(RejectionReason.ALREADY_CONNECTED, "the link moves to " + address));
+                var _ = attempt(address, network::feel).thenAccept(outcome -> ended(address, outcome));
             }
         }
     }

@@ -167,6 +167,11 @@ public final class Synchroniser {
                 && Readiness.isWithin(new ChainHead(peer.tip(), head.header(), peer.work()), head.work(), blocks);
     }
 
+    /** Whether a download of headers that began by this time still goes on at full speed. */
+    public boolean isDownloadingSince(long millis) {
+        return peers.values().stream().anyMatch(peer -> peer.downloadSinceMillis <= millis);
+    }
+
     /** The tip of a peer, if its header is known here. */
     public Optional<BlockHash> provenTip(NodeKey key) {
         return Optional.ofNullable(peers.get(key))
@@ -219,8 +224,7 @@ public final class Synchroniser {
             state = SyncProgress.State.BODIES;
         }
         long now = clock.millis();
-        boolean ready =
-                readiness.update(head, bestHeader.work(), chain.missing().first(), now);
+        boolean ready = readiness.update(head, bestHeader, chain.missing().first(), now);
         return new SyncProgress(
                 state,
                 head.height(),

@@ -297,6 +297,16 @@ class MeshTest {
         }
 
         @Override
+        public Set<NodeKey> missing() {
+            return transport.missing();
+        }
+
+        @Override
+        public boolean isReserved(NodeKey key) {
+            return transport.isReserved(key);
+        }
+
+        @Override
         public int freePlaces() {
             return transport.freePlaces();
         }

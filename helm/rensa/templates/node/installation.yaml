@@ -1,0 +1,28 @@
+{{- $validators := include "rensa.validatorsSecret" . }}
+{{- if $validators }}
+{{- $name := printf "%s-installation" (include "rensa.fullname" .) }}
+{{- $earlier := lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- /* An upgrade never adds it, because Helm 3 cannot roll back to a kept object that the present revision lacks. */}}
+{{- if or .Release.IsInstall $earlier }}
+# It stays when the release is deleted, so that a reinstallation does not count as the first start of these validators.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}
+  labels:
+    {{- include "rensa.labels" (dict "root" $ "component" "node") | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+data:
+  {{- $network := sha256sum (printf "%s %s" $validators .Values.genesis.networkHash) }}
+  {{- $kept := default dict (dig "data" dict $earlier) }}
+  {{- $isSame := eq (get $kept "network") $network }}
+  network: {{ quote $network }}
+  {{- /* An upgrade ends the first start, and remembers a reinstallation. */}}
+  {{- if .Release.IsInstall }}
+  new-network: {{ not $isSame | quote }}
+  {{- else if and $isSame (eq (get $kept "new-network") "false") }}
+  new-network: "false"
+  {{- end }}
+{{- end }}
+{{- end }}
