@@ -96,7 +96,7 @@ public final class Sales {
 
     private Charged accept(BlockHash network, Charge charge) {
         Seller seller = charge.seller();
-        Account holder = account(cards.presented(charge.card(), seller.actor()));
+        Account holder = account(cards.presented(charge.card(), seller.guesser()));
         Sale.Terms terms = terms(network, charge, holder);
         DailyLimits limits =
                 new DailyLimits(store, seller, charge.asset(), terms.day()).ofSale(terms.spent(), terms.earned());

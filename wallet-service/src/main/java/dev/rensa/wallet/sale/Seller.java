@@ -24,6 +24,11 @@ public record Seller(PublicKey shop, String till, List<Till.Allowance> assets, S
         return !till.isEmpty();
     }
 
+    /** The name under which its unknown cards are counted. Tills of different shops may have the same name. */
+    public String guesser() {
+        return isTill() ? shop.toHex() + " " + till : actor;
+    }
+
     /** Whether it may read and undo a sale of its shop. */
     boolean reaches(Sale sale) {
         return !isTill() || till.equals(sale.terms().till());

@@ -9,6 +9,7 @@ import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.IssuerAccounts;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -86,8 +87,9 @@ public final class TillRefunds {
                 try {
                     return accept(seller, sale, part, key);
                 } catch (TransferRefusedException | ProblemException e) {
-                    // Another replica may have accepted the same request meanwhile.
-                    return earlier(store.find(saleId).orElseThrow(), part, key).orElseThrow(() -> e);
+                    // Another replica may have accepted a refund meanwhile. That is then the real cause.
+                    Sale now = store.find(saleId).orElseThrow();
+                    return earlier(now, part, key).orElseThrow(() -> now.isPending() ? pending(now) : e);
                 }
             });
         });
@@ -133,18 +135,27 @@ public final class TillRefunds {
                 add(sale, refund.with(SaleStep.pending(transfer.id())));
                 limits.count();
             };
-            repeated = orders.order(issuer, plan.operations(), memo, "refund " + id, seller.actor(), row)
-                    .replayed();
+            Acceptance acceptance = orders.order(issuer, plan.operations(), memo, "refund " + id, seller.actor(), row);
+            repeated = acceptance.replayed();
+            if (repeated) {
+                // The backup of an earlier version has the transfer without its refund.
+                store.add(
+                        sale, refund.with(SaleStep.pending(acceptance.transfer().id())));
+            }
         }
         return new Refunded(store.find(sale.terms().id()).orElseThrow(), id, repeated);
     }
 
     private void add(Sale sale, SaleRefund refund) {
         if (!store.add(sale, refund)) {
-            throw new TransferRefusedException(
-                    WalletProblem.SALE_PENDING,
-                    "another refund of this sale was accepted at the same time: wait for it, and try again");
+            throw pending(sale);
         }
+    }
+
+    private static TransferRefusedException pending(Sale sale) {
+        return new TransferRefusedException(
+                WalletProblem.SALE_PENDING,
+                "order " + sale.terms().order() + " or its last refund is not final yet: wait, and try again");
     }
 
     private static void requireSettled(Sale sale) {
@@ -153,8 +164,7 @@ public final class TillRefunds {
             throw new ProblemException(WalletProblem.SALE_FAILED, order + " has failed, so there is nothing to undo");
         }
         if (sale.isPending()) {
-            throw new ProblemException(
-                    WalletProblem.SALE_PENDING, order + " or its last refund is not final yet: wait, and try again");
+            throw pending(sale);
         }
         if (sale.refunds().size() >= MAX_REFUNDS) {
             throw new ProblemException(

@@ -13,6 +13,9 @@ import java.util.Map;
 /** Repeats a valid request of every operation with keys that are limited to a wallet that none of them concerns. */
 final class LimitedKeyCheck {
 
+    /** The secret of the link in its body permits it, whatever the key. */
+    private static final String BY_LINK = "POST /cards/view";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private LimitedKeyCheck() {}
@@ -41,7 +44,7 @@ final class LimitedKeyCheck {
                 GoodRequests.Answer answer = client.send(request, key);
                 if (ScopeGuard.PERMITTED.contains(request.operation())) {
                     assertThat(answer.body()).as("%s as %s", request, role).doesNotContain(foreign);
-                } else {
+                } else if (!request.operation().equals(BY_LINK)) {
                     assertThat(answer.status()).as("%s as %s", request, role).isIn(403, 404);
                 }
             }

@@ -99,16 +99,18 @@ class SaleStoryTest {
 
     @Test
     void shouldSlowDownATillThatGuessesCards() {
+        Seller stolen = cafe.till(FLORIST, "till 1", 10, 0);
+        String thief = stolen.guesser();
         CardCode unknown = new CardSecret("none").code();
         for (int guess = 0; guess < 10; guess++) {
-            assertRefused("unknown-card", () -> cafe.shop.cards.presented(unknown, "key:thief"));
+            assertRefused("unknown-card", () -> cafe.shop.cards.presented(unknown, thief));
         }
 
-        assertRefused("too-many-guesses", () -> cafe.shop.cards.presented(cafe.card, "key:thief"));
-        assertRefused("accepted", () -> cafe.shop.cards.presented(cafe.card, "key:till 1"));
+        assertRefused("too-many-guesses", () -> cafe.shop.sales.charge(cafe.request(stolen, "1", 1, 0)));
+        assertRefused("accepted", () -> cafe.charge("1", 1, 0));
         cafe.shop.pass(Duration.ofSeconds(6));
-        assertRefused("unknown-card", () -> cafe.shop.cards.presented(unknown, "key:thief"));
-        assertRefused("too-many-guesses", () -> cafe.shop.cards.presented(unknown, "key:thief"));
+        assertRefused("unknown-card", () -> cafe.shop.cards.presented(unknown, thief));
+        assertRefused("too-many-guesses", () -> cafe.shop.cards.presented(unknown, thief));
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.card.CardSecret;
 import dev.rensa.wallet.card.Cards;
 import dev.rensa.wallet.sale.Sales;
+import dev.rensa.wallet.sale.Seller;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
@@ -62,7 +63,8 @@ public class CardResource {
                 .map(till ->
                         till.assets().stream().map(Till.Allowance::definition).toList())
                 .orElseGet(() -> List.of(sellers.asset(body.asset())));
-        PublicKey holder = sales.account(cards.presented(CardCode.parse(body.card()), caller.actor()))
+        String guesser = sellers.till().map(Seller::guesser).orElseGet(caller::actor);
+        PublicKey holder = sales.account(cards.presented(CardCode.parse(body.card()), guesser))
                 .key();
         return new CardViews.CardBalances(
                 assets.stream().map(asset -> presenter.balance(holder, asset)).toList());
