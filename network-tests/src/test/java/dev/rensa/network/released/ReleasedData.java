@@ -3,12 +3,15 @@ package dev.rensa.network.released;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -36,12 +39,20 @@ record ReleasedData(String version) {
 
     /** Extracts the data of a quorum network, and prepares its validators; none is started. */
     LocalNetwork validators(Path home) throws IOException {
+        return validators(home, Map.of());
+    }
+
+    LocalNetwork validators(Path home, Map<String, String> settings) throws IOException {
         extract(home);
-        int count = expected().at("/node/validators").size();
+        Genesis genesis = GenesisDocument.parse(text("genesis.json"));
+        // The validators are listed if they have changed since the genesis.
+        int count = Math.max(
+                expected().at("/node/validators").size(),
+                genesis.quorum().orElseThrow().validators().keys().size());
         for (int number = 1; number <= count; number++) {
             Files.move(home.resolve("node-" + number), home.resolve("node-" + (number - 1)));
         }
-        return new LocalNetwork(home, count, GenesisDocument.parse(text("genesis.json")), Map.of());
+        return new LocalNetwork(home, count, genesis, settings);
     }
 
     String text(String file) throws IOException {
@@ -55,7 +66,24 @@ record ReleasedData(String version) {
 
     /** The OpenAPI document of {@code node}, {@code wallet} or {@code explorer}. */
     JsonNode api(String service) throws IOException {
-        try (InputStream document = new XZCompressorInputStream(open("openapi-" + service + ".json.xz"))) {
+        return unpack("openapi-" + service + ".json.xz");
+    }
+
+    /** Calls, each with its {@code service}, its {@code path} and the released {@code answer}. */
+    JsonNode answers() throws IOException {
+        return unpack("answers.json.xz");
+    }
+
+    /** What the present API of a service breaks of the released one. */
+    List<String> apiBreaks(String service, URI url) throws IOException {
+        try (InputStream document =
+                url.resolve("/q/openapi?format=json").toURL().openStream()) {
+            return ApiBreaks.between(api(service), new ObjectMapper().readTree(document));
+        }
+    }
+
+    private JsonNode unpack(String file) throws IOException {
+        try (InputStream document = new XZCompressorInputStream(open(file))) {
             return new ObjectMapper().readTree(document);
         }
     }

@@ -3,7 +3,6 @@ package dev.rensa.network.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.cli.local.RensaScript;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Coins;
@@ -17,7 +16,6 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,12 +139,9 @@ class ReleasedDataIT {
     }
 
     private static void assertApi(ReleasedData released, String service, URI url) throws IOException {
-        try (InputStream document =
-                url.resolve("/q/openapi?format=json").toURL().openStream()) {
-            assertThat(ApiBreaks.between(released.api(service), new ObjectMapper().readTree(document)))
-                    .as("breaking changes in the API of the " + service)
-                    .isEmpty();
-        }
+        assertThat(released.apiBreaks(service, url))
+                .as("breaking changes in the API of the " + service)
+                .isEmpty();
     }
 
     /** The chain has grown by heartbeats, so the released tip is looked up by its height. */

@@ -1,0 +1,195 @@
+package dev.rensa.network.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.client.Rensa;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.receipt.ReceiptVerifier;
+import dev.rensa.client.request.Operation;
+import dev.rensa.client.view.Payment;
+import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalExplorer;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.LocalWallet;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The café of release 0.3 gives the same answers, switches to rules 3 under load, and refunds an earlier sale. */
+class ReleasedAssetsIT {
+
+    private static final ReleasedData RELEASED = new ReleasedData("105ee3c9");
+    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Hanako's redemption of 120 POINT, from a lot that has expired since. */
+    private static final String SALE = "38ab8bcbe356cb92a610950af57e39d62a6e07c3bbdde37e886926c8a342e3aa";
+
+    /** Fields of a whole answer that say when it was read. */
+    private static final Set<String> OF_THE_MOMENT = Set.of("/height", "/timeMillis", "/confirmations");
+
+    @TempDir
+    Path home;
+
+    private LocalNetwork network;
+    private LocalWallet wallet;
+    private LocalExplorer explorer;
+    private Rensa rensa;
+    private String adminKey;
+
+    @BeforeEach
+    void prepare() throws IOException {
+        // The clock of this network was moved ahead.
+        network = RELEASED.validators(home, Map.of("rensa.lab.enabled", "true"));
+        wallet = new LocalWallet(network, "wallet", Map.of());
+        explorer = new LocalExplorer(network, "explorer", Map.of());
+        adminKey = RELEASED.expected().path("adminKey").asText();
+        rensa = Rensa.builder(wallet.url().toString())
+                .apiKey(adminKey)
+                .retryTime(BOUND)
+                .build();
+    }
+
+    @AfterEach
+    void stop() {
+        rensa.close();
+        explorer.close();
+        wallet.close();
+        network.close();
+    }
+
+    @Test
+    void shouldSwitchToRules3AndRefundASaleFromBefore() throws IOException {
+        network.start(network.nodes().size());
+        wallet.start();
+        explorer.start();
+        wallet.awaitReady();
+        explorer.awaitReady();
+        RensaWallet cafe = wallet("cafe");
+        assertThatThrownBy(() -> cafe.perform(Operation.refund("POINT", SALE)).send())
+                .isInstanceOf(RefusalException.class)
+                .hasMessageContaining("rules 3");
+
+        switchWhileIssuing(cafe, wallet("hanako"));
+        Payment refund = cafe.perform(Operation.refund("POINT", SALE)).sendAndWait(BOUND);
+
+        network.awaitAgreement();
+        assertRefunded(refund);
+        assertReleasedAnswers();
+        ReceiptVerifier verifier = ReceiptVerifier.of(RELEASED.text("genesis.json"));
+        assertThat(verifier.verify(RELEASED.text("receipt-asset.json")).operations())
+                .hasSize(1);
+        assertThat(verifier.verify(RELEASED.text("statement-proof.json")).statements())
+                .hasSize(1);
+        assertThat(verifier.verify(rensa.payments().receipt(refund.id())).operations())
+                .anyMatch(it ->
+                        it.kind().equals("refund") && it.json().text("sale").equals(SALE));
+    }
+
+    /** Each look at the rules adds an issue, so that some wait in the mempools during the switch. */
+    private void switchWhileIssuing(RensaWallet cafe, RensaWallet customer) {
+        Quantity before = customer.balance("POINT");
+        List<Payment> issues = new ArrayList<>();
+        List<LocalNode> unarmed = new ArrayList<>(network.nodes());
+        await("the wallet has rules 3", () -> {
+            issues.add(cafe.issue(Quantity.of(1, "POINT"), customer.address()).send());
+            if (!unarmed.isEmpty()) {
+                unarmed.removeLast().client().arm(3, false);
+            }
+            return rensa.status().json().number("rules") == 3;
+        });
+        issues.forEach(issue -> rensa.payments().awaitFinal(issue, BOUND));
+        network.awaitAgreement();
+        assertThat(customer.balance("POINT")).isEqualTo(before.plus(Quantity.of(issues.size(), "POINT")));
+    }
+
+    private void assertRefunded(Payment refund) throws IOException {
+        JsonNode undone = JSON.readTree(get("node", "/assets/POINT/reversals/" + SALE));
+        assertThat(undone.path("refunded").asLong()).isEqualTo(120);
+        String shop = JSON.readTree(get("node", "/transactions/" + SALE))
+                .at("/operations/0/recipient")
+                .asText();
+        LocalDate july = LocalDate.parse("2027-07-01");
+        assertThat(rensa.assets().shop("POINT", shop, july, july.plusYears(100)).redeemed())
+                .isEqualTo(Quantity.of(-120, "POINT"));
+        await(
+                "the explorer has the refund",
+                () -> explorer.client().get("/api/index").path("height").asLong()
+                        >= refund.height().orElseThrow());
+        assertThat(get("explorer", "/tx/" + refund.transactionId().orElseThrow()))
+                .contains("/tx/" + SALE, shop);
+    }
+
+    /** Lists have newer entries at their beginning. All else, such as a closed period, is as it was. */
+    private void assertReleasedAnswers() throws IOException {
+        for (JsonNode call : RELEASED.answers()) {
+            String path = call.path("path").asText();
+            JsonNode answer = JSON.readTree(get(call.path("service").asText(), path));
+            assertKept(path, "", call.path("answer"), answer);
+        }
+        for (String service : List.of("node", "wallet", "explorer")) {
+            assertThat(RELEASED.apiBreaks(service, urlOf(service))).as(service).isEmpty();
+        }
+    }
+
+    private static void assertKept(String call, String place, JsonNode was, JsonNode is) {
+        if (was.isObject()) {
+            was.forEachEntry((name, value) -> assertKept(call, place + "/" + name, value, is.path(name)));
+        } else if (was.isArray()) {
+            int newer = place.equals("/transfers") || place.equals("/received") ? is.size() - was.size() : 0;
+            assertThat(is.size()).as("%s %s", call, place).isEqualTo(was.size() + newer);
+            for (int i = 0; i < was.size(); i++) {
+                assertKept(call, place + "/" + i, was.get(i), is.path(newer + i));
+            }
+        } else if (!OF_THE_MOMENT.contains(place)) {
+            assertThat(is).as("%s %s", call, place).isEqualTo(was);
+        }
+    }
+
+    private String get(String service, String path) throws IOException {
+        URLConnection connection = urlOf(service).resolve(path).toURL().openConnection();
+        connection.setRequestProperty("Accept", "*/*");
+        if (service.equals("wallet")) {
+            connection.setRequestProperty("Authorization", "Bearer " + adminKey);
+        }
+        try (var body = connection.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private URI urlOf(String service) {
+        return switch (service) {
+            case "wallet" -> wallet.url();
+            case "explorer" -> explorer.url();
+            default -> network.nodes().getFirst().url();
+        };
+    }
+
+    private RensaWallet wallet(String label) throws IOException {
+        return rensa.wallets()
+                .get(RELEASED.expected().path("wallets").path(label).asText());
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        Await.until(what, BOUND, network::summary, condition);
+    }
+}
