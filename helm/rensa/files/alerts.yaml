@@ -244,11 +244,12 @@ groups:
           description: A node with a full disk ends, and can start again only when there is space.
           runbook: docs/operations.md, RensaDiskFilling
       - alert: RensaDiskFullSoon
-        # A volume that is less than half full may only be growing to its window of history.
+        # A volume that is less than half full may only be growing to its window of history. The claims of backups have
+        # figures only while a Job runs.
         expr: >-
-          kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-.*-node-[0-9]+|.*-wallet|.*-explorer"}
+          last_over_time(kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-.*-node-[0-9]+|.*-wallet|.*-explorer"}[2h])
           / (0 - deriv(kubelet_volume_stats_available_bytes[1d]) > 0) / 86400 < 7
-          and kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 0.5
+          and last_over_time(kubelet_volume_stats_available_bytes[2h]) / last_over_time(kubelet_volume_stats_capacity_bytes[2h]) < 0.5
           and on (namespace) (up{rensa!=""} or rensa_chain_height)
         for: 1h
         labels:

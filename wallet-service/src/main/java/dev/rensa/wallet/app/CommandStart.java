@@ -36,6 +36,11 @@ final class CommandStart {
                 && (HELP.contains(arguments.getFirst()) || !arguments.getFirst().startsWith("-"));
     }
 
+    static boolean isBackup() {
+        WalletCommand given = command;
+        return given != null && !given.restores();
+    }
+
     static void run(List<String> arguments) {
         if (HELP.contains(arguments.getFirst()) || arguments.contains("--help")) {
             System.out.print(WalletCommand.USAGE);
@@ -52,6 +57,7 @@ final class CommandStart {
         }
         command = given;
         System.getProperties().putIfAbsent("quarkus.log.level", "WARN");
+        System.getProperties().putIfAbsent("quarkus.log.category.\"dev.rensa.audit\".level", "INFO");
         System.setProperty("quarkus.oidc.tenant-enabled", "false");
         // One statement of a large wallet can take minutes.
         System.setProperty("quarkus.datasource.postgresql.jdbc.additional-jdbc-properties.socketTimeout", "3600");
@@ -67,10 +73,15 @@ final class CommandStart {
         if (given == null) {
             return;
         }
+        // After a signal Quarkus waits for the end of its start. A command is safe to kill at any time.
+        Thread abort = new Thread(() -> Runtime.getRuntime().halt(FAILED));
+        Runtime.getRuntime().addShutdownHook(abort);
         try {
             commands.get().run(given, System.out);
         } catch (IOException e) {
             throw new End(describe(e));
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(abort);
         }
         throw new End(null);
     }

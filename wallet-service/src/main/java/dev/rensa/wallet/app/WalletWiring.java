@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
 import dev.rensa.service.database.PoolerCheck;
+import dev.rensa.service.database.Schema;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
@@ -33,6 +34,7 @@ import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -100,6 +102,9 @@ class WalletWiring {
             Flyway sqliteSchema,
             @DataSource(POSTGRESQL) Instance<AgroalDataSource> postgresql,
             @FlywayDataSource(POSTGRESQL) Instance<Flyway> postgresqlSchema) {
+        if (CommandStart.isBackup()) {
+            return besideTheWallet(config.postgresql().enabled() ? postgresqlSchema.get() : sqliteSchema);
+        }
         if (config.postgresql().enabled()) {
             PatientMigration.run(
                     postgresqlSchema.get(),
@@ -110,6 +115,19 @@ class WalletWiring {
         directory.lock();
         migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory");
         return new WalletDatabase(sqlite);
+    }
+
+    /** Neither locks nor migrates, because the wallet may be running. */
+    private WalletDatabase besideTheWallet(Flyway schema) {
+        if (!config.postgresql().enabled() && !Files.exists(config.dataDir().resolve("wallet.db"))) {
+            throw new IllegalStateException(
+                    "there is no wallet in " + config.dataDir().toAbsolutePath() + " (rensa.wallet.data-dir)");
+        }
+        Schema.requireNotNewer(schema, "the database is of a newer release: use the program of that release");
+        if (schema.info().pending().length > 0) {
+            throw new IllegalStateException("no wallet of this release has run on the database: start one first");
+        }
+        return new WalletDatabase(schema.getConfiguration().getDataSource());
     }
 
     private void migrate(Flyway schema, String fresh) {

@@ -60,12 +60,18 @@ public final class BackupFolder {
             requireSuccessor(name, register);
             register.add(name);
             Path file = folder.resolve(name);
+            // A lower number must also help when the disk is too full for the new file.
+            trim(keep);
             write(file, backups, passphrase);
-            List<Path> all = finished();
-            for (Path old : all.subList(0, Math.max(0, all.size() - keep))) {
-                Files.delete(old);
-            }
+            trim(keep);
             return file;
+        }
+    }
+
+    private void trim(int keep) throws IOException {
+        List<Path> all = finished();
+        for (Path old : all.subList(0, Math.max(0, all.size() - keep))) {
+            Files.delete(old);
         }
     }
 

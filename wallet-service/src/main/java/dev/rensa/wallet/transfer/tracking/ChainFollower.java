@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.tracking;
 
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.RulesVersion;
@@ -184,6 +185,11 @@ final class ChainFollower {
         seen = status;
         try {
             return follow(chain, status, allNodesAnswer);
+        } catch (NodeUnavailableException e) {
+            if (!chain.everyNodeAnswered()) {
+                gaps.log("following the chain waits: " + e.getMessage());
+            }
+            throw e;
         } finally {
             missingBlocks = Math.max(0, height() - status.height());
         }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A wallet that comes back while its best node, or its only one, has neither old blocks nor their headers. */
+/** A wallet that comes back while its best node, or its only one, joined from a snapshot. */
 public class SnapshotNodeTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
@@ -43,7 +43,6 @@ public class SnapshotNodeTest {
 
     @BeforeEach
     void open() {
-        joined.setLacksHeaders(true);
         database = database(directory);
         bench = new WalletBench(database, directory, chain, List.of(joined, full));
         faucet = bench.faucet();
@@ -123,6 +122,24 @@ public class SnapshotNodeTest {
     }
 
     @Test
+    void shouldPassOverDeletedHeadersOnlyWhenEveryNodeLacksThem() {
+        long followed = bench.engine().tracker().height();
+        joined.setLacksHeaders(true);
+        full.setDown(true);
+        returnAfterASnapshot();
+        lookTimes(3);
+        assertThat(bench.engine().tracker().height()).isLessThanOrEqualTo(followed);
+
+        full.setLacksHeaders(true);
+        full.joinFromSnapshot();
+        full.setDown(false);
+        bench.lookUntil(() -> bench.engine().tracker().height() == chain.height());
+
+        Transfer paid = submitted("k");
+        bench.runUntil(() -> bench.isIn(paid, TransferState.FINAL));
+    }
+
+    @Test
     void shouldFindWhatCameInOnceANodeHasTheBlocks() {
         WalletId till = bench.wallets().watch("till", List.of(WATCHED)).id();
         bench.pay(faucet, WATCHED, 1, "missing").join();
@@ -144,7 +161,6 @@ public class SnapshotNodeTest {
     /** A reset is known by another first block, which also must be followed where the blocks after it are not there. */
     @Test
     void shouldNoticeThatTheNetworkWasResetAfterBlocksWerePassedOver() {
-        joined.setLacksHeaders(false);
         full.setDown(true);
         reset(60);
         Transfer transfer = submitted("k");
