@@ -88,4 +88,4 @@ CREATE TABLE recovery (
     due_at      BIGINT
 );
 
-CREATE INDEX recovery_due ON recovery (due_at) WHERE due_at IS NOT NULL;
+CREATE UNIQUE INDEX recovery_open ON recovery (network, asset, holder) WHERE due_at IS NOT NULL;

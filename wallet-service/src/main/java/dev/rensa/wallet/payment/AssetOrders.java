@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.PlanningState;
@@ -86,6 +87,12 @@ public final class AssetOrders {
                         () -> new NodeUnavailableException("the best node does not know " + asset.symbol() + " yet"))
                 .issuer();
         return Redemption.living(refunds.lotsOf(issuer, refund, asset, List.of()), asset.dayAt(state.timeMillis()));
+    }
+
+    /** What blocks have refunded of the redemption in a transaction. */
+    public long refunded(AssetId asset, TransactionId sale) {
+        preparer.requireRules(OperationKind.REFUND);
+        return refunds.refunded(assets.definition(asset), sale);
     }
 
     /** The account of an asset's present issuer, if this service has its key. */

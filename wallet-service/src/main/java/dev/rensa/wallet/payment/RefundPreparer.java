@@ -98,6 +98,14 @@ public final class RefundPreparer {
         return sale.divide(refund, Math.max(0, RefundLimit.left(known, open) - known.refundedBy(earlier)));
     }
 
+    /** What blocks have refunded of a sale, whoever asked for it. */
+    long refunded(AssetDefinition asset, TransactionId id) {
+        Redemption sale = redemption(asset, id);
+        BlockHash network = nodes.requireNetwork().hash();
+        refunds.noteSale(network, sale, minedRefunds(sale));
+        return sale.amount() - RefundLimit.left(refunds.refundsOf(network, sale.asset(), id), List.of());
+    }
+
     /** The database lacks the refunds of a former issuer, and those from before it followed the chain. */
     private Map<TransactionId, Long> minedRefunds(Redemption sale) {
         for (Node node : nodes.usable()) {

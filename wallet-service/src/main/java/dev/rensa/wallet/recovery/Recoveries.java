@@ -23,6 +23,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import jakarta.inject.Singleton;
@@ -121,8 +122,15 @@ public final class Recoveries {
                 "",
                 recovery.key(0),
                 actor,
-                _ -> store.add(recovery, clock.millis() + CLAIM_MILLIS));
+                _ -> add(recovery));
         return new Progress(recovery, List.of(freeze.transfer()));
+    }
+
+    private void add(Recovery recovery) {
+        if (!store.add(recovery, clock.millis() + CLAIM_MILLIS)) {
+            throw new TransferRefusedException(
+                    WalletProblem.RECOVERY_OPEN, "another recovery of this account has started at the same time");
+        }
     }
 
     private void requireRecipient(AssetDefinition asset, PublicKey holder, PublicKey recipient) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Stores recoveries. Safe for concurrent threads and replicas. */
 public interface RecoveryStore {
 
-    void add(Recovery recovery, long dueAtMillis);
+    /** False if the account has an open recovery of the asset. */
+    boolean add(Recovery recovery, long dueAtMillis);
 
     Optional<Recovery> find(String id);
 

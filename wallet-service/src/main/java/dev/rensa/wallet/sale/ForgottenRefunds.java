@@ -56,15 +56,14 @@ final class ForgottenRefunds {
                     .filter(Reversal.class::isInstance)
                     .flatMap(first -> SaleRefund.idIn(first.memo(), known));
             if (id.isPresent() && sale.refund(id.get()).isEmpty()) {
-                SaleRefund refund = new SaleRefund(
-                        id.get(),
-                        today,
-                        clock.millis(),
-                        null,
-                        sum(operations, Refund.class),
-                        sum(operations, Revoke.class),
-                        0,
-                        SaleStep.DONE);
+                long refunded = sum(operations, Refund.class);
+                long takenBack = sum(operations, Revoke.class);
+                // The chain does not show what was kept. A refund that ended the sale has dealt with all that it
+                // earned.
+                long kept =
+                        refunded > 0 && refunded == sale.spentLeft() ? Math.max(0, sale.earnedLeft() - takenBack) : 0;
+                SaleRefund refund =
+                        new SaleRefund(id.get(), today, clock.millis(), null, refunded, takenBack, kept, SaleStep.DONE);
                 if (!store.add(sale, refund)) {
                     throw TransferRefusedException.reconciling();
                 }

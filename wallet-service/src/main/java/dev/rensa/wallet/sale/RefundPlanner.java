@@ -68,6 +68,16 @@ final class RefundPlanner {
         return new Plan(operations, refunded, takenBack, owed - takenBack);
     }
 
+    /** What the issuer has refunded as operations of its own, and the sale does not show yet. */
+    long refundedElsewhere(Sale sale) {
+        long left = sale.spentLeft();
+        if (left == 0) {
+            return 0;
+        }
+        long mined = orders.refunded(sale.terms().asset(), idOf(transfer(sale.spending())));
+        return Math.max(0, left - (sale.terms().spent() - mined));
+    }
+
     /** What the card has earned above the share of the spending that stays. That share is rounded up. */
     private static long share(Sale sale, long spentStaying) {
         if (spentStaying <= 0) {

@@ -80,7 +80,7 @@ public record Sale(Terms terms, SaleStep spending, SaleStep earning, List<SaleRe
 
     /** What was spent, and is not returned or being returned. */
     long spentLeft() {
-        return left(terms.spent(), SaleRefund::refunded);
+        return left(spending.isFailed() ? 0 : terms.spent(), SaleRefund::refunded);
     }
 
     /** What was earned, and no refund has dealt with. */

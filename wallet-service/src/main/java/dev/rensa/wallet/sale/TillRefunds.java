@@ -116,7 +116,7 @@ public final class TillRefunds {
         AssetDefinition asset = assets.definition(known.terms().asset());
         Account issuer = issuers.of(asset.id());
         Day today = assets.today(asset.id());
-        Sale sale = forgotten.addTo(known, issuer.key(), today);
+        Sale sale = withRefundsElsewhere(forgotten.addTo(known, issuer.key(), today), today);
         Optional<Refunded> found = earlier(sale, part, key);
         if (found.isPresent()) {
             return found.get();
@@ -146,6 +146,17 @@ public final class TillRefunds {
         return new Refunded(store.find(sale.terms().id()).orElseThrow(), id, repeated);
     }
 
+    private Sale withRefundsElsewhere(Sale sale, Day today) {
+        long units = planner.refundedElsewhere(sale);
+        if (units == 0) {
+            return sale;
+        }
+        String id = SaleRefund.id(sale, "elsewhere " + sale.refunds().size());
+        SaleRefund refund = new SaleRefund(id, today, clock.millis(), null, units, 0, 0, SaleStep.DONE);
+        add(sale, refund);
+        return sale.with(refund);
+    }
+
     private void add(Sale sale, SaleRefund refund) {
         if (!store.add(sale, refund)) {
             throw pending(sale);
@@ -160,7 +171,8 @@ public final class TillRefunds {
 
     private static void requireSettled(Sale sale) {
         String order = "order " + sale.terms().order();
-        if (sale.outcome().isFailed()) {
+        // If the chain has lost the spending for good, the earned points can still be taken back.
+        if (sale.outcome().isFailed() && sale.earnedLeft() == 0) {
             throw new ProblemException(WalletProblem.SALE_FAILED, order + " has failed, so there is nothing to undo");
         }
         if (sale.isPending()) {

@@ -3,8 +3,10 @@ package dev.rensa.wallet.api;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.wallet.fixture.AssetSteps;
@@ -71,6 +73,15 @@ class TillApiTest {
                 .extract()
                 .jsonPath();
         post(enroller, "/wallets", request).statusCode(200).body("id", equalTo(hanako.get("id")));
+        refused(post(ADMIN, "/wallets", request), 409, "reference-taken");
+        refused(
+                json(enroller, "{'label':'Hanako'}")
+                        .header("Prefer", "names=distinct")
+                        .post("/wallets")
+                        .then()
+                        .body("detail", not(containsString("card holder"))),
+                409,
+                "name-taken");
         cards = "/wallets/" + hanako.get("id") + "/cards";
         card = as(enroller).post(cards).then().statusCode(201).extract().jsonPath();
         awaited(

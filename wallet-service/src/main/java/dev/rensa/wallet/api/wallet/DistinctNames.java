@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.wallet;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.PreferHeader;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.key.Contact;
@@ -117,8 +118,10 @@ final class DistinctNames {
         return other != null && look.equals(NameLook.of(other));
     }
 
-    private static ProblemException taken(String name, String other) {
+    /** An enroller may not read the names of others. */
+    private ProblemException taken(String name, String other) {
+        String shown = caller.has(Role.READER) ? other : "another name";
         return new ProblemException(
-                WalletProblem.NAME_TAKEN, "the name '" + name + "' can be taken for " + other + ": choose another one");
+                WalletProblem.NAME_TAKEN, "the name '" + name + "' can be taken for " + shown + ": choose another one");
     }
 }

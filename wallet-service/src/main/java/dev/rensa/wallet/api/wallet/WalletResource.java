@@ -9,6 +9,7 @@ import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.card.CardStore;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
@@ -78,6 +79,7 @@ public class WalletResource {
             AuditLog audit,
             Caller caller,
             DistinctNames names,
+            CardStore cards,
             Enrolments enrolments) {
         this.enrolments = enrolments;
         this.names = names;
@@ -87,7 +89,7 @@ public class WalletResource {
         this.wallets = wallets;
         this.accounts = accounts;
         this.presenter = presenter;
-        this.maker = new WalletMaker(wallets, presenter);
+        this.maker = new WalletMaker(wallets, cards, presenter);
         this.audit = audit;
         this.caller = caller;
     }
@@ -105,10 +107,10 @@ public class WalletResource {
     @APIResponse(responseCode = "409", description = "wallet-exists, reference-taken or name-taken")
     @APIResponse(responseCode = "423", description = "locked")
     public Response createWallet(@NotNull @Valid WalletBodies.NewWallet body, HttpServerRequest request) {
+        names.checkNewWallet(request, body.label().strip(), body.reference());
         if (!caller.has(Role.ADMIN)) {
             return enrolments.answer(body, caller.actor());
         }
-        names.checkNewWallet(request, body.label().strip(), body.reference());
         String actor = caller.actor();
         boolean hasPast = body.mnemonic() != null || body.addresses() != null;
         return maker.answer(

@@ -30,9 +30,9 @@ public final class JdbcRecoveryStore implements RecoveryStore {
     }
 
     @Override
-    public void add(Recovery recovery, long dueAtMillis) {
-        database.update(
-                Sql.insert("recovery", COLUMNS),
+    public boolean add(Recovery recovery, long dueAtMillis) {
+        int added = database.update(
+                Sql.insert("recovery", COLUMNS) + " ON CONFLICT DO NOTHING",
                 recovery.id(),
                 recovery.network().toHex(),
                 recovery.wallet().value(),
@@ -41,6 +41,7 @@ public final class JdbcRecoveryStore implements RecoveryStore {
                 recovery.recipient().toHex(),
                 recovery.actor(),
                 dueAtMillis);
+        return added == 1;
     }
 
     @Override
