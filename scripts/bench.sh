@@ -39,7 +39,7 @@ Options, with the parts that they apply to:
   --store-blocks N,N    d: lengths of chains (default 10000,100000,1000000)
   --store-accounts N,N  d: numbers of accounts (default 10000,100000,1000000)
   --holders N           j: accounts with three lots each (default 1000000)
-  --wallets N           k: wallets, each with one payment (default 1000000)
+  --wallets N           k: wallets, each with one payment; l: cards (default 1000000)
   --round N             m, q: coin transfers of a round at full load (default 20000); p: N/4 payments per step
   --spacing N           o, q: least ms between blocks (default as in genesis)
   --rate N              o: steady transfers per second (default 50)

@@ -21,6 +21,7 @@ import dev.rensa.bench.store.StoreBench;
 import dev.rensa.bench.submission.SingleRequestBench;
 import dev.rensa.bench.submission.SubmissionBench;
 import dev.rensa.bench.sync.SyncBench;
+import dev.rensa.bench.till.ChargeBench;
 import dev.rensa.bench.till.TillBench;
 import dev.rensa.bench.wallet.PayoutBench;
 import dev.rensa.bench.wallet.WalletBench;
@@ -107,7 +108,7 @@ public final class Bench {
             case 'i' -> WalletBench.run(report, run, options.walletTransfers());
             case 'j' -> new AssetBench(report, options.holders()).run(work, run);
             case 'k' -> new BooksBench(report, options.wallets()).run(run);
-            case 'l' -> TillBench.run(report, run, Duration.ofSeconds(options.seconds()));
+            case 'l' -> till(report, run, options);
             case 'm' -> OperationsBench.run(report, run, options.round());
             case 'n' -> new PayoutBench(report, options.payoutLines()).run(run);
             case 'o' -> SoakBench.run(report, run, options.soak());
@@ -116,6 +117,12 @@ public final class Bench {
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);
+    }
+
+    private static void till(Report report, Path directory, BenchOptions options) {
+        Duration measured = Duration.ofSeconds(options.seconds());
+        ChargeBench.run(report, directory.resolve("cards"), options.wallets(), measured);
+        TillBench.run(report, directory, measured);
     }
 
     private static void singleRequests(Report report, Path directory, BenchOptions options) {

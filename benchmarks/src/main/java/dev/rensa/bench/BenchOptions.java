@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param otherPrograms (f, q) whether Anvil, bitcoind and CometBFT are measured too
  * @param walletTransfers (i) transfers of one account, a round
  * @param holders (j) accounts with three lots each
- * @param wallets (k) wallets, each with one payment
+ * @param wallets (k) wallets, each with one payment; (l) cards
  * @param payoutLines (n) lines of a payout
  * @param soak (o) duration and traffic
  * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
