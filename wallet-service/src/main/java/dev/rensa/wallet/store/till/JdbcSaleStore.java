@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Sales, refunds and daily sums in three tables. */
@@ -137,17 +136,17 @@ public final class JdbcSaleStore implements SaleStore {
 
     @Override
     public DayTotals totals(Journal journal) {
-        AtomicReference<DayTotals> totals = new AtomicReference<>(DayTotals.ZERO);
+        DayTotals[] totals = {DayTotals.ZERO};
         return database.snapshot(sql -> {
             sql.forEach(
                     SaleRows.SALES + where("sale", journal),
-                    row -> totals.set(totals.get().plus(SaleRows.sale(row))),
+                    row -> totals[0] = totals[0].plus(SaleRows.sale(row)),
                     parameters(journal));
             sql.forEach(
                     SaleRows.REFUNDS + " JOIN sale ON sale.id = sale_id" + where("sale_refund", journal),
-                    row -> totals.set(totals.get().plus(SaleRows.refund(row))),
+                    row -> totals[0] = totals[0].plus(SaleRows.refund(row)),
                     parameters(journal));
-            return totals.get();
+            return totals[0];
         });
     }
 

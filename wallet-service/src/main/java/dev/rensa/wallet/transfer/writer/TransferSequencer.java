@@ -68,7 +68,7 @@ public final class TransferSequencer {
                         transfer,
                         TransferState.FAILED,
                         excess.get().code(),
-                        excess.get().detail());
+                        String.valueOf(excess.get().detail()));
                 continue;
             }
             long nonce = journal.open().queue(transfer.sender()).takeNonce();
