@@ -127,14 +127,7 @@ public final class MoveInCommand {
             return;
         }
 
-        int created = createWallets(session);
-        terminal.say("Created " + Display.count(created, "wallet") + " for "
-                + Display.count(customers.size(), "customer") + ".");
-        int given = cards.map(each -> each.giveTo(wallets.values(), session)).orElse(0);
-        JsonObject result = JsonObject.EMPTY
-                .with("customers", customers.size())
-                .with("wallets", created)
-                .with("cards", given);
+        JsonObject result = enrol(cards, session);
         if (asset.isMembersOnly()) {
             admit(issuer, asset, sending);
         }
@@ -199,6 +192,18 @@ public final class MoveInCommand {
         remarks.forEach(terminal::note);
         terminal.confirm(what + ". Go on?");
         return true;
+    }
+
+    private JsonObject enrol(Optional<CardFile> cards, WalletSession session) {
+        int created = createWallets(session);
+        session.terminal()
+                .say("Created " + Display.count(created, "wallet") + " for "
+                        + Display.count(customers.size(), "customer") + ".");
+        int given = cards.map(each -> each.giveTo(wallets.values(), session)).orElse(0);
+        return JsonObject.EMPTY
+                .with("customers", customers.size())
+                .with("wallets", created)
+                .with("cards", given);
     }
 
     private int createWallets(WalletSession session) {

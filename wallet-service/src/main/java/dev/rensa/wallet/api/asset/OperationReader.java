@@ -135,7 +135,7 @@ public final class OperationReader {
         LongSupplier units = () -> units(body.amount(), body.quantity(), definition);
         Supplier<PublicKey> recipient = () -> RequestReader.address(body.recipient(), "recipient", prefix);
         Supplier<PublicKey> holder = () -> RequestReader.address(body.holder(), "holder", prefix);
-        boolean hasAmount = RequestReader.isGiven(body.amount()) || RequestReader.isGiven(body.quantity());
+
         return switch (kind) {
             case ISSUE -> new Issue(asset, recipient.get(), lastDay(body.lastDay()), units.getAsLong(), memo);
             case TRANSFER -> new Send(asset, recipient.get(), Placeholders.NO_LOT, units.getAsLong(), memo);
@@ -146,22 +146,12 @@ public final class OperationReader {
                         holder.get(),
                         recipient.get(),
                         Placeholders.NO_LOT,
-                        hasAmount ? units.getAsLong() : Placeholders.EVERYTHING,
+                        hasAmount(body) ? units.getAsLong() : Placeholders.EVERYTHING,
                         memo);
             case ADMIT, FREEZE, UNFREEZE -> new SetStanding(kind, asset, holder.get(), memo);
             case HAND_OVER -> new HandOver(asset, recipient.get(), memo);
             case CERTIFY -> new Certify(asset, day(required(body.day(), "day"), "day"), Placeholders.NO_TOTALS, memo);
-            case REFUND -> {
-                Redemption sale = ledger.sale().apply(definition, sale(required(body.sale(), "sale")));
-                yield new Refund(
-                        asset,
-                        body.recipient() == null ? sale.payer() : recipient.get(),
-                        sale.shop(),
-                        sale.id(),
-                        Placeholders.NO_LOT,
-                        hasAmount ? units.getAsLong() : sale.amount(),
-                        memo);
-            }
+            case REFUND -> refund(body, definition, memo);
             case REVOKE ->
                 new Revoke(
                         asset,
@@ -173,6 +163,18 @@ public final class OperationReader {
             case APPOINT -> new Appoint(asset, guardian(recipient.get()), memo);
             case DEFINE, CLEAR -> throw new IllegalArgumentException(kind + " names no asset here");
         };
+    }
+
+    private Refund refund(AssetBodies.NewOperation body, AssetDefinition asset, String memo) {
+        Redemption sale = ledger.sale().apply(asset, sale(required(body.sale(), "sale")));
+        PublicKey recipient =
+                body.recipient() == null ? sale.payer() : RequestReader.address(body.recipient(), "recipient", prefix);
+        long units = hasAmount(body) ? units(body.amount(), body.quantity(), asset) : sale.amount();
+        return new Refund(asset.id(), recipient, sale.shop(), sale.id(), Placeholders.NO_LOT, units, memo);
+    }
+
+    private static boolean hasAmount(AssetBodies.NewOperation body) {
+        return RequestReader.isGiven(body.amount()) || RequestReader.isGiven(body.quantity());
     }
 
     private PublicKey guardian(PublicKey named) {
