@@ -15,6 +15,7 @@ import dev.rensa.node.peer.PeerTransport;
 import dev.rensa.node.peer.PeerTransportConfig;
 import dev.rensa.node.peer.message.LocalTip;
 import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.snapshot.HistoryPolicy;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.genesis.Genesis;
@@ -65,7 +66,7 @@ final class SocketNode implements AutoCloseable {
                 CLOCK,
                 new Random(number),
                 writer,
-                false,
+                HistoryPolicy.ALL,
                 (address, key) -> false,
                 watch);
         this.transport = new PeerTransport(

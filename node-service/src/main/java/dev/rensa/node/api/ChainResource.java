@@ -1,5 +1,6 @@
 package dev.rensa.node.api;
 
+import dev.rensa.node.api.history.MissingBlocks;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BlockState;
@@ -16,7 +17,6 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ public class ChainResource implements ChainApi {
         List<BlockView> blocks = new ArrayList<>();
         int transactions = 0;
         for (long height = head.height();
-                height >= lowestBody() && blocks.size() < limit && transactions < MAX_PAGE_TRANSACTIONS;
+                height >= MissingBlocks.oldest(chain) && blocks.size() < limit && transactions < MAX_PAGE_TRANSACTIONS;
                 height--) {
             BlockView block = canonical(height);
             blocks.add(block);
@@ -79,15 +79,10 @@ public class ChainResource implements ChainApi {
         return new ChainPage(head.height(), head.hash().toHex(), from, ascending);
     }
 
-    /** Height of the lowest block that pages show. Right after a snapshot join there may be none. */
-    private long lowestBody() {
-        return chain.baseHeight() == 0 ? 0 : chain.baseHeight() + 1;
-    }
-
     @Override
     public HeadersPage headers(@Nullable Long from, int limit) {
         ChainHead head = chain.head();
-        long first = from == null ? Math.max(0, head.height() - limit + 1) : from;
+        long first = from == null ? Math.max(chain.lowestHeight(), head.height() - limit + 1) : from;
         List<HeaderView> headers = new ArrayList<>();
         for (long height = first; height <= head.height() && headers.size() < limit; height++) {
             HeaderView header = views.header(entry(canonicalHash(height)));
@@ -105,7 +100,7 @@ public class ChainResource implements ChainApi {
     public byte[] rawChain(long from, int limit) {
         ByteWriter page = new ByteWriter(BlockHeader.BYTES * limit);
         Optional<BlockHash> next = chain.canonicalHash(from);
-        BlockHash last = next.orElseThrow(() -> aboveTip(from));
+        BlockHash last = next.orElseThrow(() -> noBlockAt(from));
         for (int blocks = 0; blocks < limit && next.isPresent(); blocks++) {
             BlockHash hash = next.get();
             BlockHeader header = entry(hash).header();
@@ -113,7 +108,9 @@ public class ChainResource implements ChainApi {
             if (blocks > 0 && !header.parent().equals(last)) {
                 break;
             }
-            byte[] body = chain.storedBody(hash).orElseThrow(() -> missing(hash));
+            byte[] body = chain.storedBody(hash)
+                    .filter(_ -> !MissingBlocks.lacks(chain, header.height()))
+                    .orElseThrow(() -> missing(hash));
             if (blocks > 0 && page.length() + BlockHeader.BYTES + body.length > MAX_RAW_BYTES) {
                 break;
             }
@@ -149,7 +146,9 @@ public class ChainResource implements ChainApi {
 
     private BlockHash canonicalHash(long height) {
         return chain.canonicalHash(height)
-                .orElseThrow(() -> RequestChecks.notFound("the chain was reorganised during the request: try again"));
+                .orElseThrow(() -> MissingBlocks.lacks(chain, height)
+                        ? MissingBlocks.at(chain, height)
+                        : RequestChecks.notFound("the chain was reorganised during the request: try again"));
     }
 
     private Block find(String name) {
@@ -158,7 +157,7 @@ public class ChainResource implements ChainApi {
         }
         if (HEIGHT.matcher(name).matches()) {
             long height = Long.parseLong(name);
-            return body(chain.canonicalHash(height).orElseThrow(() -> aboveTip(height)));
+            return body(chain.canonicalHash(height).orElseThrow(() -> noBlockAt(height)));
         }
         if (HASH.matcher(name).matches()) {
             return body(BlockHash.fromHex(name));
@@ -167,7 +166,10 @@ public class ChainResource implements ChainApi {
                 "a block is identified by its hash (64 hexadecimal digits), its height, or `tip`");
     }
 
-    private ProblemException aboveTip(long height) {
+    private ProblemException noBlockAt(long height) {
+        if (MissingBlocks.lacks(chain, height)) {
+            return MissingBlocks.at(chain, height);
+        }
         return RequestChecks.notFound("the chain has no block of height " + height + "; its tip has height "
                 + chain.head().height());
     }
@@ -178,19 +180,14 @@ public class ChainResource implements ChainApi {
 
     private ProblemException missing(BlockHash hash) {
         return chain.find(hash)
-                .filter(entry -> entry.header().height() <= chain.baseHeight())
-                .map(entry -> new ProblemException(
-                        RejectionReason.BELOW_SNAPSHOT_BASE,
-                        "block " + entry.header().height() + " is not above this node's snapshot base, height "
-                                + chain.baseHeight()
-                                + ": only its header is known here. Ask a node that has every block"
-                                + " (rensa.sync.mode=full)"))
-                .orElseGet(() -> RequestChecks.notFound("this node has no block with the hash " + hash));
+                .map(entry -> entry.header().height())
+                .filter(height -> MissingBlocks.lacks(chain, height))
+                .map(height -> MissingBlocks.at(chain, height))
+                .orElseGet(() -> MissingBlocks.notFound(chain, "this node has no block with the hash " + hash));
     }
 
     private BlockEntry entry(BlockHash hash) {
-        return chain.find(hash)
-                .orElseThrow(() -> RequestChecks.notFound("this node has no block with the hash " + hash));
+        return chain.find(hash).orElseThrow(() -> missing(hash));
     }
 
     private static ForkView forkView(BranchTip branch) {

@@ -29,7 +29,7 @@ public final class NodeDescription implements OASFilter {
             400, "The request is invalid, for example `malformed-request` or `invalid-address`",
             403, "`foreign-origin`, and for administrative calls `admin-key-required`",
             404,
-                    "`not-found`, `unknown-asset`, and for blocks `below-snapshot-base`: this node joined from a snapshot above them",
+                    "`not-found`, `unknown-asset`, and for blocks `below-snapshot-base`: this node has deleted them, or has joined above them",
             406, "`not-acceptable`: `Accept` includes none of the media types",
             409, "The request conflicts with the current state, for example `nonce-too-low` or `lab-off`",
             413, "`body-too-large` or `size-limit`",

@@ -1,5 +1,6 @@
 package dev.rensa.node.api;
 
+import dev.rensa.node.api.history.MissingBlocks;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.TransactionPosition;
 import dev.rensa.node.peer.message.NodeKey;
@@ -58,6 +59,9 @@ public class QuorumResource implements QuorumApi {
 
     @Override
     public byte[] certificates(long from) {
+        if (from > 0 && from < chain.lowestHeight()) {
+            throw MissingBlocks.at(chain, from);
+        }
         ByteWriter page = new ByteWriter(Certificate.MAX_BYTES);
         validators.certificates(from).forEach(certificate -> certificate.write(page));
         return page.toBytes();
@@ -70,10 +74,9 @@ public class QuorumResource implements QuorumApi {
             throw RequestChecks.notFound("blocks of this network are mined and never final, so there are no receipts");
         }
         TransactionPosition position = chain.position(id)
-                .orElseThrow(
-                        () -> RequestChecks.notFound("this node knows no final block that contains transaction " + id));
-        Block block = chain.block(position.block())
-                .orElseThrow(() -> RequestChecks.notFound("this node has no body of block " + position.height()));
+                .orElseThrow(() -> MissingBlocks.notFound(
+                        chain, "this node knows no final block that contains transaction " + id));
+        Block block = chain.block(position.block()).orElseThrow(() -> MissingBlocks.at(chain, position.height()));
         return validators
                 .receipt(block, position.index())
                 .map(Receipt::toDocument)

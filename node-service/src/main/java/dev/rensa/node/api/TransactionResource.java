@@ -1,5 +1,6 @@
 package dev.rensa.node.api;
 
+import dev.rensa.node.api.history.MissingBlocks;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.TransactionPosition;
 import dev.rensa.node.mempool.Mempool;
@@ -85,7 +86,7 @@ public class TransactionResource implements TransactionApi {
         return chain.genesis().addressPrefix();
     }
 
-    private static ProblemException unknown(TransactionId id) {
-        return RequestChecks.notFound("this node knows no transaction " + id + ", neither mined nor waiting");
+    private ProblemException unknown(TransactionId id) {
+        return MissingBlocks.notFound(chain, "this node knows no transaction " + id + ", neither mined nor waiting");
     }
 }

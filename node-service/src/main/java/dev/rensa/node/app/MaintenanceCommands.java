@@ -3,6 +3,7 @@ package dev.rensa.node.app;
 import dev.rensa.node.app.settings.CannotStartException;
 import dev.rensa.node.app.settings.GenesisChoice;
 import dev.rensa.node.app.settings.NodeConfig;
+import dev.rensa.node.app.settings.NodeSettings;
 import dev.rensa.node.app.settings.SettingsBounds;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.Consensus;
@@ -34,9 +35,12 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs a maintenance command instead of a node. Commands work on the data directory of a stopped node, use the node's
@@ -55,11 +59,14 @@ final class MaintenanceCommands {
           export FILE             write the canonical chain into a file
           import FILE             import the blocks of such a file, validating each as if a peer had sent it
           backup FOLDER           quorum networks: add the final blocks that the backup in the folder lacks
-          restore FOLDER          quorum networks: restore a lost ledger into a node without a chain (docs/backup.md)
+          import FOLDER           quorum networks: give all blocks of a backup to a node without a chain
+              restore FOLDER [--all]  quorum networks: restore a lost ledger into a node without a chain (docs/backup.md);
+                                      with --all from the first block, and not from the newest state
           help                    this text
 
         Without a data directory:
-          backup FOLDER --from URL   back up a running node of a quorum network
+          backup FOLDER --from URL[,URL] [--hold]   back up the first running node that has the blocks;
+                                      with --hold the nodes delete no block that the backup lacks
           verify FOLDER           check a backup completely, on a temporary store in rensa.data-dir
 
           genesis --name NAME     create your own network; genesis --help lists the options
@@ -127,12 +134,14 @@ final class MaintenanceCommands {
                 case List<String> all when all.equals(List.of("verify")) -> verify(false);
                 case List<String> all when all.equals(List.of("verify", "--signatures")) -> verify(true);
                 case List<String> all when is(all, "verify") -> verifyBackup(Path.of(all.get(1)));
-                case List<String> all when is(all, "restore") -> restore(Path.of(all.get(1)));
+                case List<String> all when is(all, "restore") -> restore(Path.of(all.get(1)), false);
+                case List<String> all when is(all, "restore", "--all", 3) -> restore(Path.of(all.get(1)), true);
                 case List<String> all when is(all, "backup") -> backUpStore(Path.of(all.get(1)));
                 case List<String> all
-                when all.size() == 4
-                        && is(all.subList(0, 2), "backup")
-                        && all.get(2).equals("--from") -> backUpNode(Path.of(all.get(1)), all.get(3));
+                when is(all, "backup", "--from", 4) -> backUpNodes(Path.of(all.get(1)), all.get(3), false);
+                case List<String> all
+                when is(all, "backup", "--from", 5) && all.getLast().equals("--hold") ->
+                    backUpNodes(Path.of(all.get(1)), all.get(3), true);
                 case List<String> all when is(all, "export") -> export(Path.of(all.get(1)));
                 case List<String> all when is(all, "import") -> take(Path.of(all.get(1)));
                 case List<String> all
@@ -162,6 +171,13 @@ final class MaintenanceCommands {
         return arguments.size() == 2
                 && arguments.getFirst().equals(command)
                 && !arguments.getLast().startsWith("--");
+    }
+
+    /** Whether there are so many arguments, of which the third is an option. */
+    private static boolean is(List<String> arguments, String command, String option, int count) {
+        return arguments.size() == count
+                && is(arguments.subList(0, 2), command)
+                && arguments.get(2).equals(option);
     }
 
     private int verify(boolean signatures) {
@@ -205,6 +221,10 @@ final class MaintenanceCommands {
     private int take(Path file) {
         NodeConfig config = settings.get();
         Genesis genesis = GenesisChoice.of(config);
+        if (genesis.quorum().isPresent() && Files.isDirectory(file)) {
+            restorer(file, Optional.of(genesis)).copyInto(OpenedChain.directory(config));
+            return DONE;
+        }
         refuseQuorum(genesis);
         try (RocksStorage storage = RocksStorage.open(OpenedChain.directory(config), false)) {
             Chain chain = Chain.open(genesis, storage, config.maxReorgDepth());
@@ -213,9 +233,17 @@ final class MaintenanceCommands {
         return DONE;
     }
 
-    private int backUpNode(Path folder, String url) {
-        try (HttpBackupSource node = new HttpBackupSource(url)) {
-            ChainBackup.run(node, folder, trustedBlock(), progress);
+    private int backUpNodes(Path folder, String urls, boolean holds) {
+        Optional<String> adminKey = holds ? NodeSettings.api(settings.get()).adminKey() : Optional.empty();
+        List<HttpBackupSource> nodes = new ArrayList<>();
+        try {
+            Stream.of(urls.split(",", -1)).forEach(url -> nodes.add(new HttpBackupSource(url.strip())));
+            LongConsumer atEnd = height -> nodes.stream()
+                    .filter(_ -> holds)
+                    .forEach(node -> node.holdAbove(height, adminKey).ifPresent(err::println));
+            ChainBackup.run(nodes, folder, trustedBlock(), atEnd, progress);
+        } finally {
+            nodes.forEach(HttpBackupSource::close);
         }
         return DONE;
     }
@@ -236,18 +264,22 @@ final class MaintenanceCommands {
     private int verifyBackup(Path folder) {
         NodeConfig config = settings.get();
         Optional<Genesis> expected = config.genesisFile().map(_ -> GenesisChoice.of(config));
-        new ChainRestore(folder, expected, trustedBlock(), config.maxReorgDepth(), InstantSource.system(), progress)
-                .verify(config.dataDir().resolve("verify-scratch"));
+        restorer(folder, expected).verify(config.dataDir().resolve("verify-scratch"));
         return DONE;
     }
 
-    private int restore(Path folder) {
+    private int restore(Path folder, boolean isWhole) {
         NodeConfig config = settings.get();
-        Optional<Genesis> expected = Optional.of(GenesisChoice.of(config));
-        new ChainRestore(folder, expected, trustedBlock(), config.maxReorgDepth(), InstantSource.system(), progress)
+        restorer(folder, Optional.of(GenesisChoice.of(config)))
                 .inLab(config.lab().enabled())
+                .withAllBlocks(isWhole)
                 .restore(OpenedChain.directory(config));
         return DONE;
+    }
+
+    private ChainRestore restorer(Path folder, Optional<Genesis> expected) {
+        return new ChainRestore(
+                folder, expected, trustedBlock(), settings.get().maxReorgDepth(), InstantSource.system(), progress);
     }
 
     private Optional<TrustedBlock> trustedBlock() {

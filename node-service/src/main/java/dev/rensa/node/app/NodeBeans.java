@@ -8,6 +8,7 @@ import dev.rensa.node.api.NetworkReport;
 import dev.rensa.node.api.NodeFacts;
 import dev.rensa.node.api.Submissions;
 import dev.rensa.node.api.ValidatorControl;
+import dev.rensa.node.api.history.HistoryControl;
 import dev.rensa.node.app.miner.NoMiner;
 import dev.rensa.node.app.report.NodeCounters;
 import dev.rensa.node.app.settings.NodeConfig;
@@ -116,6 +117,12 @@ class NodeBeans {
     @Singleton
     LabControl lab() {
         return new LabSwitch(node.peers.lab, node.logic.validatorLab, node.logic.quorum, node.writer);
+    }
+
+    @Produces
+    @Singleton
+    HistoryControl history(NodeConfig config) {
+        return new HistorySwitch(config.history().window(), node.store.chain.history(), node.writer);
     }
 
     @Produces

@@ -88,7 +88,7 @@ final class NodeGauges {
                 () -> core.progress().headerHeight());
         gauge(
                 "rensa.snapshot.base.height",
-                "Height of the snapshot that was or is being imported; 0 if there is none",
+                "Height of the base, above which this node has all blocks; 0 if it has every block",
                 () -> core.snapshot().baseHeight());
         gauge(
                 "rensa.snapshot.chunks",

@@ -28,7 +28,8 @@ class NodeJobs {
     NodeJobs(RunningNode node, NodeConfig config, Vertx vertx) {
         this.node = node;
         this.environment = new EnvironmentCheck(node, config.dataDir());
-        this.syncLog = new SyncLog(node.logic.core::progress, node.store.chain::trustedHeight);
+        this.syncLog = new SyncLog(
+                node.logic.core::progress, node.store.chain::trustedHeight, node.logic.core::historyProblem);
         SchedulerFallback fallback = new SchedulerFallback(
                 InstantSource.system(),
                 List.of(

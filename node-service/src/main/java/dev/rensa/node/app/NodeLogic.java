@@ -3,7 +3,6 @@ package dev.rensa.node.app;
 import dev.rensa.node.app.report.NodeEvents;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.app.settings.NodeSettings;
-import dev.rensa.node.app.settings.SyncMode;
 import dev.rensa.node.app.thread.BackgroundThread;
 import dev.rensa.node.app.thread.ParallelSignatureChecks;
 import dev.rensa.node.app.thread.WriterThread;
@@ -62,7 +61,7 @@ final class NodeLogic implements AutoCloseable {
                 clock,
                 new SecureRandom(),
                 writer,
-                config.sync().mode() == SyncMode.SNAPSHOT,
+                NodeSettings.history(config, chain.genesis(), self.key()),
                 book::isProved,
                 events);
         this.quorum = store.consensus.map(votes -> new QuorumNode(

@@ -119,7 +119,7 @@ final class QuorumStart {
             throw new CannotStartException("This node has another block at height " + trusted.height()
                     + " than rensa.trusted-block names. Correct the setting, or delete the node's chain.");
         }
-        if (chain.bestAt(trusted.height() + 1)
+        if (chain.bestAt(Math.max(trusted.height() + 1, chain.lowestHeight()))
                 .filter(next -> trusted.abandons(next.header()))
                 .isPresent()) {
             throw new CannotStartException("rensa.trusted-block says that the ledger was restored up to block "

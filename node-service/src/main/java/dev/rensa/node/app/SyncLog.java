@@ -17,11 +17,14 @@ final class SyncLog {
 
     private final Supplier<SyncProgress> progress;
     private final LongSupplier trustedHeight;
+    private final Supplier<Optional<String>> historyProblem;
     private Optional<String> belowTrustedBlock = Optional.empty();
+    private Optional<String> gap = Optional.empty();
     private boolean catchingUp;
     private boolean withheld;
 
-    SyncLog(Supplier<SyncProgress> progress, LongSupplier trustedHeight) {
+    SyncLog(Supplier<SyncProgress> progress, LongSupplier trustedHeight, Supplier<Optional<String>> historyProblem) {
+        this.historyProblem = historyProblem;
         this.trustedHeight = trustedHeight;
         this.progress = progress;
     }
@@ -34,6 +37,11 @@ final class SyncLog {
             below.ifPresent(LOG::info);
         }
         belowTrustedBlock = below;
+        Optional<String> problem = historyProblem.get();
+        if (!problem.equals(gap)) {
+            problem.ifPresent(LOG::warn);
+        }
+        gap = problem;
         if (now.targetHeight() - now.height() > FAR_BLOCKS) {
             catchingUp = true;
             LOG.infof(

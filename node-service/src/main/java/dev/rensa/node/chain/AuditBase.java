@@ -1,5 +1,6 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.chain.state.StoredEntries;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
@@ -47,8 +48,13 @@ final class AuditBase {
         this.head = head;
     }
 
-    /** Height of the block whose accounts the node began with; 0 if it began with block 0. */
+    /** See {@link ChainView#baseHeight}. */
     static long height(StorageReader storage) {
+        return Math.max(importedHeight(storage), HeaderTree.lowest(storage));
+    }
+
+    /** Height of the block whose accounts the node began with; 0 if it began with block 0. */
+    static long importedHeight(StorageReader storage) {
         HeaderRecord base = record(storage);
         return base == null ? 0 : base.height();
     }
@@ -131,7 +137,12 @@ final class AuditBase {
     }
 
     private void takeHeaders(Chain replayed) {
-        for (long first = 1; first <= head.height(); first += HEADERS_PER_STEP) {
+        long lowest = HeaderTree.lowest(audited);
+        if (lowest > 0) {
+            replayed.installer()
+                    .beginAt(canonical(lowest).with(BlockState.HEADER_ONLY, false), replayed.headers.update());
+        }
+        for (long first = lowest + 1; first <= head.height(); first += HEADERS_PER_STEP) {
             List<BlockHeader> headers = new ArrayList<>();
             for (long height = first; height < first + HEADERS_PER_STEP && height <= head.height(); height++) {
                 headers.add(canonical(height).header());

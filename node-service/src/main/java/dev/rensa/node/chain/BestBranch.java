@@ -2,12 +2,14 @@ package dev.rensa.node.chain;
 
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.node.chain.storage.Records;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayList;
@@ -41,6 +43,9 @@ final class BestBranch {
     /** Set by the writer thread. */
     private volatile boolean held;
 
+    /** Whether the branch begins above the head. Set by the writer thread. */
+    private volatile boolean awaitsState;
+
     /** Takes the stored tip and head. All bodies up to their fork are stored. */
     BestBranch(ChainStorage storage, HeaderTree headers, HeaderRecord tip, HeaderRecord head) {
         this.storage = storage;
@@ -50,7 +55,8 @@ final class BestBranch {
         while (!contains(shared)) {
             shared = headers.parentOf(shared);
         }
-        this.firstMissing = shared.height() + 1;
+        this.awaitsState = head.height() < headers.lowest();
+        this.firstMissing = Math.max(shared.height(), headers.lowest()) + 1;
         skipStoredBodies();
     }
 
@@ -64,8 +70,12 @@ final class BestBranch {
 
     /** Height of the last block that this branch and the canonical chain share. */
     long forkHeight(Ledger ledger) {
-        long shared = 0;
-        long above = Math.min(tip.height(), ledger.head().height()) + 1;
+        ChainHead head = ledger.head();
+        if (head.height() <= tip.height() && head.hash().equals(hashAt(head.height()))) {
+            return head.height();
+        }
+        long shared = headers.lowest();
+        long above = Math.min(tip.height(), head.height()) + 1;
         // Below a shared block all are shared, so a binary search finds the last one.
         while (above - shared > 1) {
             long middle = (shared + above) >>> 1;
@@ -130,8 +140,24 @@ final class BestBranch {
         firstMissing = height;
     }
 
+    /** Adds the rows of a header that is not linked to the stored ones, and that becomes the tip. */
+    static void stageTip(HeaderRecord record, StorageBatch batch) {
+        byte[] hash = record.hash().toBytes();
+        batch.put(Column.BEST_HEADERS, Records.height(record.height()), hash).put(Column.META, TIP_KEY, hash);
+    }
+
+    /** The branch now begins with a stored header above the head. Bodies are held until {@link #restartAt}. */
+    void beginAt(HeaderRecord first) {
+        if (first.height() > tip.height()) {
+            tip = first;
+        }
+        restartAt(first);
+        awaitsState = true;
+    }
+
     /** Everything up to this block of the branch needs no body any more. */
     void restartAt(HeaderRecord base) {
+        awaitsState = false;
         firstMissing = base.height() + 1;
         countTurn();
         skipStoredBodies();
@@ -145,7 +171,7 @@ final class BestBranch {
 
     /** Bodies are also held below a header of unknown rules, because this program could judge them wrongly. */
     boolean isHeld() {
-        return held || hasUnknownRules(tip);
+        return held || awaitsState || hasUnknownRules(tip);
     }
 
     private static boolean hasUnknownRules(HeaderRecord record) {
@@ -177,14 +203,19 @@ final class BestBranch {
         return missing;
     }
 
-    List<BlockHash> locator() {
+    /** See {@link ChainView#locator}. It begins at a height, which is not above the tip. */
+    List<BlockHash> locator(long top) {
+        long lowest = headers.lowest();
         List<BlockHash> locator = new ArrayList<>(MAX_LOCATOR);
         long step = 1;
-        for (long height = tip.height(); height > 0 && locator.size() < MAX_LOCATOR - 1; height -= step) {
+        for (long height = top; height > lowest && locator.size() < MAX_LOCATOR - 2; height -= step) {
             addAt(height, locator);
             if (locator.size() >= DENSE_LOCATOR) {
                 step *= 2;
             }
+        }
+        if (lowest > 0) {
+            addAt(lowest, locator);
         }
         addAt(0, locator);
         return locator;
@@ -207,7 +238,15 @@ final class BestBranch {
 
     @Nullable
     BlockHash hashAt(long height) {
+        return hashAt(storage, height);
+    }
+
+    /** Old final blocks are only in the canonical index. */
+    static @Nullable BlockHash hashAt(StorageReader storage, long height) {
         byte[] hash = storage.get(Column.BEST_HEADERS, Records.height(height));
+        if (hash == null) {
+            hash = storage.get(Column.CANONICAL, Records.height(height));
+        }
         return hash == null ? null : BlockHash.of(hash);
     }
 }

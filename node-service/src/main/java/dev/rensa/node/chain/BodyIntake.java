@@ -41,6 +41,9 @@ final class BodyIntake {
 
     /** Accepts a block of which only the signatures were checked. */
     BlockOutcome accept(Block block) {
+        if (isBelowHeaders(block)) {
+            return new BlockOutcome.Known();
+        }
         HeaderRecord record = headers.require(block.hash());
         if (record.hasBody()) {
             return new BlockOutcome.Known();
@@ -58,11 +61,19 @@ final class BodyIntake {
 
     /** Accepts a block that satisfies all rules that need no account. */
     BlockOutcome accept(CheckedBlock checked) {
+        if (isBelowHeaders(checked.block())) {
+            return new BlockOutcome.Known();
+        }
         HeaderRecord record = headers.require(checked.block().hash());
         if (record.isInvalid()) {
             return new BlockOutcome.Rejected(forkChoice.rejectionOf(record.hash()), List.of());
         }
         return record.hasBody() ? new BlockOutcome.Known() : store(record, checked);
+    }
+
+    /** The base may have moved while the body was on its way. */
+    private boolean isBelowHeaders(Block block) {
+        return headers.isGone(block.height() - 1) || headers.isGone(block.height());
     }
 
     private BlockOutcome store(HeaderRecord record, CheckedBlock checked) {

@@ -36,6 +36,8 @@ public final class Chain extends StoredChain {
     private final BodyRules bodyRules;
     private final BodyIntake bodyIntake;
     private final SnapshotInstaller installer;
+    private final History history;
+    private final Backfill backfill;
 
     private Chain(
             Genesis genesis,
@@ -51,7 +53,9 @@ public final class Chain extends StoredChain {
         this.bodyIntake = new BodyIntake(headers, bodies, bodyRules, ledger, bestBranch, forkChoice);
         this.installer = new SnapshotInstaller(
                 genesis, storage, headers, ledger, bestBranch, forkChoice, bodyIntake, imports, guard);
-        if (!imports.isUnderWay()) {
+        this.history = new History(this, storage, consensus.baseRules());
+        this.backfill = new Backfill(this, storage);
+        if (!imports.isUnderWay() && !ledger.awaitsState()) {
             ledger.restoreStates();
             forkChoice.returnToMissingRoot();
         }
@@ -174,6 +178,26 @@ public final class Chain extends StoredChain {
         return installer;
     }
 
+    /** Deletes old blocks. */
+    public History history() {
+        return history;
+    }
+
+    /** Stores and serves the blocks below a base. */
+    public Backfill backfill() {
+        return backfill;
+    }
+
+    /** See {@link Consensus#baseRules}. */
+    public Optional<BaseRules> baseRules() {
+        return consensus.baseRules();
+    }
+
+    @Override
+    public Optional<byte[]> proveBase(long checkpoint, long trustedHeight) {
+        return baseRules().flatMap(rules -> rules.prove(this, checkpoint, trustedHeight));
+    }
+
     /**
      * Keeps the head from moving while a snapshot may still arrive. While bodies are held, none is reported as missing,
      * received ones are only stored, and there is no template. {@link #advance} continues after the hold ends.
@@ -191,7 +215,7 @@ public final class Chain extends StoredChain {
     public List<ChainChange> invalidate(BlockHash block, Rejection why) {
         return guard.writing(() -> {
             HeaderRecord record = headers.find(block);
-            if (record == null || record.isInvalid() || record.height() == 0) {
+            if (record == null || record.isInvalid() || record.height() <= headers.lowest()) {
                 return List.of();
             }
             return bodyIntake.invalidate(record, why);

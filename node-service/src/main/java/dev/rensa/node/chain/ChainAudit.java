@@ -26,8 +26,10 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,7 @@ public final class ChainAudit {
     private final HeaderRecord head;
     private final HeaderRecord best;
     private final long baseHeight;
+    private final long lowestHeight;
     private final Consensus consensus;
 
     /** Blocks above it are applied. */
@@ -79,11 +82,14 @@ public final class ChainAudit {
         this.replayed = Chain.open(genesis, this.scratch, Integer.MAX_VALUE, BackgroundWork.AT_ONCE, consensus);
         this.consensus = consensus;
         this.baseHeight = AuditBase.height(audited);
+        this.lowestHeight = HeaderTree.lowest(audited);
     }
 
     /** Whether a snapshot join is in progress in a storage. Its accounts then match no block. */
     public static boolean isJoining(StorageReader storage) {
-        return StateImport.isStoredIn(storage);
+        byte[] hash = storage.get(Column.META, Ledger.HEAD_KEY);
+        HeaderRecord head = hash == null ? null : HeaderTree.read(storage, BlockHash.of(hash));
+        return StateImport.isStoredIn(storage) || (head != null && head.height() < HeaderTree.lowest(storage));
     }
 
     private HeaderRecord storedTip(byte[] key, String name) {
@@ -134,9 +140,10 @@ public final class ChainAudit {
         long headers =
                 new HeaderAudit(genesis, audited, network, head.height(), best.height() + 1, progress, consensus).run();
         BlockHash parent = null;
-        for (long height = 0; height <= best.height(); height++) {
-            parent = linked(Column.BEST_HEADERS, "branch of the best header", height, parent)
-                    .hash();
+        long unindexed = History.thinned(audited);
+        for (long height = lowestHeight; height <= best.height(); height++) {
+            Column index = height > 0 && height <= unindexed ? Column.CANONICAL : Column.BEST_HEADERS;
+            parent = linked(index, "branch of the best header", height, parent).hash();
         }
         if (!best.hash().equals(parent)) {
             throw new StorageException("the branch of the best header ends in " + parent + ", not in " + best.hash());
@@ -186,7 +193,8 @@ public final class ChainAudit {
             throw new StorageException(name + " is canonical but does not build on the previous block");
         }
         byte[] key = block.hash().toBytes();
-        if (!Arrays.equals(audited.get(Column.HEADERS, key), scratch.get(Column.HEADERS, key))) {
+        if (!replayed.find(block.hash())
+                .equals(Optional.of(header(block.hash(), name).entry()))) {
             throw new StorageException(name + " is stored with a state or work that does not match its branch");
         }
         if (block.height() >= Ledger.undoFrom(audited)) {
@@ -229,9 +237,18 @@ public final class ChainAudit {
                     + replayed.head().hash() + ", but the stored head is " + head.hash());
         }
         requireCanonical();
-        requireSame(Column.POSITIONS, new byte[0], null, "the index of transactions");
+        // The rows of blocks below the base may still wait for their deletion.
+        requireSame(
+                Column.POSITIONS,
+                new byte[0],
+                null,
+                "the index of transactions",
+                place -> lowestHeight == 0 || Records.decodePlace(place).height() > baseHeight);
         requireSame(Column.ACCOUNTS, new byte[0], null, "the table of accounts");
-        requireSame(AssetIndex.COLUMN, AssetIndex.firstKey(), AssetIndex.endKey(), "the index of assets");
+        // Sums that include blocks below the base cannot be computed again.
+        boolean hasOlderSums = baseHeight > AuditBase.importedHeight(audited) || Backfill.hasBegun(audited);
+        byte[] end = hasOlderSums ? AssetIndex.endOfCopies() : AssetIndex.endKey();
+        requireSame(AssetIndex.COLUMN, AssetIndex.firstKey(), end, "the index of assets");
         requireStateRoots();
         requireBucketRoots();
         return StateCensus.of(replayed.head(), audited);
@@ -239,7 +256,11 @@ public final class ChainAudit {
 
     /** Ignores rows above the head, which an aborted import may have left. */
     private void requireCanonical() {
-        requireSame(Column.CANONICAL, new byte[0], Records.height(head.height() + 1), "the canonical index");
+        requireSame(
+                Column.CANONICAL,
+                Records.height(lowestHeight),
+                Records.height(head.height() + 1),
+                "the canonical index");
     }
 
     /**
@@ -265,8 +286,8 @@ public final class ChainAudit {
                 Column.CANONICAL, Records.height(head.height() - head.height() % genesis.checkpointInterval()));
         scratch.scan(Column.STATE_ROOTS, new byte[0], null, (block, root) -> {
             byte[] stored = audited.get(Column.STATE_ROOTS, block);
-            boolean stillToCome = stored == null && Arrays.equals(block, last);
-            if (!stillToCome && !Arrays.equals(stored, root)) {
+            boolean mayLack = Arrays.equals(block, last) || (lowestHeight > 0 && network.equals(BlockHash.of(block)));
+            if (!(stored == null && mayLack) && !Arrays.equals(stored, root)) {
                 throw new StorageException("the table of state roots does not match the blocks: the root after block "
                         + BlockHash.of(block) + " is missing or different");
             }
@@ -275,11 +296,21 @@ public final class ChainAudit {
 
     /** Requires that a range of keys has the same rows in both storages. */
     private void requireSame(Column column, byte[] from, byte @Nullable [] until, String table) {
+        requireSame(column, from, until, table, _ -> true);
+    }
+
+    /** The same, but of the audited rows only those count whose value passes a test. */
+    private void requireSame(
+            Column column, byte[] from, byte @Nullable [] until, String table, Predicate<byte[]> counts) {
         TableComparison expected = new TableComparison(audited, column, table, "is missing or different");
         scratch.scan(column, from, until, expected);
         expected.finish();
         TableComparison found = new TableComparison(scratch, column, table, "is unexpected");
-        audited.scan(column, from, until, found);
+        audited.scan(column, from, until, (key, value) -> {
+            if (counts.test(value)) {
+                found.visit(key, value);
+            }
+        });
         found.finish();
     }
 

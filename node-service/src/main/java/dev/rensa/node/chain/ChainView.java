@@ -76,8 +76,34 @@ public interface ChainView extends StateReader {
     /** The block at a height on the branch of the best header, whether its body is stored or not. */
     Optional<BlockEntry> bestAt(long height);
 
-    /** The height of the imported snapshot. Blocks up to it, except block 0, have only headers. */
+    /** The block on which the stored ones build, after an import or a deletion. Up to it, only block 0 has a body. */
     long baseHeight();
+
+    /** The height of the oldest header after block 0, if older ones are missing; else 0. It is not above the base. */
+    default long lowestHeight() {
+        return 0;
+    }
+
+    /** Whether the headers begin above the head, which therefore cannot move until a state is imported. */
+    default boolean awaitsState() {
+        return head().height() < lowestHeight();
+    }
+
+    /** The newest checkpoint whose state a chain of this height commits to; 0 or less if there is none. */
+    default long newestCommitted(long height) {
+        return newestCommitted(genesis(), height);
+    }
+
+    /** The same for any chain of a network. */
+    static long newestCommitted(Genesis genesis, long height) {
+        long interval = genesis.checkpointInterval();
+        return height - height % interval - interval;
+    }
+
+    /** See {@link BaseRules#prove}. */
+    default Optional<byte[]> proveBase(long checkpoint, long trustedHeight) {
+        return Optional.empty();
+    }
 
     /** Whether a snapshot is being imported. Until it is done, the accounts match no block. */
     boolean isImporting();
@@ -93,6 +119,15 @@ public interface ChainView extends StateReader {
      * start.
      */
     List<CommittedState> committedStates();
+
+    /** About 1 MiB of one of these states, see {@link CheckpointState#page}; empty if it is not kept. */
+    default Optional<byte[]> statePage(long height, byte[] after) {
+        return committedStates().stream()
+                .map(CommittedState::state)
+                .filter(state -> state.height() == height)
+                .findFirst()
+                .flatMap(state -> state.page(after, 1 << 20));
+    }
 
     /**
      * Hashes from the best header down, dense at first and then twice as far apart at each step, block 0 last: what a

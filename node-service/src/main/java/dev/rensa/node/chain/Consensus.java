@@ -36,6 +36,11 @@ public interface Consensus {
         return 0;
     }
 
+    /** Empty if every chain needs all its headers. */
+    default Optional<BaseRules> baseRules() {
+        return Optional.empty();
+    }
+
     /**
      * Validates new consecutive headers that already satisfy all other rules.
      *

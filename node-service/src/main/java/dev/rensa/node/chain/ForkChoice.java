@@ -256,6 +256,10 @@ final class ForkChoice {
 
     /** Finds best header and best complete block among the tips, when the previous ones no longer qualify. */
     private void chooseAgain() {
+        if (ledger.awaitsState()) {
+            // No stored branch leads from the head to the best header.
+            return;
+        }
         HeaderRecord canonical = headers.require(ledger.head().hash());
         while (canonical.isInvalid()) {
             canonical = headers.parentOf(canonical);

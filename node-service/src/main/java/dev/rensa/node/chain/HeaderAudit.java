@@ -24,9 +24,15 @@ final class HeaderAudit {
     private final AuditProgress progress;
     private final long headHeight;
     private final long expected;
-    private final BlockHash base;
+    private final long baseHeight;
+    private final boolean isMined;
+    private final long thinned;
+
     private long headers;
     private long children;
+
+    /** Headers that are in the index of children. */
+    private long indexed;
 
     /**
      * Prepares the walk.
@@ -49,8 +55,9 @@ final class HeaderAudit {
         this.rules = new HeaderRules(genesis, consensus);
         this.progress = progress;
         this.expected = expected;
-        HeaderRecord began = AuditBase.record(storage);
-        this.base = began == null ? network : began.hash();
+        this.thinned = History.thinned(storage);
+        this.baseHeight = AuditBase.height(storage);
+        this.isMined = genesis.quorum().isEmpty();
     }
 
     /** Returns how many headers there are. */
@@ -61,9 +68,9 @@ final class HeaderAudit {
             progress.at("headers", headers, Math.max(expected, headers));
         });
         storage.scan(Column.CHILDREN, new byte[0], null, (key, value) -> children++);
-        if (children != headers - 1) {
-            throw new StorageException("the index of children has " + children + " entries; " + headers
-                    + " headers require " + (headers - 1));
+        if (children != indexed) {
+            throw new StorageException(
+                    "the index of children has " + children + " entries; " + headers + " headers require " + indexed);
         }
         for (HeaderRecord tip : tree.tips()) {
             if (tip.isInvalid()) {
@@ -85,12 +92,17 @@ final class HeaderAudit {
             }
             return;
         }
+        boolean isIndexed = storage.get(Column.CHILDREN, Records.child(record.parent(), key)) != null;
+        indexed += isIndexed ? 1 : 0;
+        if (record.height() <= tree.lowest()) {
+            return;
+        }
         HeaderRecord parent = tree.peek(record.parent());
         if (parent == null) {
             throw new StorageException("the parent " + record.parent() + " of " + name(record) + " is missing");
         }
         checkAgainstParent(record, parent);
-        if (storage.get(Column.CHILDREN, Records.child(parent.hash(), key)) == null) {
+        if (!isIndexed && record.height() > thinned) {
             throw new StorageException("the index of children lacks " + name(record));
         }
         checkBody(record);
@@ -107,14 +119,14 @@ final class HeaderAudit {
             throw new StorageException(name(record) + " is stored with the cumulative work " + record.work()
                     + "; its branch has " + derived.work());
         }
-        if (derived.anchorTimestampMillis() != record.anchorTimestampMillis()) {
+        if (isMined && derived.anchorTimestampMillis() != record.anchorTimestampMillis()) {
             throw new StorageException(name(record) + " is stored with a block 1 that does not match its branch");
         }
         if (parent.isInvalid() && !record.isInvalid()) {
             throw new StorageException(name(record) + " builds on an invalid block and is not marked as invalid");
         }
         // The snapshot base needs no earlier bodies.
-        if (record.complete() && !record.hash().equals(base) && (!parent.complete() || !record.hasBody())) {
+        if (record.complete() && record.height() > baseHeight && (!parent.complete() || !record.hasBody())) {
             throw new StorageException(name(record) + " is marked as complete, but not all bodies below it are stored");
         }
     }

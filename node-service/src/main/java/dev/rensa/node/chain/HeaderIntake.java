@@ -130,6 +130,10 @@ final class HeaderIntake {
     }
 
     private Optional<Rejection> validate(BlockHeader header, BlockHash hash, long nowMillis) {
+        if (headers.isGone(header.height())) {
+            // Nothing is left to compare it with, and its sender may only be behind.
+            return Optional.empty();
+        }
         HeaderRecord known = update.find(hash);
         if (known != null) {
             last = known;

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the writer thread, except for {@link #peek} and {@link #tipHashes}.
  */
 final class HeaderTree {
+    /** See {@link #lowest}. */
+    private static final byte[] LOWEST_KEY = {'l', 'o', 'w', 'e', 's', 't'};
+
     /** 8,192 headers, about 4 MB: a batch of headers and the last hours' blocks. */
     private static final int CACHE_BITS = 13;
 
@@ -36,14 +39,38 @@ final class HeaderTree {
     private final SlotCache<BlockHash, HeaderRecord> cache = new SlotCache<>(CACHE_BITS);
     private final Map<BlockHash, HeaderRecord> tips = new HashMap<>();
     private volatile List<BlockHash> tipHashes = List.of();
+    private volatile long lowest;
 
     HeaderTree(ChainStorage storage) {
         this.storage = storage;
+        this.lowest = lowest(storage);
         storage.scan(Column.TIPS, new byte[0], null, (key, value) -> {
             BlockHash hash = BlockHash.of(key);
             tips.put(hash, require(hash));
         });
         tipHashes = List.copyOf(tips.keySet());
+    }
+
+    /** See {@link ChainView#lowestHeight}. From any thread. */
+    long lowest() {
+        return lowest;
+    }
+
+    static long lowest(StorageReader reader) {
+        byte[] stored = reader.get(Column.META, LOWEST_KEY);
+        return stored == null ? 0 : Records.decodeHeight(stored);
+    }
+
+    /** Whether the header of this height is given up. Its rows may still wait for their deletion. From any thread. */
+    boolean isGone(long height) {
+        return height > 0 && height < lowest;
+    }
+
+    /** Commits an update, and gives up the headers below a height with it. */
+    void commitFrom(long height, HeaderUpdate update) {
+        update.batch().put(Column.META, LOWEST_KEY, Records.height(height));
+        commit(update);
+        lowest = height;
     }
 
     /** From any thread. */

@@ -17,6 +17,7 @@ import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -111,12 +112,22 @@ final class Ledger {
     @Nullable
     BlockHash canonicalHash(long height) {
         // An import writes rows above the head before it moves it.
-        return height > head.height() ? null : canonicalHash(storage, height);
+        return height > head.height() || headers.isGone(height) ? null : canonicalHash(storage, height);
     }
 
-    /** The height of the imported snapshot, or 0. Blocks below it have only headers and are never undone. */
+    /** See {@link ChainView#baseHeight}. Blocks up to it are never undone. */
     long baseHeight() {
-        return baseHeight;
+        return Math.max(baseHeight, headers.lowest());
+    }
+
+    /** See {@link ChainView#awaitsState}. */
+    boolean awaitsState() {
+        return head.height() < headers.lowest();
+    }
+
+    /** The lowest block whose state the undo records lead to. */
+    long lowestUndone() {
+        return undoFrom - 1;
     }
 
     /** The stored accounts were replaced by those that the head has. */
@@ -135,6 +146,13 @@ final class Ledger {
         undoFrom = base.height() + 1;
         head = base.entry().asHead();
         version = before + 2;
+    }
+
+    /** Commits an update with which all blocks below the base are stored. */
+    void dropBase(HeaderUpdate update) {
+        update.batch().delete(Column.META, BASE_KEY);
+        headers.commitFrom(0, update);
+        baseHeight = 0;
     }
 
     private static @Nullable BlockHash canonicalHash(StorageReader reader, long height) {
@@ -185,6 +203,7 @@ final class Ledger {
             }
             Records.Place place = Records.decodePlace(value);
             return Optional.ofNullable(canonicalHash(reader, place.height()))
+                    .filter(_ -> place.height() > baseHeight())
                     .map(block -> new TransactionPosition(block, place.height(), place.index()));
         });
     }
@@ -216,7 +235,11 @@ final class Ledger {
 
     /** Rebuilds the checkpoint states after a restart. */
     void restoreStates() {
-        roots.restore(head.height(), genesis.checkpointInterval(), undoFrom - 1);
+        roots.restore(
+                head.height(),
+                genesis.checkpointInterval(),
+                undoFrom - 1,
+                head.header().version() >= RulesVersion.REFUNDS);
     }
 
     /** From any thread. */

@@ -3,6 +3,7 @@ package dev.rensa.node.chain;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.node.chain.storage.WriteGuard;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.genesis.Genesis;
 import java.util.List;
 
@@ -39,10 +40,47 @@ public final class SnapshotInstaller {
         this.guard = guard;
     }
 
-    /** Whether an import may begin or continue: nothing was connected yet, and no state root is being computed. */
+    /** Whether a checkpoint lies above the head and the base, and fits the stored headers. */
+    public boolean mayBeginAt(BaseRules.ProvenBase base) {
+        long height = base.header().height();
+        if (height <= Math.max(ledger.head().height(), headers.lowest())) {
+            return false;
+        }
+        return height > bestBranch.tip().height()
+                ? base.canFollowTip()
+                : base.header().hash().equals(bestBranch.hashAt(height));
+    }
+
+    /**
+     * Gives up all blocks below a checkpoint, for which {@link #mayBeginAt} holds. The chain then awaits the state of this
+     * checkpoint or a later one.
+     */
+    public void beginAt(BaseRules.ProvenBase base) {
+        guard.writing(() -> {
+            BlockHeader header = base.header();
+            HeaderUpdate update = headers.update();
+            Runnable whenStored = base.stage(
+                    update.batch(), header.height() > bestBranch.tip().height());
+            beginAt(HeaderRecord.unlinked(header), update);
+            whenStored.run();
+            return header;
+        });
+    }
+
+    void beginAt(HeaderRecord first, HeaderUpdate update) {
+        if (first.height() > bestBranch.tip().height()) {
+            headers.tipHashes().forEach(update::removeTip);
+            update.add(first);
+            BestBranch.stageTip(first, update.batch());
+        }
+        headers.commitFrom(first.height(), update);
+        bestBranch.beginAt(first);
+    }
+
+    /** Whether an import may begin or continue: no block would be lost by it, and no state root is being computed. */
     public boolean mayImport() {
-        return imports.isUnderWay()
-                || (ledger.head().height() == 0 && ledger.stateRoots().isIdle());
+        boolean isEmpty = ledger.head().height() == 0 || ledger.awaitsState();
+        return imports.isUnderWay() || (isEmpty && ledger.stateRoots().isIdle());
     }
 
     /**
@@ -53,7 +91,7 @@ public final class SnapshotInstaller {
     public boolean install() {
         return guard.writing(() -> {
             HeaderRecord target = headers.require(imports.target().orElseThrow());
-            if (!bestBranch.contains(target)) {
+            if (!bestBranch.contains(target) || headers.isGone(target.height())) {
                 return false;
             }
             HeaderUpdate update = headers.update();
@@ -81,7 +119,9 @@ public final class SnapshotInstaller {
             if (done) {
                 ledger.accountsReplaced();
                 imports.ended();
-                forkChoice.returnToMissingRoot();
+                if (!ledger.awaitsState()) {
+                    forkChoice.returnToMissingRoot();
+                }
                 storage.sync();
             }
             return done;

@@ -192,6 +192,21 @@ public final class StateImport {
     }
 
     /**
+     * Stores the next entries of a state that is read in the order of its keys, and deletes all later ones. No progress is
+     * recorded, so this is only for a store that is thrown away after a crash.
+     *
+     * @param after the last key of the page before, null for the first page
+     */
+    public void storePage(@Nullable StateKey after, List<StateEntry> page) {
+        guard.writing(() -> {
+            StorageBatch batch = new StorageBatch();
+            stageRange(page, after == null ? Records.bucket(0) : Records.keyAfter(after), null, batch);
+            storage.commit(batch);
+            return batch;
+        });
+    }
+
+    /**
      * Replaces the entries in a key range with the given entries of that range. The cost does not depend on how many
      * are replaced.
      */
@@ -265,6 +280,7 @@ public final class StateImport {
                 preparedBranch = bestBranch.switches();
                 preparedHeight = 0;
             }
+            preparedHeight = Math.max(preparedHeight, headers.lowest() - 1);
             StorageBatch batch = new StorageBatch();
             long end = Math.min(base.height(), preparedHeight + HEIGHTS_PER_STEP);
             for (long height = preparedHeight + 1; height <= end; height++) {

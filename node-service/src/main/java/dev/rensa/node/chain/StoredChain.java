@@ -90,7 +90,9 @@ public abstract sealed class StoredChain implements ChainView permits Chain {
 
     @Override
     public Optional<BlockEntry> find(BlockHash hash) {
-        return Optional.ofNullable(headers.peek(hash)).map(HeaderRecord::entry);
+        return Optional.ofNullable(headers.peek(hash))
+                .filter(record -> !headers.isGone(record.height()))
+                .map(HeaderRecord::entry);
     }
 
     @Override
@@ -100,7 +102,9 @@ public abstract sealed class StoredChain implements ChainView permits Chain {
 
     @Override
     public Optional<Block> block(BlockHash hash) {
-        return Optional.ofNullable(headers.peek(hash)).map(bodies::find);
+        return Optional.ofNullable(headers.peek(hash))
+                .filter(record -> record.height() == 0 || record.height() > headers.lowest())
+                .map(bodies::find);
     }
 
     @Override
@@ -145,6 +149,11 @@ public abstract sealed class StoredChain implements ChainView permits Chain {
     }
 
     @Override
+    public long lowestHeight() {
+        return headers.lowest();
+    }
+
+    @Override
     public boolean isImporting() {
         return imports.isUnderWay();
     }
@@ -161,7 +170,12 @@ public abstract sealed class StoredChain implements ChainView permits Chain {
 
     @Override
     public List<BlockHash> locator() {
-        return bestBranch.locator();
+        return locatorFrom(Long.MAX_VALUE);
+    }
+
+    /** A locator that is dense at a height, for a peer whose chain ends there. */
+    public List<BlockHash> locatorFrom(long height) {
+        return bestBranch.locator(Math.min(height, bestBranch.tip().height()));
     }
 
     @Override

@@ -16,6 +16,10 @@
 /// records, so a lowered `max-reorg-depth` takes effect in small steps. A quorum network keeps those of three
 /// checkpoint intervals, from which a restarted node rebuilds the states that it serves.
 ///
+/// **Old blocks are first given up, and then deleted.** One small write moves the base, and readers see nothing below
+/// it from then on. The rows go in steps of a few milliseconds, so a backlog never holds up the consensus. Nothing is
+/// deleted before rules 3, because an earlier release must be able to open the store until then.
+///
 /// **State roots are computed in the background.** At a checkpoint block the writer takes a snapshot of the
 /// store and continues. Another thread hashes the buckets that changed since the last checkpoint, and has a
 /// whole interval for it. A block that needs a missing root waits in the store, and so does the miner's

@@ -19,7 +19,11 @@ import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.snapshot.BaseSearch;
+import dev.rensa.node.snapshot.HistoryPolicy;
+import dev.rensa.node.snapshot.PastDownload;
 import dev.rensa.node.snapshot.PeerTips;
+import dev.rensa.node.snapshot.Pruner;
 import dev.rensa.node.snapshot.SnapshotJoin;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.node.snapshot.SnapshotServer;
@@ -60,12 +64,6 @@ public final class NodeCore implements PeerEvents {
     /** How far a peer may lag and still get transaction announcements, and this node and still announce every tip. */
     private static final Lag NEAR = new Lag(10, 5_000);
 
-    private static final Rejection JOINING = new Rejection(
-            RejectionReason.NOT_READY, "this node is still joining from a snapshot: submit to another node");
-
-    private static final Rejection TOO_OLD = new Rejection(
-            RejectionReason.NOT_READY, "this node does not know the network's rules: submit to another node");
-
     private final Chain chain;
     private final Mempool mempool;
     private final InstantSource clock;
@@ -81,6 +79,9 @@ public final class NodeCore implements PeerEvents {
     private final BlockAnnouncementTimes announcementTimes;
     private final SnapshotServer snapshots;
     private final SnapshotJoin join;
+    private final BaseSearch bases;
+    private final Pruner pruner;
+    private final PastDownload past;
     private final PeerExchange exchange;
     private final ClockWatch clockWatch;
     private final long nearBlocks;
@@ -96,7 +97,6 @@ public final class NodeCore implements PeerEvents {
      *     this work would delay blocks
      * @param mempool one that tells {@code listener} what happens in it
      * @param clock wall-clock time
-     * @param joinFromSnapshot whether an empty chain begins with the accounts at a checkpoint instead of block 0
      * @param proved whether this node dialled that address and met the node with that key; must not take long
      */
     public NodeCore(
@@ -108,7 +108,7 @@ public final class NodeCore implements PeerEvents {
             InstantSource clock,
             RandomGenerator random,
             Timers timers,
-            boolean joinFromSnapshot,
+            HistoryPolicy history,
             BiPredicate<PeerAddress, NodeKey> proved,
             NodeListener listener) {
         this.chain = chain;
@@ -125,7 +125,10 @@ public final class NodeCore implements PeerEvents {
         this.tips = new BlockAnnouncer(chain, relay, random, timers, chain::waitsForStateRoot);
         this.announcementTimes = new BlockAnnouncementTimes(listener);
         this.snapshots = new SnapshotServer(chain, timers, states);
-        this.join = new SnapshotJoin(chain, joinFromSnapshot, clock, timers, states, peerTips(), this::joined);
+        this.join = new SnapshotJoin(chain, history.isSnapshot(), clock, timers, states, peerTips(), this::joined);
+        this.bases = new BaseSearch(chain, history, clock, states, this::baseMoved);
+        this.past = new PastDownload(chain, history, clock, timers, states);
+        this.pruner = new Pruner(chain, history, clock, timers, snapshots);
         this.exchange = new PeerExchange(random, timers, clock, proved);
         this.nearBlocks = NEAR.blocksAt(chain.genesis().spacingMillis());
         this.clockWatch = new ClockWatch(chain, clock);
@@ -137,6 +140,7 @@ public final class NodeCore implements PeerEvents {
         timers.after(EXPIRY_MILLIS, this::expire);
         exchange.start();
         pipeline.start();
+        pruner.start();
     }
 
     /**
@@ -145,7 +149,7 @@ public final class NodeCore implements PeerEvents {
      * @param whenDone called once with one answer per transaction in the same order, within this call or later
      */
     public void submit(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {
-        Optional<Rejection> unable = inability();
+        Optional<Rejection> unable = Inability.of(chain);
         if (unable.isPresent()) {
             whenDone.accept(Collections.nCopies(transactions.size(), new Admission.Refused(unable.get())));
             return;
@@ -159,17 +163,10 @@ public final class NodeCore implements PeerEvents {
      * @param whenDone called once, within this call or later
      */
     public void tryOut(Transaction transaction, Consumer<Trial> whenDone) {
-        inability()
+        Inability.of(chain)
                 .ifPresentOrElse(
                         why -> whenDone.accept(Trial.of(new Admission.Refused(why))),
                         () -> intake.tryOut(transaction, whenDone));
-    }
-
-    /** Why this node cannot judge transactions. */
-    private Optional<Rejection> inability() {
-        return chain.needsNewerRules()
-                ? Optional.of(TOO_OLD)
-                : Optional.of(JOINING).filter(_ -> chain.isImporting());
     }
 
     /**
@@ -185,7 +182,7 @@ public final class NodeCore implements PeerEvents {
     public SyncProgress progress() {
         SyncProgress progress = synchroniser.progress();
         // The search for a trusted block stores no headers, so the synchroniser sees no gap meanwhile.
-        boolean isBehind = join.isActive() || progress.height() < chain.trustedHeight();
+        boolean isBehind = join.isActive() || bases.isBehind() || progress.height() < chain.trustedHeight();
         return isBehind || clock().isWrong() || chain.needsNewerRules() ? progress.notReady() : progress;
     }
 
@@ -211,6 +208,11 @@ public final class NodeCore implements PeerEvents {
         return join.progress();
     }
 
+    /** See {@link BaseSearch#problem}. From any thread. */
+    public Optional<String> historyProblem() {
+        return bases.problem();
+    }
+
     /** Bytes of blocks that were received and are not validated yet. From any thread. */
     public long checkingBytes() {
         return synchroniser.checkingBytes();
@@ -228,6 +230,8 @@ public final class NodeCore implements PeerEvents {
         exchange.claimed(link).ifPresent(address -> listener.addressesLearned(link.info(), List.of(address)));
         relay.connected(link);
         tips.connected(link);
+        bases.connected(link);
+        past.connected(link);
         synchroniser.connected(link);
         join.connected(link);
         noteNearness(link);
@@ -242,6 +246,8 @@ public final class NodeCore implements PeerEvents {
         synchroniser.disconnected(link.key());
         snapshots.disconnected(link.key());
         join.disconnected(link.key());
+        bases.disconnected(link.key());
+        past.disconnected(link.key());
         listener.peerDisconnected(link, rejection);
     }
 
@@ -269,13 +275,16 @@ public final class NodeCore implements PeerEvents {
             case Message.TransactionsGone(var ids) -> relay.gone(link, ids);
             case Message.WantRelay(boolean wanted) -> relay.wanted(link, wanted);
             case Message.Transactions(var transactions) -> {
-                if (inability().isEmpty()) {
+                if (Inability.of(chain).isEmpty()) {
                     relay.received(link, transactions);
                 }
             }
-            case Message.GetStateRoots request -> snapshots.asked(link, request);
+            case Message.GetBase _, Message.GetPast _, Message.GetStateRoots _, Message.GetStateChunk _ ->
+                snapshots.asked(link, message);
+            case Message.Past answer -> past.received(link, answer);
+            case Message.Base answer -> bases.received(link, answer);
             case Message.StateRoots answer -> join.received(link, answer);
-            case Message.GetStateChunk request -> snapshots.asked(link, request);
+
             case Message.StateChunk answer -> join.received(link, answer);
             case Message.Peers(var addresses) ->
                 listener.addressesLearned(link.info(), exchange.heard(link, addresses));
@@ -295,6 +304,7 @@ public final class NodeCore implements PeerEvents {
         if (chain.find(hash).isEmpty()) {
             announcementTimes.seen(hash, clock.millis());
         }
+        bases.announced(link, header.height());
         synchroniser.announced(link, header, work);
         noteNearness(link);
     }
@@ -363,6 +373,13 @@ public final class NodeCore implements PeerEvents {
         relay.tick();
         synchroniser.tick();
         join.tick();
+        bases.tick();
+        past.tick();
+    }
+
+    private void baseMoved() {
+        join.baseMoved();
+        synchroniser.baseMoved();
     }
 
     /** Joining is over: blocks are fetched from here on, from a new head or from block 0. */

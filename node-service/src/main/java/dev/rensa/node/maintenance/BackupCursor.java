@@ -45,7 +45,9 @@ final class BackupCursor {
             throws IOException {
         BackupCursor cursor = new BackupCursor(folder, genesis, trusted);
         Optional<ProvenHeaders> resumed = cursor.resume();
-        return resumed.isPresent() ? resumed.get() : cursor.readFrom(0, ProvenHeaders.inMemory(genesis, trusted));
+        return resumed.isPresent()
+                ? resumed.get()
+                : cursor.readFrom(0, ProvenHeaders.atOriginOf(folder, genesis, trusted));
     }
 
     private Optional<ProvenHeaders> resume() throws IOException {

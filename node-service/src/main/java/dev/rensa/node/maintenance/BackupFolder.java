@@ -1,5 +1,6 @@
 package dev.rensa.node.maintenance;
 
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
@@ -18,11 +19,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of a backup: the genesis document, and {@link BackupFile}s that follow one another. A file gets its name
+ * The files of a backup: the genesis document, {@link BackupFile}s that follow one another, and {@link StateFile}s.
+ * A file gets its name
  * when it is complete and on the disk, and never changes afterwards. So a crash leaves a valid backup, and a folder can
  * be read or copied at any time.
  */
@@ -32,6 +35,7 @@ final class BackupFolder {
     private static final String CURSOR = "cursor";
     private static final String UNFINISHED = "unfinished.part";
     private static final Pattern BLOCKS = Pattern.compile("blocks-[0-9]{12}\\.rensa");
+    private static final Pattern STATES = Pattern.compile("state-[0-9]{12}\\.rensa");
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final Path folder;
@@ -104,9 +108,55 @@ final class BackupFolder {
 
     /** The files with blocks, by ascending height. */
     List<Path> files() throws IOException {
+        return list(BLOCKS);
+    }
+
+    /** The files with states, by ascending height. */
+    List<Path> states() throws IOException {
+        return list(STATES);
+    }
+
+    /** The height in the name of a file. */
+    static long heightOf(Path file) {
+        return Long.parseLong(file.getFileName().toString().replaceAll("[^0-9]", ""));
+    }
+
+    /** The state on which the first block builds, if the backup does not begin with block 1. */
+    Optional<Path> origin() throws IOException {
+        List<Path> files = files();
+        return states().stream()
+                .filter(state -> files.isEmpty() || heightOf(state) + 1 == heightOf(files.getFirst()))
+                .findFirst();
+    }
+
+    /** The file that should have the block of a height, and all later ones. */
+    List<Path> filesFrom(long height) throws IOException {
+        List<Path> files = files();
+        long begun = files.stream().filter(file -> heightOf(file) <= height).count();
+        return files.subList((int) Math.max(0, begun - 1), files.size());
+    }
+
+    /** The header that the files have for a height. Nothing proves it. */
+    Optional<BlockHeader> headerAt(long height) throws IOException {
+        List<Path> files = filesFrom(height);
+        if (files.isEmpty() || heightOf(files.getFirst()) > height) {
+            return Optional.empty();
+        }
+        try (InputStream in = open(files.getFirst())) {
+            BackupFile.Reader reader =
+                    new BackupFile.Reader(in, files.getFirst().toString());
+            BackupFile.Entry entry = reader.next();
+            while (entry != null && entry.block().header().height() != height) {
+                entry = reader.next();
+            }
+            return Optional.ofNullable(entry).map(it -> it.block().header());
+        }
+    }
+
+    private List<Path> list(Pattern name) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
-            return all.filter(file ->
-                            BLOCKS.matcher(file.getFileName().toString()).matches())
+            return all.filter(
+                            file -> name.matcher(file.getFileName().toString()).matches())
                     .sorted()
                     .toList();
         }
@@ -137,6 +187,11 @@ final class BackupFolder {
     /** Adds the file that begins at a height. Returns false if there was nothing to keep. */
     boolean add(long firstHeight, Content content) throws IOException {
         return publish(String.format(Locale.ROOT, "blocks-%012d.rensa", firstHeight), content);
+    }
+
+    /** Adds the state after a checkpoint. Returns false if there was nothing to keep. */
+    boolean addState(long height, Content content) throws IOException {
+        return publish(String.format(Locale.ROOT, "state-%012d.rensa", height), content);
     }
 
     private boolean publish(String name, Content content) throws IOException {

@@ -8,6 +8,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
 import java.util.List;
+import java.util.Optional;
 
 /** The node that a backup is taken from. Its answers are not trusted. A failure is a {@link MaintenanceException}. */
 public interface BackupSource {
@@ -15,7 +16,7 @@ public interface BackupSource {
     /**
      * Where the node stands.
      *
-     * @param baseHeight the block of its snapshot, or 0. It has only the blocks above
+     * @param baseHeight it has only the blocks above
      */
     record Position(BlockHash network, long baseHeight, long height, BlockHash tip) {}
 
@@ -28,6 +29,16 @@ public interface BackupSource {
 
     /** Some blocks from a height on. */
     List<Block> blocks(long from);
+
+    /** The proof of the newest checkpoint that a block commits to, which ends with that block; empty if there is none. */
+    Optional<byte[]> baseProof(long height);
+
+    /**
+     * Some entries of the state after a checkpoint, and none after the last one; empty if the node lacks that state.
+     *
+     * @param after the key of the last entry of the page before; no bytes begin the state
+     */
+    Optional<byte[]> statePage(long height, byte[] after);
 
     /** The store of a stopped node. */
     static BackupSource of(ChainView chain, VotingConsensus consensus) {
@@ -54,6 +65,16 @@ public interface BackupSource {
             @Override
             public List<Block> blocks(long from) {
                 return chain.canonicalHash(from).flatMap(chain::block).stream().toList();
+            }
+
+            @Override
+            public Optional<byte[]> baseProof(long height) {
+                return chain.proveBase(chain.newestCommitted(height), height);
+            }
+
+            @Override
+            public Optional<byte[]> statePage(long height, byte[] after) {
+                return chain.statePage(height, after);
             }
         };
     }

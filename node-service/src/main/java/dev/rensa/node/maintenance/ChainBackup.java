@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Adds the final blocks of a node that a backup lacks. Each block must continue the backup, match its header and be
@@ -46,20 +47,64 @@ public final class ChainBackup {
      * @throws MaintenanceException if that is not possible. The folder is then still a valid backup
      */
     public static void run(BackupSource node, Path path, Optional<TrustedBlock> trusted, ProgressBar progress) {
+        run(List.of(node), path, trusted, _ -> {}, progress);
+    }
+
+    /**
+     * The same with the first of several nodes that can do it.
+     *
+     * @param atEnd told the height at which the backup ends, before and after it is extended
+     */
+    public static void run(
+            List<? extends BackupSource> nodes,
+            Path path,
+            Optional<TrustedBlock> trusted,
+            LongConsumer atEnd,
+            ProgressBar progress) {
         BackupFolder folder = new BackupFolder(path);
         try (FileChannel _ = folder.lock()) {
-            boolean isNew = folder.isNew();
-            Genesis genesis = isNew ? requireQuorum(node.genesis()) : folder.genesis();
-            ProvenHeaders headers = BackupCursor.follow(folder, genesis, trusted);
-            BackupSource.Position position = node.position();
-            requireFit(position, headers);
-            if (isNew) {
-                folder.begin(genesis);
+            for (BackupSource node : nodes.subList(0, nodes.size() - 1)) {
+                try {
+                    run(node, folder, trusted, atEnd, progress);
+                    return;
+                } catch (MaintenanceException e) {
+                    progress.say(e.getMessage() + " Trying the next node.");
+                }
             }
-            new ChainBackup(node, progress, headers, position.height()).extend(folder);
+            run(nodes.getLast(), folder, trusted, atEnd, progress);
         } catch (IOException e) {
             throw new MaintenanceException("The folder " + folder + " cannot be used: " + e + ".");
         }
+    }
+
+    private static void run(
+            BackupSource node,
+            BackupFolder folder,
+            Optional<TrustedBlock> trusted,
+            LongConsumer atEnd,
+            ProgressBar progress)
+            throws IOException {
+        boolean isNew = folder.isNew();
+        Genesis genesis = isNew ? requireQuorum(node.genesis()) : folder.genesis();
+        ProvenHeaders headers = BackupCursor.follow(folder, genesis, trusted);
+        BackupSource.Position position = node.position();
+        requireFit(position, headers);
+        StateBackup states = new StateBackup(node, folder, genesis, progress);
+        if (headers.last().height() == 0
+                && position.baseHeight() > 0
+                && states.save(new TrustedBlock(position.height(), position.tip()))) {
+            progress.say("The node lacks the first blocks, so the backup begins with that state.");
+            headers = BackupCursor.follow(folder, genesis, trusted);
+        }
+        requireBlocks(position, headers.last().height());
+        if (isNew) {
+            folder.begin(genesis);
+        }
+        atEnd.accept(headers.last().height());
+        new ChainBackup(node, progress, headers, position.height()).extend(folder);
+        atEnd.accept(headers.last().height());
+        states.saveIfDue(headers.last());
+        progress.say(headers.end());
     }
 
     /** Refuses a network whose blocks are mined. */
@@ -85,10 +130,13 @@ public final class ChainBackup {
         if (node.height() == end && !node.tip().equals(backup.last().hash())) {
             throw otherHistory(end);
         }
+    }
+
+    private static void requireBlocks(BackupSource.Position node, long end) {
         if (node.baseHeight() > end) {
-            throw new MaintenanceException("The node joined from a snapshot at block " + node.baseHeight()
+            throw new MaintenanceException("The node's oldest block is " + (node.baseHeight() + 1)
                     + ", and the backup needs the blocks from " + (end + 1) + " on. Take it from a node that has"
-                    + " every block (rensa.sync.mode=full).");
+                    + " every block (rensa.sync.mode=full). If there is none, keep this folder and begin a new one.");
         }
     }
 
@@ -113,7 +161,6 @@ public final class ChainBackup {
                     + " yet. Try again when it has caught up.");
         }
         progress.say("Added " + (height() - before) + " blocks to " + folder + ".");
-        progress.say(headers.end());
     }
 
     private boolean writeFile(OutputStream out) throws IOException {

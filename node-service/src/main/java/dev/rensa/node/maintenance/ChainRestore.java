@@ -9,6 +9,7 @@ import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.store.Folders;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.state.BucketRoots;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ public final class ChainRestore {
     private final InstantSource clock;
     private final ProgressBar progress;
     private boolean isInLab;
+    private boolean wantsAllBlocks;
 
     /**
      * Prepares the use of a backup.
@@ -60,6 +62,12 @@ public final class ChainRestore {
         return this;
     }
 
+    /** Lets a restore begin with the first block, and not with the newest state. */
+    public ChainRestore withAllBlocks(boolean all) {
+        wantsAllBlocks = all;
+        return this;
+    }
+
     /**
      * Checks the whole backup.
      *
@@ -69,8 +77,11 @@ public final class ChainRestore {
     public void verify(Path scratch) {
         withScratch(scratch, () -> {
             try (RocksStorage storage = RocksStorage.open(scratch, false)) {
-                Built built = build(storage);
-                progress.say("The backup is valid. All certificates, blocks and signatures were checked.");
+                Built built = build(storage, true);
+                for (Path state : folder.states()) {
+                    StateFile.open(state, built.genesis()).check(folder);
+                }
+                progress.say("The backup is valid. All certificates, blocks, signatures and states were checked.");
                 describe(built);
             }
         });
@@ -92,7 +103,7 @@ public final class ChainRestore {
             Built built;
             TrustedBlock restored;
             try (RocksStorage storage = RocksStorage.open(unfinished, false)) {
-                built = build(storage);
+                built = build(storage, wantsAllBlocks);
                 restored = restorePoint(built);
                 built.consensus().trust(restored);
                 storage.persist();
@@ -102,6 +113,29 @@ public final class ChainRestore {
             progress.say("The chain is restored. Payments that became final after that block are lost.");
             progress.say("Start all nodes with this setting, and keep it:");
             progress.say("rensa.trusted-block=" + restored);
+        });
+    }
+
+    /**
+     * Gives all blocks of the backup to a node that has no chain, so that it can follow the running ledger from there.
+     *
+     * @throws MaintenanceException if the directory exists, or the backup has a fault
+     */
+    public void copyInto(Path chainDirectory) {
+        if (Files.exists(chainDirectory)) {
+            throw new MaintenanceException("This node has a chain, and an import of a backup never replaces one. Use an"
+                    + " empty data directory, or delete " + chainDirectory + ".");
+        }
+        Path unfinished = chainDirectory.resolveSibling("restore-scratch");
+        withScratch(unfinished, () -> {
+            Built built;
+            try (RocksStorage storage = RocksStorage.open(unfinished, false)) {
+                built = build(storage, true);
+                storage.persist();
+            }
+            BackupFolder.moveDurably(unfinished, chainDirectory);
+            describe(built);
+            progress.say("The blocks are imported. Start the node, and it gets the later ones from its peers.");
         });
     }
 
@@ -123,7 +157,7 @@ public final class ChainRestore {
     private record Built(Genesis genesis, ProvenHeaders headers, VotingConsensus consensus) {}
 
     /** Headers come first, as in a synchronisation: a block is stored only after its proof. */
-    private Built build(RocksStorage storage) throws IOException {
+    private Built build(RocksStorage storage, boolean isWhole) throws IOException {
         Genesis genesis = folder.genesis();
         if (expected.filter(it -> !it.networkHash().equals(genesis.networkHash()))
                 .isPresent()) {
@@ -133,15 +167,17 @@ public final class ChainRestore {
         }
         VotingConsensus consensus = new VotingConsensus(genesis, genesis.networkHash(), storage);
         Chain chain = Chain.open(genesis, storage, maxReorganisationDepth, BackgroundWork.AT_ONCE, consensus);
+        installState(chain, consensus, isWhole);
+        long base = chain.head().height();
         ProvenHeaders headers = ProvenHeaders.into(chain, consensus, trusted, clock.millis());
-        List<Path> files = folder.files();
+        List<Path> files = base == 0 ? folder.files() : folder.filesFrom(base + 1);
         BackupFolder.prove(files, headers);
         headers.requireTrustedBlockBy(headers.last().height());
         ChainImport bodies = new ChainImport(chain, () -> {}, clock, progress);
         for (Path file : files) {
             try (InputStream in = BackupFolder.open(file)) {
                 BackupFile.Reader reader = new BackupFile.Reader(in, file.toString());
-                bodies.takeAll(() -> nextBlock(reader), headers.last().height());
+                bodies.takeAll(() -> nextBlock(reader, base), headers.last().height());
             }
         }
         if (!chain.head().hash().equals(headers.last().hash())) {
@@ -151,9 +187,39 @@ public final class ChainRestore {
         return new Built(genesis, headers, consensus);
     }
 
-    private static @Nullable RawBlock nextBlock(BackupFile.Reader reader) {
+    /** Installs the newest state that is intact, or only the one with which the backup begins. */
+    private void installState(Chain chain, VotingConsensus consensus, boolean isWhole) throws IOException {
+        Optional<Path> origin = folder.origin();
+        for (Path file : isWhole ? origin.stream().toList() : folder.states().reversed()) {
+            StateFile state;
+            BucketRoots roots;
+            try {
+                state = StateFile.open(file, chain.genesis());
+                roots = state.check(folder);
+            } catch (MaintenanceException e) {
+                if (origin.equals(Optional.of(file))) {
+                    throw e;
+                }
+                progress.say(e.getMessage() + " The restore begins earlier.");
+                continue;
+            }
+            if (trusted.isPresent() && trusted.get().height() <= state.height()) {
+                folder.headerAt(trusted.get().height())
+                        .ifPresent(
+                                header -> ProvenHeaders.requireAllowedBy(trusted.orElseThrow(), header, header.hash()));
+            }
+            progress.say("Beginning with the state after block " + state.height() + ".");
+            state.install(chain, consensus, roots);
+            return;
+        }
+    }
+
+    private static @Nullable RawBlock nextBlock(BackupFile.Reader reader, long base) {
         try {
             BackupFile.Entry entry = reader.next();
+            while (entry != null && entry.block().header().height() <= base) {
+                entry = reader.next();
+            }
             return entry == null ? null : entry.block();
         } catch (IOException e) {
             throw new MaintenanceException("The backup cannot be read: " + e + ".");

@@ -2,6 +2,7 @@ package dev.rensa.node.maintenance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
@@ -11,6 +12,7 @@ import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.service.node.CommandHttp;
+import dev.rensa.service.output.Printable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,12 +21,15 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** A running node, read by the public calls of its API. */
 public final class HttpBackupSource implements BackupSource, AutoCloseable {
@@ -85,6 +90,31 @@ public final class HttpBackupSource implements BackupSource, AutoCloseable {
         return packed("/chain/raw?from=" + from + "&limit=1000", Block::read);
     }
 
+    @Override
+    public Optional<byte[]> baseProof(long height) {
+        return find("/history/base?height=" + height);
+    }
+
+    @Override
+    public Optional<byte[]> statePage(long height, byte[] after) {
+        return find("/history/state?height=" + height
+                + (after.length == 0 ? "" : "&after=" + HexFormat.of().formatHex(after)));
+    }
+
+    /** Tells the node to delete no block above a height. Returns a warning if that has failed. */
+    public Optional<String> holdAbove(long height, Optional<String> adminKey) {
+        String path = "/history/backup/" + height;
+        try {
+            bodyOf(path, call(path, request -> {
+                adminKey.ifPresent(key -> request.header(NodeApi.ADMIN_KEY_HEADER, key));
+                return request.PUT(HttpRequest.BodyPublishers.noBody());
+            }));
+            return Optional.empty();
+        } catch (MaintenanceException e) {
+            return Optional.of(Printable.line("A node was not told where the backup ends. " + e.getMessage()));
+        }
+    }
+
     private <T> List<T> packed(String path, Function<ByteReader, T> element) {
         ByteReader page = new ByteReader(get(path));
         List<T> elements = new ArrayList<>();
@@ -99,18 +129,34 @@ public final class HttpBackupSource implements BackupSource, AutoCloseable {
     }
 
     private byte[] get(String path) {
+        return bodyOf(path, call(path, HttpRequest.Builder::GET));
+    }
+
+    /** Earlier releases do not know the path, and answer like a node that lacks the data. */
+    private Optional<byte[]> find(String path) {
+        HttpResponse<byte[]> answer = call(path, HttpRequest.Builder::GET);
+        return answer.statusCode() == 404 ? Optional.empty() : Optional.of(bodyOf(path, answer));
+    }
+
+    private byte[] bodyOf(String path, HttpResponse<byte[]> answer) {
+        byte[] body = answer.body();
+        if (answer.statusCode() != 200) {
+            throw new MaintenanceException(node + path + " answers with status " + answer.statusCode() + ": "
+                    + new String(body, 0, Math.min(body.length, MAX_QUOTED_BYTES), StandardCharsets.UTF_8));
+        }
+        return body;
+    }
+
+    private HttpResponse<byte[]> call(String path, UnaryOperator<HttpRequest.Builder> method) {
         try {
-            HttpResponse<byte[]> answer = send(path);
+            HttpRequest request = method.apply(HttpRequest.newBuilder(URI.create(node + path)))
+                    .build();
+            HttpResponse<byte[]> answer = send(request);
             for (int attempt = 1; attempt < ATTEMPTS && BUSY.contains(answer.statusCode()); attempt++) {
                 Thread.sleep(PAUSE);
-                answer = send(path);
+                answer = send(request);
             }
-            byte[] body = answer.body();
-            if (answer.statusCode() != 200) {
-                throw new MaintenanceException(node + path + " answers with status " + answer.statusCode() + ": "
-                        + new String(body, 0, Math.min(body.length, MAX_QUOTED_BYTES), StandardCharsets.UTF_8));
-            }
-            return body;
+            return answer;
         } catch (ExecutionException e) {
             throw new MaintenanceException(node + " does not answer: " + e.getCause() + ".");
         } catch (TimeoutException e) {
@@ -124,9 +170,10 @@ public final class HttpBackupSource implements BackupSource, AutoCloseable {
         }
     }
 
-    private HttpResponse<byte[]> send(String path) throws InterruptedException, ExecutionException, TimeoutException {
+    private HttpResponse<byte[]> send(HttpRequest request)
+            throws InterruptedException, ExecutionException, TimeoutException {
         return http.sendAsync(
-                        HttpRequest.newBuilder(URI.create(node + path)).build(),
+                        request,
                         HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES))
                 .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }

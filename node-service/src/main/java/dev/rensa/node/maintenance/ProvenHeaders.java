@@ -4,6 +4,7 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.HeaderOutcome;
 import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.quorum.finality.BaseProof;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
@@ -15,14 +16,16 @@ import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.verdict.Rejection;
+import java.io.IOException;
 import java.io.Serial;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Follows the headers of a backup from block 0, and checks them with the rules that a node applies to a peer's. */
+/** Follows the headers of a backup from block 0 or a checkpoint, and checks them with the rules that a node applies to a peer's. */
 final class ProvenHeaders {
 
     /** Headers that are checked together, if the last one has a certificate. */
@@ -40,6 +43,9 @@ final class ProvenHeaders {
     private boolean checksEveryCertificate;
     private boolean isLastCertificateOptional;
 
+    /** The checkpoint at which it began, or 0. The first file may also have earlier blocks. */
+    private final long baseHeight;
+
     /** Blocks do not continue the chain, or are not proven to be final. */
     static final class UnprovenException extends RuntimeException {
         @Serial
@@ -55,29 +61,49 @@ final class ProvenHeaders {
     }
 
     private ProvenHeaders(
-            BlockHeader block0,
+            BlockHash network,
+            BlockHeader first,
             Optional<TrustedBlock> trusted,
             VotingConsensus consensus,
             Function<List<BlockHeader>, Optional<Rejection>> admission) {
-        this.network = block0.hash();
+        this.network = network;
         this.trusted = trusted;
         this.consensus = consensus;
         this.admission = admission;
-        this.last = block0;
-        this.lastHash = network;
+        this.last = first;
+        this.lastHash = first.hash();
+        this.baseHeight = first.height();
     }
 
     /** Stores nothing. It checks only the certificates that the proof needs, until {@link #checkEveryCertificate}. */
     static ProvenHeaders inMemory(Genesis genesis, Optional<TrustedBlock> trusted) {
         BlockHeader block0 = genesis.block0().header();
         VotingConsensus consensus = new VotingConsensus(genesis, block0.hash(), new InMemoryStorage());
-        return new ProvenHeaders(block0, trusted, consensus, headers -> {
+        return new ProvenHeaders(block0.hash(), block0, trusted, consensus, headers -> {
             Optional<Rejection> refusal = consensus.admit(headers, new StorageBatch());
             if (refusal.isEmpty()) {
                 consensus.admitted();
             }
             return refusal;
         });
+    }
+
+    /** The same, from the state with which a backup begins, if it has one. */
+    static ProvenHeaders atOriginOf(BackupFolder folder, Genesis genesis, Optional<TrustedBlock> trusted)
+            throws IOException {
+        ProvenHeaders proven = inMemory(genesis, trusted);
+        Optional<Path> origin = folder.origin();
+        if (origin.isPresent()) {
+            BaseProof proof = StateFile.open(origin.get(), genesis).proof();
+            proven.consensus
+                    .bases()
+                    .accept(proof)
+                    .stage(new StorageBatch(), true)
+                    .run();
+            proven.last = proof.checkpoint();
+            proven.lastHash = proven.last.hash();
+        }
+        return proven;
     }
 
     /** The same, from where {@link #save} was called. */
@@ -94,9 +120,10 @@ final class ProvenHeaders {
         return consensus.save(writer).writeBytes(last.toBytes());
     }
 
-    /** Stores the headers and all certificates in an empty chain. */
+    /** Stores the headers and all certificates in a chain that has none above its head. */
     static ProvenHeaders into(Chain chain, VotingConsensus consensus, Optional<TrustedBlock> trusted, long nowMillis) {
         ProvenHeaders proven = new ProvenHeaders(
+                chain.networkHash(),
                 chain.head().header(),
                 trusted,
                 consensus,
@@ -114,6 +141,9 @@ final class ProvenHeaders {
     /** Takes the next block. It counts as proven only after {@link #prove}. */
     void add(BackupFile.Entry entry) {
         BlockHeader header = entry.block().header();
+        if (baseHeight > 0 && last.height() == baseHeight && header.height() <= baseHeight) {
+            return;
+        }
         if (header.height() != last.height() + 1 || !header.parent().equals(lastHash)) {
             throw new UnprovenException(
                     "block " + header.height() + " does not follow block " + last.height() + " (" + lastHash + ")");
@@ -129,7 +159,7 @@ final class ProvenHeaders {
     }
 
     /** The lost history has valid certificates, and it continues the backup from which the ledger was restored. */
-    private static void requireAllowedBy(TrustedBlock trusted, BlockHeader header, BlockHash hash) {
+    static void requireAllowedBy(TrustedBlock trusted, BlockHeader header, BlockHash hash) {
         if (trusted.excludes(header.height(), hash) || trusted.abandons(header)) {
             String what = trusted.abandons(header) ? "the history that was lost at the restore" : "another history";
             throw new MaintenanceException("According to rensa.trusted-block=" + trusted + ", block " + header.height()

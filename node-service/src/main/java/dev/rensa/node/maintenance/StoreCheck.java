@@ -70,15 +70,13 @@ public final class StoreCheck {
         ChainAudit audit = new ChainAudit(genesis, storage, rebuilt, progress, consensus);
         long headers = audit.checkHeaders();
         long begin = audit.begin()
-                .orElseThrow(
-                        () -> new MaintenanceException("This node joined from a snapshot at block " + audit.baseHeight()
-                                + ", and has no header yet that commits to accounts which can still be restored. Verify "
-                                + "again some checkpoints later, with rensa.max-reorg-depth at least twice the checkpoint"
-                                + " interval of " + genesis.checkpointInterval() + " blocks."));
+                .orElseThrow(() -> new MaintenanceException("This node has only the blocks above " + audit.baseHeight()
+                        + ", and has no header yet that commits to accounts which can still be restored. Verify "
+                        + "again some checkpoints later, with rensa.max-reorg-depth at least twice the checkpoint"
+                        + " interval of " + genesis.checkpointInterval() + " blocks."));
         if (begin > 0) {
-            progress.say(
-                    "This node joined from a snapshot at block " + audit.baseHeight() + ". The accounts after block "
-                            + begin + " match the state root in a header. All later blocks are replayed on them.");
+            progress.say("This node has only the blocks above " + audit.baseHeight() + ". The accounts after block "
+                    + begin + " match the state root in a header. All later blocks are replayed on them.");
         }
         read = audit.baseHeight();
         BlockHash network = genesis.networkHash();

@@ -10,6 +10,9 @@
 ///
 /// **A backup is pulled over the public API.** The job that runs it needs no key and no access to a node's volume.
 ///
+/// **A saved state is tied to the backup by its last header.** It comes from a node that is not trusted, so its proof
+/// ends with a block of the backup, and every entry is checked against the state root before the file gets its name.
+///
 /// **A restore is a command, never a setting.** A setting that was left on would roll the ledger back at the next loss.
 ///
 /// **The commands do not start Quarkus.** They need the settings and the store. The whole service would open

@@ -47,8 +47,20 @@ final class CertifiedLink extends ForwardingLink {
 
     /** The last header of a response needs a certificate, so the response ends at the last certified header. */
     private boolean sendHeaders(List<BlockHeader> headers) {
-        List<BlockHeader> proven = consensus.provenPart(headers);
+        List<BlockHeader> proven = consensus.provenPart(upToSwitch(headers));
         return sendProven(proven, new Message.Headers(proven));
+    }
+
+    /** P-22: the peer would take a seal for a ballot, so it gets no more of later rules than it needs to stop. */
+    private List<BlockHeader> upToSwitch(List<BlockHeader> headers) {
+        for (int i = 0; i < headers.size(); i++) {
+            BlockHeader header = headers.get(i);
+            if (header.version() > knownRules
+                    && consensus.certificate(header.hash()).isPresent()) {
+                return headers.subList(0, i + 1);
+            }
+        }
+        return headers;
     }
 
     private boolean sendProven(List<BlockHeader> headers, Message message) {

@@ -16,9 +16,7 @@ import dev.rensa.node.quorum.time.TimeRules;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
@@ -80,12 +78,13 @@ final class ProposalRules {
         }
         Block block = BlockAssembler.assemble(template, chain.genesis().maxBlockBytes(), mempool, rewards)
                 .block();
-        BlockHeader header = block.header().withNonce(new Proposal(slot, false).toNonce());
-        if (!chain.genesis().isCheckpoint(header.height())) {
-            header = header.withStateRoot(Hash.of(ballot.toBytes()));
-        }
-        header = header.withNonce(new Proposal(slot, consensus.endsEpoch(consensus.state(), header)).toNonce());
-        return Optional.of(block.withHeader(header));
+        return Optional.of(block.withHeader(consensus.propose(block.header(), slot, ballot)));
+    }
+
+    /** Whether the next block has no room for a ballot. */
+    boolean lacksBallot() {
+        return !consensus.hasBallot(
+                chain.head().header().version(), chain.head().height() + 1);
     }
 
     /** See {@link ValidatorHost#judge}. */

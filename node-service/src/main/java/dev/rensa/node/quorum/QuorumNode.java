@@ -348,7 +348,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public Optional<Block> draft(long slot) {
-        return isBallotOpen() && ballot.passes(slot, chain.genesis().isCheckpoint(height() + 1))
+        return isBallotOpen() && ballot.passes(slot, blocks.lacksBallot())
                 ? Optional.empty()
                 : blocks.draft(
                         slot, self.rewards(), ballot.against(consensus.state().validators()));

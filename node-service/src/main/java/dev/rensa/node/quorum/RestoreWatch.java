@@ -51,7 +51,8 @@ final class RestoreWatch {
             return;
         }
         List<BlockHeader> unknown = headers.stream()
-                .dropWhile(header -> chain.find(header.hash()).isPresent())
+                .dropWhile(header -> header.height() < chain.lowestHeight()
+                        || chain.find(header.hash()).isPresent())
                 .toList();
         if (unknown.isEmpty() || !isOffTheChain(unknown.getFirst())) {
             return;
@@ -93,7 +94,7 @@ final class RestoreWatch {
         if (!isAbandoned
                 && tip.height() < chain.head().height()
                 && isAfterRestore(peer.offered().get(tip.hash()))) {
-            peer.forkSearch().ask(peer.certified(), chain.locator(), nowMillis);
+            peer.forkSearch().ask(peer.certified(), chain.locatorFrom(tip.height()), nowMillis);
         }
     }
 

@@ -1,9 +1,11 @@
 package dev.rensa.node.snapshot;
 
+import dev.rensa.node.chain.StateImport;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.state.BucketRoots;
+import dev.rensa.protocol.state.StateBucket;
 import dev.rensa.protocol.state.StateKey;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -125,5 +127,25 @@ final class ChunkPlan {
     /** Sixty-fourths of all buckets that are stored. */
     int chunksDone() {
         return (int) ((long) done.cardinality() * SnapshotProgress.CHUNKS_TOTAL / BucketRoots.BUCKETS);
+    }
+
+    /** Stores a verified answer, and notes what is done. */
+    void store(Message.StateChunk answer, StateImport imports) {
+        int first = answer.first();
+        List<Hash> roots = answer.partRoots();
+        int partsHere = answer.part() + 1;
+        if (!answer.isPart()) {
+            imports.store(first, answer.buckets());
+            stored(first, answer.buckets().size());
+            return;
+        }
+        StateBucket part = answer.buckets().getFirst();
+        imports.storePart(first, lastKey(first), part, partsHere == roots.size());
+        if (partsHere == roots.size()) {
+            stored(first, 1);
+        } else {
+            partStored(
+                    first, roots.subList(0, partsHere), part.entries().getLast().stateKey());
+        }
     }
 }

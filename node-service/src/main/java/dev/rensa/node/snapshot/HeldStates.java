@@ -75,6 +75,11 @@ final class HeldStates {
         }
     }
 
+    /** The height of the oldest state that a peer downloads; the greatest long if there is none. */
+    long lowestHeight() {
+        return held.values().stream().mapToLong(it -> it.state.height()).min().orElse(Long.MAX_VALUE);
+    }
+
     private void endPeriod(Held it) {
         if (it.requested && it.periods++ < MAX_PERIODS) {
             it.requested = false;

@@ -23,9 +23,10 @@ final class JoinTarget {
         this.buried = Math.min(BURIED_BLOCKS, interval);
     }
 
-    /** Resumes an earlier import. */
-    void resume(BlockHash begun) {
+    /** Resumes an earlier import; false if the chain has begun above its block meanwhile. */
+    boolean resume(BlockHash begun) {
         block = chain.find(begun);
+        return block.isPresent();
     }
 
     BlockHash hash() {
@@ -56,6 +57,11 @@ final class JoinTarget {
         return true;
     }
 
+    /** The same, but true also if the newest one is this one. */
+    boolean chooseOrKeep() {
+        return choose() || committedRoot().isPresent();
+    }
+
     /** The state root in the committing header; empty if the block is not on the best branch any more. */
     Optional<Hash> committedRoot() {
         return block.filter(
@@ -79,6 +85,10 @@ final class JoinTarget {
     private Optional<BlockEntry> newestBuried() {
         long height = chain.bestHeader().height() - interval - buried;
         height -= Math.floorMod(height, interval);
+        // A proven base is final, and peers may have no older state.
+        height = Math.min(
+                Math.max(height, chain.lowestHeight()),
+                chain.newestCommitted(chain.bestHeader().height()));
         // The state may have a format that this program does not know.
         return height > 0 && !chain.needsNewerRules() ? chain.bestAt(height) : Optional.empty();
     }

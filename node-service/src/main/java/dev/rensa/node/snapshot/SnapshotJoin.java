@@ -11,7 +11,6 @@ import dev.rensa.node.snapshot.SnapshotProgress.State;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.state.BucketRoots;
-import dev.rensa.protocol.state.StateBucket;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -90,11 +89,10 @@ public final class SnapshotJoin {
         this.beganMillis = clock.millis();
         this.progressMillis = beganMillis;
         this.progress = new SnapshotProgress(State.NONE, chain.baseHeight(), 0);
-        if (imports.isUnderWay()) {
-            imports.target().ifPresent(target::resume);
+        if (imports.target().filter(target::resume).isPresent()) {
             plan.restart(imports.done());
             enter(State.CHUNKS);
-        } else if (wanted && chain.head().height() == 0) {
+        } else if (chain.awaitsState() || (wanted && chain.head().height() == 0)) {
             enter(State.CHOOSING);
         }
         chain.holdBodies(isActive());
@@ -107,7 +105,15 @@ public final class SnapshotJoin {
 
     /** From any thread. */
     public SnapshotProgress progress() {
-        return progress;
+        return isActive() ? progress : new SnapshotProgress(State.NONE, chain.baseHeight(), 0);
+    }
+
+    /** The chain has begun at a checkpoint, and awaits a state. */
+    public void baseMoved() {
+        if (!isActive()) {
+            enter(State.CHOOSING);
+            chain.holdBodies(true);
+        }
     }
 
     public void connected(PeerLink link) {
@@ -139,7 +145,10 @@ public final class SnapshotJoin {
             progressMillis = clock.millis();
         }
         boolean asking = progress.state() == State.ROOTS || progress.state() == State.CHUNKS;
-        if (asking && imports.isUnderWay() && clock.millis() - progressMillis > IMPORT_STALL_MILLIS) {
+        if (asking
+                && imports.isUnderWay()
+                && !chain.awaitsState()
+                && clock.millis() - progressMillis > IMPORT_STALL_MILLIS) {
             enter(State.RETURNING);
             goBack();
         }
@@ -148,7 +157,7 @@ public final class SnapshotJoin {
 
     private void choose() {
         boolean headersHere = claims.isBestHeaderHere();
-        if (headersHere && !requests.haveNoPeers() && chain.installer().mayImport() && target.choose()) {
+        if (headersHere && !requests.haveNoPeers() && chain.installer().mayImport() && target.chooseOrKeep()) {
             beganMillis = clock.millis();
             enter(State.ROOTS);
             askForRoots();
@@ -316,7 +325,7 @@ public final class SnapshotJoin {
         }
         release(asked);
         if (proved && isWanted(answer)) {
-            store(answer);
+            plan.store(answer, imports);
             progressMillis = clock.millis();
             enter(State.CHUNKS);
         }
@@ -332,25 +341,6 @@ public final class SnapshotJoin {
             requests.blame(peer, block, what);
         } else {
             requests.lacks(peer, block);
-        }
-    }
-
-    private void store(Message.StateChunk answer) {
-        int first = answer.first();
-        List<Hash> roots = answer.partRoots();
-        int partsHere = answer.part() + 1;
-        if (!answer.isPart()) {
-            imports.store(first, answer.buckets());
-            plan.stored(first, answer.buckets().size());
-            return;
-        }
-        StateBucket part = answer.buckets().getFirst();
-        imports.storePart(first, plan.lastKey(first), part, partsHere == roots.size());
-        if (partsHere == roots.size()) {
-            plan.stored(first, 1);
-        } else {
-            plan.partStored(
-                    first, roots.subList(0, partsHere), part.entries().getLast().stateKey());
         }
     }
 
@@ -374,8 +364,12 @@ public final class SnapshotJoin {
         }
     }
 
-    /** From here on blocks are applied one after another. */
+    /** From here on blocks are applied one after another, unless the node has no header to begin with. */
     private void giveUp() {
+        if (chain.awaitsState()) {
+            enter(State.CHOOSING);
+            return;
+        }
         enter(State.NONE);
         chain.holdBodies(false);
         whenOver.run();
@@ -383,7 +377,6 @@ public final class SnapshotJoin {
 
     private void enter(State state) {
         requests.progressed();
-        long base = state == State.NONE ? chain.baseHeight() : target.height();
-        progress = new SnapshotProgress(state, base, state == State.NONE ? 0 : plan.chunksDone());
+        progress = new SnapshotProgress(state, Math.max(target.height(), chain.baseHeight()), plan.chunksDone());
     }
 }

@@ -1,6 +1,7 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.Backfill;
+import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.chain.state.CheckpointState;
 import dev.rensa.node.chain.state.CommittedState;
@@ -22,11 +23,11 @@ import java.util.Optional;
  */
 public final class SnapshotServer {
 
-    private final ChainView chain;
+    private final Chain chain;
     private final HeldStates held;
     private final AnswersInOrder answers;
 
-    public SnapshotServer(ChainView chain, Timers timers, BackgroundWork work) {
+    public SnapshotServer(Chain chain, Timers timers, BackgroundWork work) {
         this.chain = chain;
         this.held = new HeldStates(timers);
         this.answers = new AnswersInOrder(
@@ -37,9 +38,16 @@ public final class SnapshotServer {
         answers.disconnected(key);
     }
 
-    /** Takes a {@link Message.GetStateRoots} or a {@link Message.GetStateChunk}. */
+    /** Joining peers will need the blocks above this height. */
+    public long lowestNeeded() {
+        return held.lowestHeight();
+    }
+
+    /** Takes a request for a base, a part of a state, or blocks of the past. */
     public void asked(PeerLink link, Message request) {
-        find(blockOf(request)).ifPresent(state -> held.requested(link.key(), state));
+        if (request instanceof Message.GetStateRoots || request instanceof Message.GetStateChunk) {
+            find(blockOf(request)).ifPresent(state -> held.requested(link.key(), state));
+        }
         if (!answers.offer(link, request, _ -> true)) {
             AnswersInOrder.refuse(link);
         }
@@ -53,6 +61,14 @@ public final class SnapshotServer {
 
     private Message answer(Message request, boolean briefly) {
         return switch (request) {
+            case Message.GetBase(long trustedHeight) ->
+                new Message.Base(
+                        chain.baseHeight(),
+                        ByteBuffer.wrap(proveKept(trustedHeight)
+                                .filter(proof -> proof.length <= MessageLimits.MAX_BASE_PROOF_BYTES)
+                                .orElse(new byte[0])));
+            case Message.GetPast(long top, boolean wantsBodies) ->
+                new Message.Past(ByteBuffer.wrap(chain.backfill().pack(new Backfill.Page(top, wantsBodies))));
             case Message.GetStateRoots(BlockHash block) ->
                 new Message.StateRoots(
                         block,
@@ -70,6 +86,13 @@ public final class SnapshotServer {
                         .orElseGet(() -> new Message.StateChunk(chunk.block(), chunk.first(), List.of()));
             default -> throw new IllegalArgumentException("not a state request: " + request);
         };
+    }
+
+    /** A node that takes the proof cannot go back to block 0, so its state must be available. */
+    private Optional<byte[]> proveKept(long trustedHeight) {
+        return chain.committedStates().stream()
+                .findFirst()
+                .flatMap(newest -> chain.proveBase(newest.state().height(), trustedHeight));
     }
 
     private Optional<CheckpointState> find(BlockHash block) {

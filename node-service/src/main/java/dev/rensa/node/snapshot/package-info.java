@@ -12,6 +12,12 @@
 /// rejected and raises an alert, like one beyond `max-reorg-depth`. Older blocks are known only by their
 /// headers. The API says so, and peers do not get their bodies.
 ///
+/// **A proven base needs no earlier headers.** Under rules 3 a node that has joined, one that deletes old blocks and
+/// one that was restored are the same case: the headers begin at a sealed checkpoint. `BaseSearch` runs beside the
+/// download of headers and lets the chain jump ahead, so there is no waiting for proofs that may never come. What was
+/// stored before the jump is deleted like any other old block. Only a node with a window, or one that is nearly empty,
+/// gives up blocks for a jump.
+///
 /// **The first peers do not decide.** Blocks at the easiest target take seconds to make, and keys cost nothing.
 /// Downloaded accounts become the ledger only after three seconds without a better branch, counted from the
 /// first peer that the node dialled itself, or after ten if all peers connected from outside. The best branch

@@ -45,6 +45,7 @@ public final class RocksStorage implements ChainStorage {
     private final ReadOptions newest;
     private final WriteOptions logged;
     private final SyncMark synced;
+    private final Reclaimer reclaimer;
     private final ParallelReads parallelReads = new ParallelReads();
 
     /** Readers share this lock; closing takes it exclusively, since using a closed native object ends the process. */
@@ -96,6 +97,7 @@ public final class RocksStorage implements ChainStorage {
         for (Column column : Column.values()) {
             families.put(column, handles.get(families.size() + 1));
         }
+        this.reclaimer = new Reclaimer(database, families);
     }
 
     /**
@@ -205,6 +207,11 @@ public final class RocksStorage implements ChainStorage {
         }
     }
 
+    @Override
+    public void reclaim() {
+        reclaimer.request();
+    }
+
     /** Syncs to disk, even if the store was opened without syncing. */
     public void persist() {
         use(() -> {
@@ -257,6 +264,7 @@ public final class RocksStorage implements ChainStorage {
                 return;
             }
             closed = true;
+            reclaimer.close();
             // The database does not close while a snapshot is held.
             snapshots.forEach(HeldSnapshot::release);
             snapshots.clear();

@@ -79,6 +79,9 @@ final class SyncPeer {
     /** Since when it is asked for headers without a break, each answer a whole page further; else the greatest long. */
     long downloadSinceMillis = Long.MAX_VALUE;
 
+    /** Whether the open request for headers was made before the chain began at a checkpoint. */
+    private boolean isRequestOutdated;
+
     /** The end of the backoff, after which the peer may be asked for headers again. */
     long headersNotBeforeMillis;
 
@@ -161,6 +164,28 @@ final class SyncPeer {
     /** Cumulative work of its tip. */
     Work work() {
         return work;
+    }
+
+    /** The chain has begun at a checkpoint, so earlier answers say nothing about the next. */
+    void forgetHeaders() {
+        isRequestOutdated = headerRequest != null;
+        headerProof = null;
+        lastHeader = null;
+        headersNotBeforeMillis = 0;
+        downloadSinceMillis = Long.MAX_VALUE;
+        trust();
+    }
+
+    /** Ends the open request for headers if it is outdated, and returns whether it was. */
+    boolean dropsOutdatedAnswer() {
+        HeaderRequest request = headerRequest;
+        if (request == null || !isRequestOutdated) {
+            return false;
+        }
+        request.timeout().cancel();
+        headerRequest = null;
+        isRequestOutdated = false;
+        return true;
     }
 
     PeerTip status() {

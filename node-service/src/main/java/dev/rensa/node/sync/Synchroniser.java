@@ -95,7 +95,9 @@ public final class Synchroniser {
     public void received(PeerLink link, Message.Headers message) {
         SyncPeer peer = peers.get(link.key());
         if (peer != null) {
-            headers.received(peer, message.headers());
+            if (!peer.dropsOutdatedAnswer()) {
+                headers.received(peer, message.headers());
+            }
             goOn();
         }
     }
@@ -139,6 +141,12 @@ public final class Synchroniser {
             peer.distrust();
             peer.link().penalise(100, why);
         }
+    }
+
+    /** The chain has begun at a checkpoint. */
+    public void baseMoved() {
+        peers.values().forEach(SyncPeer::forgetHeaders);
+        goOn();
     }
 
     /** The head moved, for whatever reason. */

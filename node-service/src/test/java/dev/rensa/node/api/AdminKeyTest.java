@@ -58,6 +58,16 @@ class AdminKeyTest {
     }
 
     @Test
+    void shouldWaitForABackupOnlyOnTheOperatorsOrder() {
+        expectProblem(given().put("/history/backup/7").then(), 403, "admin-key-required");
+        expectProblem(given().delete("/history/backup").then(), 403, "admin-key-required");
+
+        lab().put("/history/backup/7").then().statusCode(200);
+        given().get("/history").then().body("backupHeight", is(7)).body("oldestBlock", is(0));
+        lab().delete("/history/backup").then().statusCode(200).body("backupHeight", nullValue());
+    }
+
+    @Test
     void shouldGuardTheLabToo() {
         expectProblem(
                 given().contentType("application/json")

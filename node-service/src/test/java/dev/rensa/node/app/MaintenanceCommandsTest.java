@@ -96,7 +96,7 @@ class MaintenanceCommandsTest {
 
         assertThat(run("joined", BusyNode.genesis(), "verify", "--signatures")).isZero();
         assertThat(text())
-                .contains("joined from a snapshot at block " + base + ". The accounts after block " + base
+                .contains("has only the blocks above " + base + ". The accounts after block " + base
                         + " match the state root")
                 .contains("The store is consistent");
         assertThat(run("joined", BusyNode.genesis(), "export", "chain.rensa")).isEqualTo(1);

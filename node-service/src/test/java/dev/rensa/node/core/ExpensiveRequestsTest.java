@@ -14,6 +14,7 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.snapshot.HistoryPolicy;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.work.Work;
@@ -42,7 +43,7 @@ class ExpensiveRequestsTest {
                 () -> Instant.ofEpochMilli(TestNetwork.START_MILLIS),
                 new Random(1),
                 (delay, task) -> () -> {},
-                false,
+                HistoryPolicy.ALL,
                 (_, _) -> false,
                 witness);
         Asker asker = new Asker();

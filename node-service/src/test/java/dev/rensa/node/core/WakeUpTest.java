@@ -19,6 +19,7 @@ import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.snapshot.HistoryPolicy;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
@@ -63,7 +64,7 @@ class WakeUpTest {
                 () -> Instant.ofEpochMilli(NOW),
                 new Random(1),
                 (delay, task) -> () -> {},
-                false,
+                HistoryPolicy.ALL,
                 (_, _) -> false,
                 witness);
         core.start();

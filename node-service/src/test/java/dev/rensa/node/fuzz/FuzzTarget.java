@@ -6,6 +6,7 @@ import dev.rensa.node.gossip.CompactBlockFuzz;
 import dev.rensa.node.maintenance.BackupFileFuzz;
 import dev.rensa.node.maintenance.ChainFileFuzz;
 import dev.rensa.node.maintenance.ChainFileSeeds;
+import dev.rensa.node.maintenance.StateFileFuzz;
 import dev.rensa.node.peer.HandshakeFuzz;
 import dev.rensa.node.peer.message.FrameFuzz;
 import dev.rensa.node.peer.message.HelloFuzz;
@@ -39,6 +40,7 @@ enum FuzzTarget {
     RECEIPT(ReceiptFuzz.class, ReceiptFuzz::fuzzerTestOneInput, ReceiptFuzz::seeds),
     CONSENSUS(ConsensusFuzz.class, ConsensusFuzz::fuzzerTestOneInput, ConsensusFuzz::seeds),
     BACKUP_FILE(BackupFileFuzz.class, BackupFileFuzz::fuzzerTestOneInput, BackupFileFuzz::seeds),
+    STATE_FILE(StateFileFuzz.class, StateFileFuzz::fuzzerTestOneInput, StateFileFuzz::seeds),
     CHAIN_FILE(ChainFileFuzz.class, ChainFileFuzz::fuzzerTestOneInput, ChainFileSeeds::files);
 
     private final Class<?> type;
@@ -66,7 +68,7 @@ enum FuzzTarget {
     int mutations() {
         return switch (this) {
             case LARGE_BUCKET -> 5;
-            case SNAPSHOT -> 200;
+            case SNAPSHOT, STATE_FILE -> 200;
             default -> 3_000;
         };
     }

@@ -74,6 +74,21 @@ class BackupTest {
     }
 
     @Test
+    void shouldVerifyRestoreAndContinueABackupOfRelease03() throws IOException {
+        copy(Path.of("src/test/resources/released-backup"), Files.createDirectory(folder()));
+
+        assertValidUpTo(62);
+        restorer(Instant.parse("2028-01-01T00:00:00Z")).restore(store());
+
+        Genesis genesis = new BackupFolder(folder()).genesis();
+        try (RocksStorage storage = RocksStorage.open(store())) {
+            VotingConsensus votes = new VotingConsensus(genesis, genesis.networkHash(), storage);
+            backUp(BackupSource.of(Chain.open(genesis, storage, 100, BackgroundWork.AT_ONCE, votes), votes));
+        }
+        assertThat(text()).contains("rensa.trusted-block=62:", "Added 0 blocks");
+    }
+
+    @Test
     void shouldKeepItsFormat() throws IOException {
         backUp(node.grow(1).source());
         Block block = node.source().blocks(1).getFirst();
@@ -327,6 +342,16 @@ class BackupTest {
         @Override
         public List<Block> blocks(long from) {
             return node.source().blocks(from);
+        }
+
+        @Override
+        public Optional<byte[]> baseProof(long height) {
+            return node.source().baseProof(height);
+        }
+
+        @Override
+        public Optional<byte[]> statePage(long height, byte[] after) {
+            return node.source().statePage(height, after);
         }
     }
 

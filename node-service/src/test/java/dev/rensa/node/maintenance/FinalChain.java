@@ -6,14 +6,16 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.block.BlockOutcome;
 import dev.rensa.node.chain.block.HeaderTemplate;
 import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.QuorumRules;
@@ -36,14 +38,23 @@ import java.util.stream.Stream;
 /** The chain of a quorum network that begins with one validator. Each block has a payment. */
 public final class FinalChain {
     public static final long START_MILLIS = 1_767_225_600_000L;
-    static final PrivateKey FOUNDER = PrivateKey.of(HexFormat.of().parseHex("03".repeat(32)));
-    static final PrivateKey SECOND = PrivateKey.of(HexFormat.of().parseHex("04".repeat(32)));
+    public static final PrivateKey FOUNDER = PrivateKey.of(HexFormat.of().parseHex("03".repeat(32)));
+    public static final PrivateKey SECOND = PrivateKey.of(HexFormat.of().parseHex("04".repeat(32)));
 
     private final Chain chain;
     private final VotingConsensus consensus;
     private long skipped;
 
     public FinalChain(String name) {
+        this(name, RulesVersion.COIN);
+    }
+
+    public FinalChain(String name, int rules) {
+        this(name, rules, new InMemoryStorage());
+    }
+
+    /** Continues the chain that the storage has. */
+    public FinalChain(String name, int rules, ChainStorage storage) {
         Genesis genesis = new Genesis(
                 name,
                 "rns",
@@ -60,8 +71,7 @@ public final class FinalChain {
                 1_048_576,
                 Amount.ZERO,
                 List.of(new Allocation(FOUNDER.publicKey(), Amount.ofCoins(1))),
-                Optional.of(new QuorumRules(new Validators(List.of(FOUNDER.publicKey())), 60_000)));
-        InMemoryStorage storage = new InMemoryStorage();
+                Optional.of(new QuorumRules(new Validators(List.of(FOUNDER.publicKey())), 60_000, rules)));
         consensus = new VotingConsensus(genesis, genesis.networkHash(), storage);
         chain = Chain.open(genesis, storage, 100, BackgroundWork.AT_ONCE, consensus);
     }
@@ -74,7 +84,7 @@ public final class FinalChain {
         return consensus;
     }
 
-    BackupSource source() {
+    public BackupSource source() {
         return BackupSource.of(chain, consensus);
     }
 
@@ -85,8 +95,8 @@ public final class FinalChain {
         return this;
     }
 
-    FinalChain pay(long mon) {
-        return add(mon, false);
+    public FinalChain pay(long mon) {
+        return add(draft(mon, false));
     }
 
     /** So many slots pass before the next block. */
@@ -96,11 +106,25 @@ public final class FinalChain {
     }
 
     public FinalChain addValidator() {
-        return add(1, true);
+        return vote(SECOND.publicKey());
     }
 
-    private FinalChain add(long mon, boolean endsEpoch) {
-        Block block = draft(mon, endsEpoch);
+    /** Adds a block with its leader's ballot for a key. */
+    public FinalChain vote(PublicKey key) {
+        return add(draft(1, key));
+    }
+
+    /** Deletes all blocks that may be deleted before a height, and returns the number of steps that this took. */
+    public int pruneBelow(long height) {
+        chain.history().giveUpBefore(START_MILLIS + 1_000 * height, Long.MAX_VALUE);
+        int steps = 1;
+        while (chain.history().step()) {
+            steps++;
+        }
+        return steps;
+    }
+
+    private FinalChain add(Block block) {
         consensus.offer(List.of(certify(block.header())));
         assertThat(chain.acceptBlock(block, START_MILLIS)).isInstanceOf(BlockOutcome.Connected.class);
         skipped = 0;
@@ -108,27 +132,31 @@ public final class FinalChain {
     }
 
     /** The next block, which is invalid if the founder does not have so much. */
-    Block draft(long mon, boolean endsEpoch) {
+    public Block draft(long mon, boolean endsEpoch) {
+        return draft(mon, endsEpoch ? SECOND.publicKey() : PublicKey.ZERO);
+    }
+
+    private Block draft(long mon, PublicKey ballot) {
         BlockHash network = chain.networkHash();
         long nonce = chain.account(FOUNDER.publicKey()).nextNonce();
         List<Transaction> payment = List.of(TransferBody.of(
                         Genesis.networkId(network), FOUNDER.publicKey(), nonce, SECOND.publicKey(), Amount.ofMon(mon))
                 .sign(FOUNDER, network, new byte[32]));
         HeaderTemplate template = chain.template(START_MILLIS + 1_000 * (nonce + 1));
-        return new Block(
-                new BlockHeader(
-                        template.height(),
-                        template.parent(),
-                        Block.transactionsRoot(payment),
-                        endsEpoch ? Hash.of(SECOND.publicKey().toBytes()) : template.stateRoot(),
-                        template.timestampMillis(),
-                        template.target(),
-                        FOUNDER.publicKey(),
-                        new Proposal(consensus.state().tipSlot() + skipped + 1, endsEpoch).toNonce()),
-                payment);
+        BlockHeader header = new BlockHeader(
+                template.rules(),
+                template.height(),
+                template.parent(),
+                Block.transactionsRoot(payment),
+                template.stateRoot(),
+                template.timestampMillis(),
+                template.target(),
+                FOUNDER.publicKey(),
+                0);
+        return new Block(consensus.propose(header, consensus.state().tipSlot() + skipped + 1, ballot), payment);
     }
 
-    Certificate certify(BlockHeader header) {
+    public Certificate certify(BlockHeader header) {
         EpochState state = consensus.state();
         VoteStatement statement = new VoteStatement(
                 state.validators().epochId(state.epoch()),

@@ -76,6 +76,10 @@ public final class MessageSamples {
         samples.put("get-block-transactions", new Message.GetBlockTransactions(hash("r"), List.of(0, 2, 70_000)));
         samples.put("block-transactions", new Message.BlockTransactions(hash("s"), List.of(transaction(5, ""))));
         samples.put("block-transactions-none", new Message.BlockTransactions(hash("t"), List.of()));
+        samples.put("get-past", new Message.GetPast(4_711, true));
+        samples.put("past", new Message.Past(ByteBuffer.wrap(new byte[4])));
+        samples.put("get-base", new Message.GetBase(4_711));
+        samples.put("base", new Message.Base(3_000, ByteBuffer.wrap(new byte[] {1, 2, 3})));
         samples.put("get-state-roots", new Message.GetStateRoots(hash("s")));
         samples.put(
                 "state-roots",

@@ -125,17 +125,18 @@ final class ScriptedValidator {
     /** A block on a node's head, dated ahead of the true time. It is valid if its transactions are. */
     Block block(SimulatedNode on, Proposal proposal, long aheadMillis, List<Transaction> transactions) {
         HeaderTemplate template = on.chain().template(world.schedule().nowMillis() + aheadMillis);
+        BlockHeader header = new BlockHeader(
+                template.rules(),
+                template.height(),
+                template.parent(),
+                Block.transactionsRoot(transactions),
+                template.stateRoot(),
+                template.timestampMillis(),
+                template.target(),
+                Money.miner(0),
+                0);
         return new Block(
-                new BlockHeader(
-                        template.rules(),
-                        template.height(),
-                        template.parent(),
-                        Block.transactionsRoot(transactions),
-                        template.stateRoot(),
-                        template.timestampMillis(),
-                        template.target(),
-                        Money.miner(0),
-                        proposal.toNonce()),
+                on.consensus().propose(header, proposal.slot(), PublicKey.ZERO).withNonce(proposal.toNonce()),
                 transactions);
     }
 

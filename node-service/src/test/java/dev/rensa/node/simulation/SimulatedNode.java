@@ -8,8 +8,11 @@ import dev.rensa.node.chain.block.BlockOutcome;
 import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.block.SignatureChecks;
+import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.InMemoryStorage;
+import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.node.core.NodeCore;
 import dev.rensa.node.core.NodeListener;
 import dev.rensa.node.lab.Lab;
@@ -32,7 +35,9 @@ import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.quorum.rules.RulesSwitch;
 import dev.rensa.node.quorum.time.Clocks;
+import dev.rensa.node.snapshot.HistoryPolicy;
 import dev.rensa.node.snapshot.SnapshotProgress;
+import dev.rensa.node.snapshot.SyncMode;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
@@ -48,6 +53,7 @@ import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -74,7 +80,7 @@ final class SimulatedNode implements NodeListener {
     private FaultyStorage storage;
     private long skewMillis;
     private final Mischief mischief;
-    private final boolean joinsFromSnapshot;
+    private HistoryPolicy history;
     private final Random random;
 
     /** When the last piece of work beside the writer ends. */
@@ -130,7 +136,8 @@ final class SimulatedNode implements NodeListener {
         this.key = new NodeKey(secret.publicKey());
         this.skewMillis = skewMillis;
         this.mischief = mischief;
-        this.joinsFromSnapshot = joinsFromSnapshot;
+        this.history = new HistoryPolicy(
+                joinsFromSnapshot ? SyncMode.SNAPSHOT : SyncMode.FULL, Optional.empty(), secret.publicKey());
         this.random = random;
         this.workTime = new Random(index);
         this.storage = emptyDisk();
@@ -184,16 +191,13 @@ final class SimulatedNode implements NodeListener {
                     clock,
                     new Random(random.nextLong()),
                     timers,
-                    joinsFromSnapshot,
+                    history,
                     (_, _) -> false,
                     this);
             quorum = votes.map(consensus -> takePart(consensus, timers));
             validatorLab = quorum.map(it -> new ValidatorLab(it, votes.orElseThrow(), self(), storage));
             lab = new Lab(validatorLab.<PeerEvents>map(it -> it).orElse(core), clock, timers, Random::new);
-            told.clear();
-            for (long height = 0; height <= chain.head().height(); height++) {
-                told.add(chain.canonicalHash(height).orElseThrow());
-            }
+            readTold();
             world.trace().add(this + " starts at " + Words.shorten(chain.head().hash()));
             if (!chain.isImporting()) {
                 world.observer().started(this);
@@ -271,6 +275,36 @@ final class SimulatedNode implements NodeListener {
         kill();
         trusted = Optional.of(block);
         start();
+    }
+
+    /** Starts it with {@code rensa.sync.mode} and {@code rensa.history.window}. */
+    void restartWith(SyncMode mode, Optional<Duration> window) {
+        kill();
+        history = new HistoryPolicy(mode, window, secret.publicKey());
+        start();
+    }
+
+    /** Its volume is replaced by a copy of a store while it is down. */
+    void replaceDisk(StorageReader store) {
+        loseDisk();
+        StorageBatch all = new StorageBatch();
+        for (Column column : Column.values()) {
+            store.scan(column, new byte[0], null, (row, value) -> all.put(column, row, value));
+        }
+        storage.commit(all);
+        storage.sync();
+    }
+
+    VotingConsensus consensus() {
+        return votes.orElseThrow();
+    }
+
+    /** Headers that it has given up count as zero. */
+    private void readTold() {
+        told.clear();
+        for (long height = 0; height <= chain.head().height(); height++) {
+            told.add(chain.canonicalHash(height).orElse(BlockHash.ZERO));
+        }
     }
 
     /** Starts it with {@code rensa.arm-rules}. */
@@ -654,10 +688,7 @@ final class SimulatedNode implements NodeListener {
     @Override
     public void baseInstalled(ChainHead base) {
         world.trace().add(this + " joins at " + base.height() + " " + Words.shorten(base.hash()));
-        told.clear();
-        for (long height = 0; height <= base.height(); height++) {
-            told.add(chain.canonicalHash(height).orElseThrow());
-        }
+        readTold();
         world.observer().started(this);
     }
 

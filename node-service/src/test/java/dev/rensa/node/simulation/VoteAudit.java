@@ -64,7 +64,9 @@ final class VoteAudit {
             }
         });
         for (SimulatedNode node : honest) {
-            for (long height = 1; height <= node.chain().head().height(); height++) {
+            for (long height = Math.max(1, node.chain().lowestHeight());
+                    height <= node.chain().head().height();
+                    height++) {
                 if (!node.chain().canonicalHash(height).equals(Optional.ofNullable(certifiable.get(height)))) {
                     throw new AssertionError("no quorum has finalized block " + height + " of " + node);
                 }

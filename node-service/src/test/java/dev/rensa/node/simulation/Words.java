@@ -34,6 +34,9 @@ final class Words {
                 "missing? " + question.indexes().size() + " of " + shorten(question.block());
             case Message.BlockTransactions answer ->
                 "missing " + answer.transactions().size() + " of " + shorten(answer.block());
+            case Message.Past answer -> "past of " + answer.page().remaining() + " bytes";
+            case Message.GetBase question -> "base? for " + question.trustedHeight();
+            case Message.Base answer -> "base of " + answer.proof().remaining() + " bytes";
             case Message.GetStateRoots question -> "state roots? " + shorten(question.block());
             case Message.StateRoots answer -> "state roots " + answer.pages().size();
             case Message.GetStateChunk question -> "state? " + question.count() + " from " + question.first();

@@ -285,6 +285,11 @@ final class World {
         return addNode(Mischief.NONE, true);
     }
 
+    /** A node whose key is not among the first ones, which a {@link MaliciousValidator} may hold. */
+    SimulatedNode addFollower() {
+        return addNode(SimulatedNode.keyOf(100 + nodes.size()), Mischief.NONE, false);
+    }
+
     /** A second node with the key of another one. Together they count as one malicious validator. */
     SimulatedNode addClone(SimulatedNode original) {
         SimulatedNode clone = addNode(SimulatedNode.keyOf(original.index()), Mischief.NONE, false);
@@ -471,7 +476,10 @@ final class World {
     /** What must be true of any run once it is settled. */
     void checkEverything() {
         money.genesis().quorum().ifPresent(_ -> audit.check(honest()));
-        SimulatedNode reference = honest().getFirst();
+        SimulatedNode reference = honest().stream()
+                .filter(node -> node.chain().baseHeight() == 0)
+                .findFirst()
+                .orElseThrow();
         Chain rebuilt = rebuild(reference);
         for (SimulatedNode node : honest()) {
             checkSame(node, reference.chain());
@@ -479,10 +487,12 @@ final class World {
             if (node.refusedBranches() > 0) {
                 throw new AssertionError(node + " refused a branch, though none parts so deep");
             }
-            for (int height = 0; height < node.told().size(); height++) {
-                if (!node.chain()
-                        .canonicalHash(height)
-                        .equals(Optional.of(node.told().get(height)))) {
+            for (int height = (int) node.chain().lowestHeight();
+                    height < node.told().size();
+                    height++) {
+                BlockHash told = node.told().get(height);
+                if (!told.equals(BlockHash.ZERO)
+                        && !node.chain().canonicalHash(height).equals(Optional.of(told))) {
                     throw new AssertionError(node + " told of another block than it has at height " + height);
                 }
             }

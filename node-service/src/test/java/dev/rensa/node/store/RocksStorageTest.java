@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rensa.node.chain.StorageContract;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.Records;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.peer.PeerNode;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +45,39 @@ class RocksStorageTest extends StorageContract {
             assertThat(storage.get(Column.BODIES, KEY)).isEqualTo(large);
             assertThat(storage.getAll(Column.META, List.of(KEY))).containsExactly(KEY);
         }
+    }
+
+    @Test
+    void shouldGiveTheSpaceOfDeletedRowsBack() {
+        Path home = directory.resolve("shrinking");
+        Random random = new Random(1);
+        StorageBatch deletions = new StorageBatch();
+        try (RocksStorage storage = RocksStorage.open(home, false)) {
+            for (int row = 0; row < 2_000; row++) {
+                // Every second value is large enough for a file of its own kind.
+                byte[] body = new byte[row % 2 == 0 ? 500 : 5_000];
+                random.nextBytes(body);
+                storage.commit(new StorageBatch().put(Column.BODIES, Records.height(row), body));
+                deletions.delete(Column.BODIES, Records.height(row));
+            }
+        }
+        try (RocksStorage storage = RocksStorage.open(home, false)) {
+            storage.commit(deletions);
+            assertThat(bytesIn(home.toFile())).isGreaterThan(5_000_000);
+
+            storage.reclaim();
+
+            PeerNode.await("the space is free", () -> bytesIn(home.toFile()) < 1_000_000);
+            // Closing must wait for a run that has just begun.
+            storage.reclaim();
+        }
+    }
+
+    private static long bytesIn(File file) {
+        File[] inside = file.listFiles();
+        return inside == null
+                ? file.length()
+                : Stream.of(inside).mapToLong(RocksStorageTest::bytesIn).sum();
     }
 
     @Test

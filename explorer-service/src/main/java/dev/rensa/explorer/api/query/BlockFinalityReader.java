@@ -11,6 +11,8 @@ import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.quorum.Seal;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -81,9 +83,11 @@ public class BlockFinalityReader {
         });
     }
 
-    /** Headers without a state root use its field for this. */
+    /** Headers without a state root or a seal use that field for this. */
     private @Nullable String wish(BlockInfo block) {
-        boolean none = chain.cursor().genesis().isCheckpoint(block.height())
+        Genesis genesis = chain.cursor().genesis();
+        boolean none = genesis.isCheckpoint(block.height())
+                || Seal.isAt(genesis.checkpointInterval(), block.version(), block.height())
                 || Hash.fromHex(block.stateRoot()).isZero();
         return none ? null : block.stateRoot();
     }

@@ -37,8 +37,8 @@ class AnswerBudget {
     /** A response no longer counts once this many bytes or fewer are unread. */
     private static final long LOW_BYTES = 64 << 10;
 
-    private static final Pattern LARGE_RESPONSES =
-            Pattern.compile("/chain(/raw|/certificates)?|/headers|/blocks/.*|/accounts/.+/proof|/assets/[^/]+/.+");
+    private static final Pattern LARGE_RESPONSES = Pattern.compile(
+            "/chain(/raw|/certificates)?|/headers|/history/(base|state)|/blocks/.*|/accounts/.+/proof|/assets/[^/]+/.+");
 
     /** Runs before any work on the response. */
     private static final int BEFORE_ALL_OTHERS = -9_998;

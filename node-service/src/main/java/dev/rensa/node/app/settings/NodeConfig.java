@@ -1,6 +1,7 @@
 package dev.rensa.node.app.settings;
 
 import dev.rensa.node.mining.MiningMode;
+import dev.rensa.node.snapshot.SyncMode;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithName;
@@ -80,6 +81,8 @@ public interface NodeConfig {
     Discovery discovery();
 
     Sync sync();
+
+    HistorySettings history();
 
     Mining mining();
 
@@ -224,12 +227,19 @@ public interface NodeConfig {
     interface Sync {
 
         /**
-         * How an empty data directory is filled: {@code full} applies every block from block 0, {@code snapshot}
-         * imports the accounts at a recent checkpoint, proved against its header, and knows older blocks by their
-         * headers only. Without effect once there are blocks.
+         * How an empty data directory is filled: {@code full} applies every block from block 0, and {@code snapshot}
+         * imports the state at a recent checkpoint. {@code auto} does that for a validator, with a window of history, or
+         * if no peer has block 1.
          */
-        @WithDefault("full")
+        @WithDefault("auto")
         SyncMode mode();
+    }
+
+    /** Old blocks. */
+    interface HistorySettings {
+
+        /** How long blocks are kept, such as {@code 30d}; for ever if unset. It takes effect under rules 3. */
+        Optional<Duration> window();
     }
 
     /** Mining. */

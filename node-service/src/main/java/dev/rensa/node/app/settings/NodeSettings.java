@@ -10,15 +10,19 @@ import dev.rensa.node.peer.PeerTransportConfig;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.tls.PeerTls;
+import dev.rensa.node.snapshot.HistoryPolicy;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.quorum.Seal;
 import dev.rensa.service.http.event.EventLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,6 +41,20 @@ public final class NodeSettings {
                 mempool.maxPerSender(),
                 mempool.maxNonceGap(),
                 mempool.expiry().toMillis());
+    }
+
+    /** How the node with this key fills an empty store, and how long it keeps blocks. */
+    public static HistoryPolicy history(NodeConfig config, Genesis genesis, PublicKey self) {
+        Optional<Duration> window = config.history().window();
+        if (window.isPresent() && genesis.quorum().isEmpty()) {
+            throw new CannotStartException("rensa.history.window is only for quorum networks. Remove the setting.");
+        }
+        long interval = genesis.checkpointInterval();
+        if (window.isPresent() && !Seal.isAt(interval, RulesVersion.NEWEST, interval + 1)) {
+            throw new CannotStartException("rensa.history.window needs a checkpoint interval of 3 to 2,000 blocks, and"
+                    + " this network has " + interval + ". Remove the setting.");
+        }
+        return new HistoryPolicy(config.sync().mode(), window, self);
     }
 
     public static ApiSettings api(NodeConfig config) {

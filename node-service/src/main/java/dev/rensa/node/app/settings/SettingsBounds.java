@@ -44,6 +44,7 @@ public final class SettingsBounds {
         if (config.maxReorgDepth() < 1) {
             complaints.add("rensa.max-reorg-depth is " + config.maxReorgDepth() + " and must be at least 1");
         }
+        config.history().window().ifPresent(window -> duration("rensa.history.window", window, 36_500));
         number("rensa.mining.max-hashes-per-second", config.mining().maxHashesPerSecond(), 1, 1_000_000_000);
         duration("rensa.mining.heartbeat", config.mining().heartbeat());
         number("rensa.mempool.max-bytes", mempool.maxBytes(), 1 << 20, 64L << 30);
@@ -65,10 +66,14 @@ public final class SettingsBounds {
     }
 
     private void duration(String setting, Duration value) {
+        duration(setting, value, 365);
+    }
+
+    private void duration(String setting, Duration value, int mostDays) {
         if (value.compareTo(Duration.ofSeconds(1)) < 0) {
             complaints.add(setting + " must be longer than or equal to 1 second");
-        } else if (value.compareTo(Duration.ofDays(365)) > 0) {
-            complaints.add(setting + " must be shorter than or equal to 365 days");
+        } else if (value.compareTo(Duration.ofDays(mostDays)) > 0) {
+            complaints.add(setting + " must be shorter than or equal to " + mostDays + " days");
         }
     }
 }

@@ -50,6 +50,11 @@ public final class AssetIndex {
         return new byte[] {(byte) HOLDINGS};
     }
 
+    /** The first key after the indexes that follow from the state alone. The later ones follow from blocks. */
+    public static byte[] endOfCopies() {
+        return new byte[] {(byte) (SYMBOLS + 1)};
+    }
+
     /** The first key after all indexes. */
     public static byte[] endKey() {
         return new byte[] {(byte) (REVERSALS + 1)};

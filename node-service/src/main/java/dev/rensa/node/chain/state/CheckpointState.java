@@ -1,14 +1,18 @@
 package dev.rensa.node.chain.state;
 
+import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.node.chain.storage.StorageSnapshot;
+import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.state.StateProof;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,6 +96,25 @@ public final class CheckpointState {
                 buckets.add(next.get());
             }
             return buckets;
+        });
+    }
+
+    /**
+     * The canonical bytes of the next entries, one after another; none after the last entry.
+     *
+     * @param after the key of the last entry of the page before; no bytes begin the state
+     * @param fillBytes none is added once those before it take this many
+     * @return empty if the state is not kept any more
+     */
+    public Optional<byte[]> page(byte[] after, int fillBytes) {
+        return reading(reader -> {
+            ByteWriter page = new ByteWriter(StateEntry.MAX_BYTES);
+            reader.scanWhile(
+                    Column.ACCOUNTS,
+                    Arrays.copyOf(after, after.length + 1),
+                    null,
+                    (key, value) -> page.writeBytes(key).writeBytes(value).length() < fillBytes);
+            return page.toBytes();
         });
     }
 

@@ -28,6 +28,9 @@ final class StateRewind {
     /** Maximum number of changes to undo: about 20 MB for all states. A busier network soon has new states. */
     static final int MAX_CHANGES = 200_000;
 
+    /** The limit for a state that is needed: about 100 MB. */
+    private static final int MAX_NEEDED_KEYS = 1_000_000;
+
     /** The store as it is now, once for each state that may be found. */
     private final Deque<StorageSnapshot> snapshots = new ArrayDeque<>();
 
@@ -73,11 +76,12 @@ final class StateRewind {
     /**
      * The states, the newest first.
      *
+     * @param isNeeded whether the newest committed state is worth more changes than usual
      * @throws StorageException if accounts are not those that a stored root commits to
      */
-    List<CheckpointState> states() {
+    List<CheckpointState> states(boolean isNeeded) {
         try {
-            walk();
+            walk(isNeeded ? height - height % checkpointInterval - checkpointInterval : height);
             return found;
         } catch (StorageException e) {
             found.forEach(CheckpointState::release);
@@ -87,14 +91,16 @@ final class StateRewind {
         }
     }
 
-    private void walk() {
+    private void walk(long neededHeight) {
         boolean above = true;
         while (above && !snapshots.isEmpty()) {
             BlockHash block = blockAt(height);
             if (height % checkpointInterval == 0) {
                 keep(block);
             }
-            above = !snapshots.isEmpty() && height > lowest && takeBack(block);
+            above = !snapshots.isEmpty()
+                    && height > lowest
+                    && (takeBack(block) || (height >= neededHeight && prior.size() <= MAX_NEEDED_KEYS));
         }
     }
 
@@ -122,7 +128,7 @@ final class StateRewind {
         found.add(new CheckpointState(block, height, roots, state));
     }
 
-    /** Goes down by one block, if that is not too much work. */
+    /** Goes down by one block, and returns whether the work is still within its limit. */
     private boolean takeBack(BlockHash block) {
         List<StateEntry> undo = Records.decodeUndo(
                 require(store.get(Column.UNDO, block.toBytes()), "no undo record of block " + block));

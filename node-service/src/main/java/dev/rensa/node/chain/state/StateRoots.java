@@ -185,11 +185,12 @@ public final class StateRoots {
      *
      * @param headHeight height of the last block applied to the stored accounts
      * @param lowest height down to which there are undo records
+     * @param isNeeded whether other nodes may be able to join only from such a state
      */
-    public void restore(long headHeight, long checkpointInterval, long lowest) {
+    public void restore(long headHeight, long checkpointInterval, long lowest, boolean isNeeded) {
         StateRewind rewind = new StateRewind(storage, headHeight, checkpointInterval, lowest, roots, touched);
         work.run(() -> {
-            List<CheckpointState> found = rewind.states();
+            List<CheckpointState> found = rewind.states(isNeeded);
             return () -> found.forEach(this::keepBehindNewer);
         });
     }

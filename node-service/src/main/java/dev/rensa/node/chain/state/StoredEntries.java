@@ -135,14 +135,14 @@ public final class StoredEntries {
         return leaf;
     }
 
-    /** Reports the root of a bucket when the next one begins. */
-    private static final class BucketCollector implements StorageReader.Visitor {
+    /** Reports the root of a bucket when the next one begins. The keys must ascend. */
+    public static final class BucketCollector implements StorageReader.Visitor {
         private final BiConsumer<Integer, Hash> complete;
         private final List<Hash> partRoots = new ArrayList<>();
         private final List<byte[]> leaves = new ArrayList<>();
         private int current = -1;
 
-        BucketCollector(BiConsumer<Integer, Hash> complete) {
+        public BucketCollector(BiConsumer<Integer, Hash> complete) {
             this.complete = complete;
         }
 
@@ -164,7 +164,8 @@ public final class StoredEntries {
             leaves.clear();
         }
 
-        void finish() {
+        /** Reports the last bucket. */
+        public void finish() {
             if (!leaves.isEmpty()) {
                 fold();
                 complete.accept(current, MerkleTree.rootOfParts(partRoots));

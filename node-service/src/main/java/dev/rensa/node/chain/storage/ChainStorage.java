@@ -14,6 +14,9 @@ public interface ChainStorage extends StorageReader, AutoCloseable {
     /** Blocks until all earlier commits would survive a power loss, if the storage was opened with syncing. */
     void sync();
 
+    /** Begins to give the space of deleted blocks back to the file system, and returns at once. */
+    default void reclaim() {}
+
     /** Reads several values from the same state, regardless of concurrent commits. */
     <T> T read(Function<StorageReader, T> reading);
 

@@ -5,6 +5,7 @@ import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
+import java.math.BigInteger;
 
 /**
  * A node of the header tree as it is stored.
@@ -19,6 +20,12 @@ public record HeaderRecord(BlockEntry entry, long anchorTimestampMillis, boolean
         long anchor = header.height() == 1 ? header.timestampMillis() : parent.anchorTimestampMillis;
         Work work = parent.work().plus(Work.ofTarget(header.target()));
         return new HeaderRecord(new BlockEntry(hash, header, work, BlockState.HEADER_ONLY), anchor, false);
+    }
+
+    /** A final header whose parent is unknown. All blocks of such a network have one target, and need no time of block 1. */
+    public static HeaderRecord unlinked(BlockHeader header) {
+        Work work = new Work(Work.ofTarget(header.target()).value().multiply(BigInteger.valueOf(header.height() + 1)));
+        return new HeaderRecord(new BlockEntry(header.hash(), header, work, BlockState.HEADER_ONLY), 0, false);
     }
 
     public HeaderRecord with(BlockState state, boolean nowComplete) {

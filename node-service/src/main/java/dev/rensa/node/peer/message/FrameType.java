@@ -113,6 +113,13 @@ public enum FrameType {
             bytes(Bytes32.LENGTH + StateMessages.RANGE_BYTES),
             requestInOrder(WorkCost.flat(64))),
     STATE_CHUNK(67, StateMessages.CHUNK, bytes(MAX_CHUNK_BYTES), answerTo(GET_STATE_CHUNK)),
+    /** Up to 4,000 headers are read from disk. */
+    GET_BASE(68, StateMessages.BASE_REQUEST, bytes(Long.BYTES), requestInOrder(WorkCost.flat(64))),
+    BASE(69, StateMessages.BASE, bytes(Long.BYTES + MessageLimits.MAX_BASE_PROOF_BYTES), answerTo(GET_BASE)),
+    /** Up to 2,000 headers or 256 bodies are read from disk. */
+    GET_PAST(70, StateMessages.PAST_REQUEST, bytes(Long.BYTES + 1), requestInOrder(WorkCost.flat(64))),
+    /** A page of headers has less than 8 MiB, and a page of bodies ends with one that can be a largest block. */
+    PAST(71, StateMessages.PAST, BODIES.limit, answerTo(GET_PAST)),
 
     /** A signature is checked for every vote of 169 bytes. */
     CONSENSUS(80, LinkMessages.CONSENSUS, bytes(MAX_CONSENSUS_BYTES), notice(new WorkCost(1, 128)));

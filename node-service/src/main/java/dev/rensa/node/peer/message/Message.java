@@ -186,6 +186,43 @@ public sealed interface Message {
         }
     }
 
+    /**
+     * Asks for the newest checkpoint from which a node can join. Always answered, in request order.
+     *
+     * @param trustedHeight of the sender's trusted block, or 0
+     */
+    record GetBase(long trustedHeight) implements Message {}
+
+    /**
+     * Answers {@link GetBase}.
+     *
+     * @param baseHeight the sender has the blocks above it
+     * @param proof which the consensus reads; no bytes if the sender has none
+     */
+    record Base(long baseHeight, ByteBuffer proof) implements Message {
+
+        /** A copy of the proof. */
+        public byte[] proofBytes() {
+            return StateMessages.copyOf(proof);
+        }
+    }
+
+    /** Asks for the headers or the bodies of final blocks from a height down. Always answered, in request order. */
+    record GetPast(long top, boolean wantsBodies) implements Message {}
+
+    /**
+     * Answers {@link GetPast}.
+     *
+     * @param page which the chain reads; no bytes if the sender lacks it
+     */
+    record Past(ByteBuffer page) implements Message {
+
+        /** A copy of the page. */
+        public byte[] pageBytes() {
+            return StateMessages.copyOf(page);
+        }
+    }
+
     /** A consensus message of a quorum network; the package that runs it reads the payload. At most 1 MiB. */
     record Consensus(ByteBuffer payload) implements Message {}
 

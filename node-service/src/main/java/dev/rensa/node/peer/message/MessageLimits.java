@@ -50,6 +50,9 @@ public final class MessageLimits {
      */
     public static final int MAX_PREFILLED_BYTES = 1024 * 1024;
 
+    /** Longest proof in {@link Message.Base}: 4,000 headers, and thousands of changes of the validators. */
+    public static final int MAX_BASE_PROOF_BYTES = 4 << 20;
+
     /** Longest payload of {@link Message.Consensus}. */
     public static final int MAX_CONSENSUS_BYTES = 1 << 20;
 

@@ -41,14 +41,43 @@ final class StateMessages {
     static final BodyCodec<Message.StateChunk> CHUNK = new BodyCodec<>(
             Message.StateChunk.class, StateMessages::write, StateMessages::readChunk, StateMessages::size);
 
+    static final BodyCodec<Message.GetBase> BASE_REQUEST = new BodyCodec<>(
+            Message.GetBase.class,
+            (writer, request) -> writer.writeU63(request.trustedHeight()),
+            reader -> new Message.GetBase(reader.readU63()),
+            _ -> Long.BYTES);
+
+    static final BodyCodec<Message.Base> BASE = new BodyCodec<>(
+            Message.Base.class,
+            (writer, base) -> writer.writeU63(base.baseHeight()).writeBytes(base.proofBytes()),
+            reader -> new Message.Base(
+                    reader.readU63(),
+                    ByteBuffer.wrap(reader.readBytes(reader.remaining())).asReadOnlyBuffer()),
+            base -> Long.BYTES + base.proof().remaining());
+
+    static final BodyCodec<Message.GetPast> PAST_REQUEST = new BodyCodec<>(
+            Message.GetPast.class,
+            (writer, request) -> writer.writeU63(request.top()).writeFlag(request.wantsBodies()),
+            reader -> new Message.GetPast(reader.readU63(), reader.readFlag()),
+            _ -> Long.BYTES + 1);
+
+    static final BodyCodec<Message.Past> PAST = new BodyCodec<>(
+            Message.Past.class,
+            (writer, past) -> writer.writeBytes(past.pageBytes()),
+            reader -> new Message.Past(
+                    ByteBuffer.wrap(reader.readBytes(reader.remaining())).asReadOnlyBuffer()),
+            past -> past.page().remaining());
+
     private StateMessages() {}
 
+    static byte[] copyOf(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.duplicate().get(bytes);
+        return bytes;
+    }
+
     private static void write(ByteWriter writer, Message.StateRoots roots) {
-        writer.writeFixed(roots.block()).writeList(roots.pages(), (w, page) -> {
-            byte[] bytes = new byte[page.remaining()];
-            page.duplicate().get(bytes);
-            w.writeSized16(bytes);
-        });
+        writer.writeFixed(roots.block()).writeList(roots.pages(), (w, page) -> w.writeSized16(copyOf(page)));
     }
 
     private static Message.StateRoots readRoots(ByteReader reader) {

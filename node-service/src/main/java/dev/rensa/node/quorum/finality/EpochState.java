@@ -7,9 +7,9 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.protocol.quorum.Seal;
 import dev.rensa.protocol.quorum.Validators;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -58,6 +58,11 @@ public record EpochState(
                 : new EpochState(block, slot, epoch, validators, changed);
     }
 
+    /** R-Q4: what the next block has in place of a ballot, if this one is a checkpoint. */
+    Hash seal() {
+        return Seal.of(epochId(), ballots);
+    }
+
     /** The epoch id used in votes. */
     public Hash epochId() {
         return validators.epochId(epoch);
@@ -71,10 +76,7 @@ public record EpochState(
         ByteWriter writer = new ByteWriter(256);
         writer.writeFixed(tip).writeU63(tipSlot).writeU63(epoch);
         writer.writeList(validators.keys(), ByteWriter::writeFixed);
-        writer.writeList(
-                List.copyOf(ballots.entrySet()),
-                (w, ballot) -> w.writeFixed(ballot.getKey()).writeFixed(ballot.getValue()));
-        return writer.toBytes();
+        return Seal.writeBallots(writer, ballots).toBytes();
     }
 
     static EpochState read(ByteReader reader) {
@@ -83,12 +85,6 @@ public record EpochState(
         long epoch = reader.readU63();
         Validators validators = new Validators(reader.readList(
                 Validators.MAX_SIZE, PublicKey.LENGTH, r -> r.readFixed(PublicKey.LENGTH, PublicKey::of)));
-        Map<PublicKey, PublicKey> ballots = new TreeMap<>();
-        reader.readList(
-                Validators.MAX_SIZE,
-                2 * PublicKey.LENGTH,
-                r -> ballots.put(
-                        r.readFixed(PublicKey.LENGTH, PublicKey::of), r.readFixed(PublicKey.LENGTH, PublicKey::of)));
-        return new EpochState(tip, slot, epoch, validators, ballots);
+        return new EpochState(tip, slot, epoch, validators, Seal.readBallots(reader));
     }
 }

@@ -180,7 +180,9 @@ public final class FinalityReader {
             // An asset is never deleted, so the state is being imported.
             return Optional.empty();
         }
-        return certificate.flatMap(proof -> changesBelow(block.height())
+        return certificate.flatMap(proof -> consensus
+                .rows()
+                .changesBelow(chain, consensus.epochs(), block.height())
                 .map(changes -> new Receipt(
                         chain.networkHash(),
                         transactions.get(index),
@@ -194,18 +196,5 @@ public final class FinalityReader {
                         proof,
                         changes,
                         definitions)));
-    }
-
-    private Optional<List<Receipt.Change>> changesBelow(long height) {
-        List<Receipt.Change> changes = new ArrayList<>();
-        for (Epochs.End end : consensus.epochs().endsBelow(height)) {
-            Optional<BlockEntry> entry = chain.canonicalHash(end.height()).flatMap(chain::find);
-            Optional<Certificate> certificate = entry.flatMap(it -> consensus.certificate(it.hash()));
-            if (certificate.isEmpty()) {
-                return Optional.empty();
-            }
-            changes.add(new Receipt.Change(entry.get().header(), certificate.get()));
-        }
-        return Optional.of(changes);
     }
 }

@@ -8,13 +8,14 @@ import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Verifies the certificates of a stored chain from block 0, like a synchronising node. */
+/** Verifies the certificates of a stored chain from its oldest header, like a synchronising node. */
 public final class QuorumAudit {
 
     private static final int PAGE_HEADERS = 2_000;
@@ -39,10 +40,16 @@ public final class QuorumAudit {
      * @throws StorageException if one is not proven to be final
      */
     public static void run(Genesis genesis, ChainView chain, ChainStorage storage) {
+        if (chain.awaitsState()) {
+            return;
+        }
         VotingConsensus stored = new VotingConsensus(genesis, chain.networkHash(), storage);
         try (ChainStorage memory = new InMemoryStorage()) {
             VotingConsensus rebuilt = new VotingConsensus(genesis, chain.networkHash(), memory);
-            long height = 1;
+            if (chain.lowestHeight() > 0) {
+                beginAtBase(chain, stored, rebuilt);
+            }
+            long height = chain.lowestHeight() + 1;
             while (height <= chain.head().height()) {
                 List<BlockHeader> page = stored.provenPart(headers(chain, height));
                 if (page.isEmpty()) {
@@ -57,6 +64,19 @@ public final class QuorumAudit {
                 rebuilt.admitted();
                 height += page.size();
             }
+        }
+    }
+
+    private static void beginAtBase(ChainView chain, VotingConsensus stored, VotingConsensus rebuilt) {
+        try {
+            stored.bases()
+                    .prove(chain, chain.lowestHeight(), 0)
+                    .flatMap(rebuilt.bases()::verify)
+                    .orElseThrow(() -> new StorageException("no certificate proves block " + chain.lowestHeight()))
+                    .stage(new StorageBatch(), true)
+                    .run();
+        } catch (MalformedException e) {
+            throw new StorageException(e.rejection().detail(), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.node.quorum.finality;
 
+import dev.rensa.node.chain.BaseRules;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.StorageBatch;
@@ -7,10 +8,12 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.protocol.quorum.Seal;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.verdict.Rejection;
@@ -35,12 +38,14 @@ public final class VotingConsensus extends FinalHeaderRules {
     public static final int MAX_PROOFS = 128;
 
     private static final byte[] STATE_KEY = "quorum-state".getBytes(StandardCharsets.US_ASCII);
-    private static final int CERTIFICATE_PREFIX = 'c';
+
     private static final byte[] EPOCHS_KEY = "quorum-epochs".getBytes(StandardCharsets.US_ASCII);
 
     private final Genesis genesis;
     private final BlockHash networkHash;
     private final ChainStorage storage;
+    private final FinalityRows rows;
+    private final QuorumBases bases;
     private volatile EpochState state;
     private EpochState next;
     private volatile Epochs epochs;
@@ -60,6 +65,8 @@ public final class VotingConsensus extends FinalHeaderRules {
         this.genesis = genesis;
         this.networkHash = networkHash;
         this.storage = storage;
+        this.rows = new FinalityRows(storage);
+        this.bases = new QuorumBases(genesis, networkHash, this, rows);
         Validators first = genesis.quorum().orElseThrow().validators();
         byte[] stored = storage.get(Column.META, STATE_KEY);
         this.state =
@@ -93,6 +100,33 @@ public final class VotingConsensus extends FinalHeaderRules {
     public void resume(ByteReader saved) {
         state = EpochState.read(saved);
         epochs = Epochs.of(genesis.quorum().orElseThrow().validators(), saved.readBytes(saved.readU31()));
+    }
+
+    /** Adds the state after a checkpoint above the newest header. The result is to be run once the batch is stored. */
+    Runnable stageJump(EpochState reached, Epochs all, StorageBatch batch) {
+        EpochState resumed = resumed(reached);
+        batch.put(Column.META, STATE_KEY, resumed.toBytes()).put(Column.META, EPOCHS_KEY, all.toBytes());
+        return () -> {
+            epochs = all;
+            state = resumed;
+        };
+    }
+
+    public QuorumBases bases() {
+        return bases;
+    }
+
+    @Override
+    public Optional<BaseRules> baseRules() {
+        return Optional.of(bases);
+    }
+
+    FinalityRows rows() {
+        return rows;
+    }
+
+    Optional<TrustedBlock> trustedBlock() {
+        return trusted;
     }
 
     /** Whether the ledger was restored up to this block. */
@@ -131,8 +165,7 @@ public final class VotingConsensus extends FinalHeaderRules {
 
     /** The proof that a block is final, if this node has it. From any thread. */
     public Optional<Certificate> certificate(BlockHash block) {
-        return Optional.ofNullable(storage.get(Column.META, certificateKey(block)))
-                .map(bytes -> ByteReader.decodeAll(bytes, Certificate::read));
+        return rows.certificate(block);
     }
 
     /**
@@ -208,19 +241,12 @@ public final class VotingConsensus extends FinalHeaderRules {
         for (int i = 0; i < headers.size(); i++) {
             BlockHeader header = headers.get(i);
             BlockHash hash = header.hash();
-            long slot = Proposal.of(header).slot();
-            if (isRestoredAt(reached.tip()) && slot <= reached.tipSlot()) {
-                // The peer is not to blame. It must stay connected, to learn of the restore.
-                return Optional.of(new Rejection(
-                        RejectionReason.CONTRADICTS_FINAL_BLOCK,
-                        "block " + hash + " belongs to the history that was lost at the restore"));
+            Optional<Rejection> broken = check(reached, header);
+            if (broken.isPresent()) {
+                return broken;
             }
-            if (slot <= reached.tipSlot()) {
-                return rejected("block " + hash + " is for slot " + slot + ", which has ended");
-            }
-            Optional<Rejection> wrongFlag = checkEpochFlag(reached, header);
-            if (wrongFlag.isPresent()) {
-                return wrongFlag;
+            if (bases.isSeal(header)) {
+                FinalityRows.stageBallots(header.height() - 1, reached.ballots(), batch);
             }
             EpochState after = after(reached, hash, header);
             Certificate certificate = offered.get(hash);
@@ -233,7 +259,7 @@ public final class VotingConsensus extends FinalHeaderRules {
                 if (after.epoch() == reached.epoch()) {
                     after = after.finalizedIn(certificate.statement().slot());
                 }
-                batch.put(Column.META, certificateKey(hash), certificate.toBytes());
+                FinalityRows.stageCertificate(certificate, batch);
             } else if (i == headers.size() - 1 || after.epoch() > reached.epoch()) {
                 return Optional.of(new Rejection(
                         RejectionReason.NOT_FINAL, "block " + hash + " arrived without a finality certificate"));
@@ -249,14 +275,48 @@ public final class VotingConsensus extends FinalHeaderRules {
         return Optional.empty();
     }
 
-    private EpochState after(EpochState state, BlockHash hash, BlockHeader header) {
-        return genesis.isCheckpoint(header.height())
-                ? state.after(hash, header)
-                : state.after(hash, header, ballot(header));
+    private Optional<Rejection> check(EpochState before, BlockHeader header) {
+        long slot = Proposal.of(header).slot();
+        if (slot > before.tipSlot()) {
+            return checkEpochFlag(before, header);
+        }
+        // After a restore the peer is not to blame. It must stay connected, to learn of the restore.
+        return isRestoredAt(before.tip())
+                ? Optional.of(new Rejection(
+                        RejectionReason.CONTRADICTS_FINAL_BLOCK,
+                        "block " + header.hash() + " belongs to the history that was lost at the restore"))
+                : rejected("block " + header.hash() + " is for slot " + slot + ", which has ended");
     }
 
-    /** R-Q1: the validator-change flag of a header that follows the given state. */
+    private EpochState after(EpochState state, BlockHash hash, BlockHeader header) {
+        return hasBallot(header.version(), header.height())
+                ? state.after(hash, header, ballot(header))
+                : state.after(hash, header);
+    }
+
+    /** Whether a block has room for a ballot. A checkpoint has a state root there, and the next block may have a seal. */
+    public boolean hasBallot(int rules, long height) {
+        return !genesis.isCheckpoint(height) && !Seal.isAt(genesis.checkpointInterval(), rules, height);
+    }
+
+    /**
+     * Completes the header of a block that follows the newest final one: its ballot or seal, and its nonce.
+     *
+     * @param ballot the validator to add or remove, or the zero key
+     */
+    public BlockHeader propose(BlockHeader draft, long slot, PublicKey ballot) {
+        BlockHeader header = draft.withNonce(new Proposal(slot, false).toNonce());
+        if (!genesis.isCheckpoint(header.height())) {
+            header = header.withStateRoot(bases.isSeal(header) ? state.seal() : Hash.of(ballot.toBytes()));
+        }
+        return header.withNonce(new Proposal(slot, endsEpoch(state, header)).toNonce());
+    }
+
+    /** R-Q1 and R-Q4: the validator-change flag and the seal of a header that follows the given state. */
     public Optional<Rejection> checkEpochFlag(EpochState before, BlockHeader header) {
+        if (bases.isSeal(header) && !header.stateRoot().equals(before.seal())) {
+            return rejected("block " + header.hash() + " has a wrong seal of the validators");
+        }
         return Proposal.of(header).endsEpoch() == endsEpoch(before, header)
                 ? Optional.empty()
                 : rejected("block " + header.hash() + " has a wrong validator-change flag");
@@ -314,14 +374,7 @@ public final class VotingConsensus extends FinalHeaderRules {
     /**
      * The key that a block's leader wants to add or remove, or the zero key for none. Checkpoints have no room for it.
      */
-    private static PublicKey ballot(BlockHeader header) {
+    static PublicKey ballot(BlockHeader header) {
         return PublicKey.of(header.stateRoot().toBytes());
-    }
-
-    private static byte[] certificateKey(BlockHash block) {
-        return new ByteWriter(1 + BlockHash.LENGTH)
-                .writeU8(CERTIFICATE_PREFIX)
-                .writeFixed(block)
-                .toBytes();
     }
 }

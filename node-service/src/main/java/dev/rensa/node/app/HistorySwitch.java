@@ -1,0 +1,26 @@
+package dev.rensa.node.app;
+
+import dev.rensa.node.api.history.HistoryControl;
+import dev.rensa.node.app.thread.WriterThread;
+import dev.rensa.node.chain.History;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+
+/** Runs the API's calls about old blocks on the writer thread. */
+record HistorySwitch(Optional<Duration> window, History history, WriterThread writer) implements HistoryControl {
+
+    @Override
+    public OptionalLong backupHeight() {
+        return history.backupHeight();
+    }
+
+    @Override
+    public CompletionStage<?> waitForBackup(OptionalLong height) {
+        return writer.call(() -> {
+            history.waitForBackup(height);
+            return height;
+        });
+    }
+}

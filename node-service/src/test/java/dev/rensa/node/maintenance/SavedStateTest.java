@@ -1,0 +1,231 @@
+package dev.rensa.node.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.node.chain.Chain;
+import dev.rensa.node.chain.StoreAudit;
+import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.node.store.Folders;
+import dev.rensa.node.store.RocksStorage;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.genesis.Genesis;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checkpoints are five blocks apart, and block 2 adds a validator. */
+class SavedStateTest {
+
+    private static final Instant LATER = Instant.ofEpochMilli(FinalChain.START_MILLIS + 3_600_000);
+
+    @TempDir
+    private Path directory;
+
+    private final FinalChain node = chain().grow(1).addValidator().grow(10);
+    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final ProgressBar progress =
+            new ProgressBar(new PrintStream(said, true, StandardCharsets.UTF_8), false, () -> 0);
+
+    private Optional<TrustedBlock> trusted = Optional.empty();
+
+    @Test
+    void shouldRestoreFromTheNewestStateWithoutReadingEarlierBlocks() throws IOException {
+        backUp(node.source());
+        backUp(node.grow(10).source());
+        backUp(node.grow(1).source());
+        Files.write(folder().resolve("blocks-000000000001.rensa"), new byte[0]);
+
+        restorer().restore(store());
+
+        assertStore(15);
+    }
+
+    @Test
+    void shouldKeepTheTwoNewestStates() throws IOException {
+        for (int run = 0; run < 4; run++) {
+            backUp(node.grow(10).source());
+        }
+
+        assertThat(states()).containsExactly(35L, 45L);
+    }
+
+    @Test
+    void shouldSaveALargeStateOnlyAfterAsManyBytesOfBlocks() throws IOException {
+        backUp(node.source());
+        Files.write(state(5), new byte[20_000]);
+
+        backUp(node.grow(10).source());
+        assertThat(states()).containsExactly(5L);
+        backUp(node.grow(30).source());
+        assertThat(states()).containsExactly(5L, 45L);
+    }
+
+    @Test
+    void shouldNoticeEveryChangedByteOfAState() throws IOException {
+        backUp(node.source());
+        BackupFolder backup = new BackupFolder(folder());
+        Genesis genesis = node.chain().genesis();
+        byte[] intact = Files.readAllBytes(state(5));
+
+        for (int i = 0; i < intact.length; i += 3) {
+            byte[] changed = intact.clone();
+            changed[i] ^= 1;
+            for (byte[] damaged : List.of(changed, Arrays.copyOf(intact, i))) {
+                Files.write(state(5), damaged);
+                assertRefused(() -> StateFile.open(state(5), genesis).check(backup), state(5).toString());
+            }
+        }
+        assertRefused(() -> restorer().verify(directory.resolve("scratch")), state(5).toString());
+    }
+
+    @Test
+    void shouldBeginEarlierIfTheNewestStateIsDamaged() throws IOException {
+        backUp(node.source());
+        backUp(node.grow(10).source());
+        Files.write(state(15), new byte[3]);
+
+        restorer().restore(store());
+
+        assertThat(text()).contains(state(15) + " cannot be used");
+        assertStore(5);
+    }
+
+    @Test
+    void shouldUseNoStateWhoseBlocksWereMovedOut() throws IOException {
+        backUp(node.source());
+        backUp(node.grow(10).source());
+        Files.delete(folder().resolve("blocks-000000000013.rensa"));
+
+        restorer().restore(store());
+
+        assertThat(text()).contains("Beginning with the state after block 5.", "ends with block 12 ");
+    }
+
+    @Test
+    void shouldCheckATrustedBlockBelowTheState() {
+        backUp(node.source());
+        trusted = Optional.of(new TrustedBlock(3, BlockHash.ZERO));
+
+        assertRefused(() -> restorer().restore(store()), "block 3 belongs to another history");
+    }
+
+    @Test
+    void shouldGiveAllBlocksToAFollowerOrOnRequest() throws IOException {
+        backUp(node.source());
+
+        restorer().copyInto(store());
+        assertStore(0);
+        assertThat(text()).doesNotContain("rensa.trusted-block");
+
+        Folders.delete(store());
+        restorer().withAllBlocks(true).restore(store());
+        assertStore(0);
+    }
+
+    @Test
+    void shouldRefuseAStateThatANodeHasAltered() throws IOException {
+        FinalChain other = chain().grow(1).addValidator().pay(2).grow(9);
+        BackupSource liar = (BackupSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {BackupSource.class},
+                (_, call, arguments) ->
+                        call.invoke(call.getName().equals("statePage") ? other.source() : node.source(), arguments));
+
+        assertRefused(() -> backUp(liar), "does not match its state root");
+        assertThat(states()).isEmpty();
+    }
+
+    @Test
+    void shouldBeginANewBackupAtTheCheckpointOfANodeThatPrunes() throws IOException {
+        node.grow(140).pruneBelow(21);
+
+        for (int run = 0; run < 4; run++) {
+            backUp(node.grow(10).source());
+        }
+        Files.delete(folder().resolve("cursor"));
+        backUp(node.source());
+
+        assertThat(states()).containsExactly(155L, 175L, 185L);
+        restorer().verify(directory.resolve("scratch"));
+        restorer().copyInto(store());
+        assertStore(155);
+    }
+
+    @Test
+    void shouldAskTheNextNodeForBlocksThatTheFirstHasDeleted() {
+        backUp(node.source());
+        FinalChain pruned = chain().grow(1).addValidator().grow(150);
+        pruned.pruneBelow(21);
+        List<Long> ends = new ArrayList<>();
+
+        ChainBackup.run(List.of(pruned.source(), node.grow(20).source()), folder(), trusted, ends::add, progress);
+
+        assertThat(text()).contains("oldest block is 21, and the backup needs the blocks from 13", "Added 20 blocks");
+        assertThat(ends).containsExactly(12L, 32L);
+    }
+
+    /** The store has the node's ledger, and can give it to a node that joins. */
+    private void assertStore(long base) {
+        try (RocksStorage storage = RocksStorage.open(store())) {
+            Chain chain = new FinalChain("state", RulesVersion.REFUNDS, storage).chain();
+            assertThat(chain.baseHeight()).isEqualTo(base);
+            assertThat(chain.head()).isEqualTo(node.chain().head());
+            assertThat(chain.account(FinalChain.SECOND.publicKey()).balance().mon())
+                    .isEqualTo(chain.head().height());
+            assertThat(chain.committedStates()).isNotEmpty();
+            StoreAudit.check(chain, storage);
+        }
+    }
+
+    private static FinalChain chain() {
+        return new FinalChain("state", RulesVersion.REFUNDS);
+    }
+
+    private void backUp(BackupSource source) {
+        ChainBackup.run(source, folder(), trusted, progress);
+    }
+
+    private ChainRestore restorer() {
+        return new ChainRestore(folder(), Optional.empty(), trusted, 100, InstantSource.fixed(LATER), progress);
+    }
+
+    private static void assertRefused(ThrowingCallable command, String why) {
+        assertThatThrownBy(command).isInstanceOf(MaintenanceException.class).hasMessageContaining(why);
+    }
+
+    private List<Long> states() throws IOException {
+        return new BackupFolder(folder())
+                .states().stream().map(BackupFolder::heightOf).toList();
+    }
+
+    private Path state(long height) {
+        return folder().resolve("state-%012d.rensa".formatted(height));
+    }
+
+    private Path folder() {
+        return directory.resolve("backup");
+    }
+
+    private Path store() {
+        return directory.resolve("data/chain");
+    }
+
+    private String text() {
+        return said.toString(StandardCharsets.UTF_8);
+    }
+}

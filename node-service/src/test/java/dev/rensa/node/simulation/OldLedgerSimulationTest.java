@@ -1,0 +1,262 @@
+package dev.rensa.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.chain.StoreAudit;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.maintenance.BackupSource;
+import dev.rensa.node.maintenance.ChainBackup;
+import dev.rensa.node.maintenance.ChainRestore;
+import dev.rensa.node.maintenance.FinalChain;
+import dev.rensa.node.maintenance.ProgressBar;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.node.simulation.MaliciousValidator.Mood;
+import dev.rensa.node.snapshot.SyncMode;
+import dev.rensa.node.store.RocksStorage;
+import dev.rensa.protocol.block.RulesVersion;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Networks that are older than their nodes' windows. A node keeps at least 128 blocks, which are a second apart. See
+ * {@link Seeds} for how to replay a run.
+ */
+@Tag("simulation")
+class OldLedgerSimulationTest {
+
+    private static final Optional<Duration> WINDOW = Optional.of(Duration.ofSeconds(10));
+    private static final Optional<Duration> FOR_EVER = Optional.empty();
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldAgreeWithANodeThatHasAppliedEveryBlock() {
+        Seeds.play(2, seed -> World.ofValidators(seed, 5, RulesVersion.ASSETS), (world, random) -> {
+            world.network().mesh().start();
+            List<SimulatedNode> validators = List.copyOf(world.addNodes(4).nodes());
+            MaliciousValidator malicious = new MaliciousValidator(world, SimulatedNode.keyOf(4), random);
+            SimulatedNode archive = world.addFollower();
+            validators.forEach(node -> node.restartWith(SyncMode.AUTO, WINDOW));
+            world.transferEvery(700).payPointsEvery(4_000).awaitFinalBlocks(3);
+            switchRules(world, malicious);
+            // A trusted block needs a seal before it.
+            world.awaitFinalBlocks(8);
+            world.vote(archive.key().key(), true);
+            world.await("the validators change", () -> world.validators().size() == 6);
+            TrustedBlock trusted =
+                    new TrustedBlock(archive.height(), archive.chain().head().hash());
+            world.awaitFinalBlocks(3);
+            validators.stream().filter(_ -> random.nextInt(4) > 0).forEach(node -> node.restartWith(trusted));
+            // This ballot never gets a quorum, and its validator leaves, so no later block repeats it.
+            SimulatedNode dissenter = validators.getLast();
+            world.order(dissenter, () -> dissenter.quorum().orElseThrow().castBallot(Money.miner(9), true));
+            world.await("its ballot is final", () -> !archive.epoch().ballots().isEmpty());
+            dissenter.kill();
+            long gone = dissenter.height();
+            awaitBase(world, validators.subList(0, 3), gone);
+
+            malicious.become(List.of(Mood.values()).get(random.nextInt(Mood.values().length)));
+            SimulatedNode returning = validators.get(random.nextInt(3));
+            SimulatedNode follower = world.addFollower();
+            follower.loseDisk();
+            follower.restartWith(SyncMode.AUTO, WINDOW);
+            follower.storage().failAfter(random.nextInt(80), random.nextBoolean());
+            world.await("the follower joins", () -> isLevel(follower, archive));
+            assertThat(follower.epoch().ballots())
+                    .isNotEmpty()
+                    .isEqualTo(archive.epoch().ballots());
+            dissenter.start();
+            world.await("all vote", () -> isLevel(dissenter, archive) && dissenter.isDoingItsPart());
+            returning.loseDisk();
+            returning.start();
+            returning.storage().failAfter(random.nextInt(80), random.nextBoolean());
+            world.await("it returns", () -> isLevel(returning, archive) && returning.isDoingItsPart());
+            assertThat(returning.chain().baseHeight()).isGreaterThan(archive.height() - 128);
+
+            malicious.become(Mood.SILENT);
+            world.crashEvery(5_000).awaitFinalBlocks(20);
+            world.nextFinalMillis();
+            world.settle();
+            world.checkEverything();
+            for (SimulatedNode node : world.nodes()) {
+                assertThat(node.epoch().ballots()).isEqualTo(archive.epoch().ballots());
+                assertThat(node.consensus().epochs())
+                        .isEqualTo(archive.consensus().epochs());
+                assertThat(PointsTraffic.indexed(node.chain())).isEqualTo(PointsTraffic.indexed(archive.chain()));
+                StoreAudit.check(node.chain(), node.storage());
+            }
+            assertThat(world.accused()).allMatch(world.audit()::isMalicious);
+        });
+    }
+
+    @Test
+    void shouldJoinAgainAfterAGapOnlyWithAWindow() {
+        Seeds.play(2, seed -> World.ofValidators(seed, 1, RulesVersion.REFUNDS), (world, random) -> {
+            world.network().mesh().start();
+            List<SimulatedNode> nodes = world.addNodes(3).transferEvery(700).nodes();
+            SimulatedNode validator = nodes.get(0);
+            SimulatedNode pruning = nodes.get(1);
+            SimulatedNode archive = nodes.get(2);
+            validator.restartWith(SyncMode.AUTO, WINDOW);
+            world.await("all have blocks", () -> pruning.height() > 20 && archive.height() > 20);
+            pruning.kill();
+            archive.kill();
+            long kept = archive.height();
+            awaitBase(world, List.of(validator), kept + 2);
+
+            archive.restartWith(SyncMode.AUTO, FOR_EVER);
+            pruning.restartWith(SyncMode.AUTO, WINDOW);
+            pruning.storage().failAfter(random.nextInt(80), random.nextBoolean());
+            world.await("the node with a window joins", () -> isLevel(pruning, validator));
+            world.await(
+                    "the other one asks for help",
+                    () -> archive.core().historyProblem().isPresent());
+
+            assertThat(archive.core().progress().ready()).isFalse();
+            assertThat(archive.height()).isEqualTo(kept);
+            world.awaitFinalBlocks(20);
+            StoreAudit.check(pruning.chain(), pruning.storage());
+            assertThat(StoreAudit.rows(pruning.storage()).get(Column.BODIES)).isLessThanOrEqualTo((int)
+                    (2 + pruning.height() - pruning.chain().lowestHeight()));
+        });
+    }
+
+    @Test
+    void shouldGoOnFromASavedStateThatNoNodeCanReplay() {
+        Seeds.play(2, seed -> World.ofValidators(seed, 4, RulesVersion.REFUNDS), (world, random) -> {
+            world.network().mesh().start();
+            world.addNodes(6).transferEvery(500).payPointsEvery(3_000).awaitFinalBlocks(18 + random.nextInt(8));
+            List<SimulatedNode> restored = world.nodes().subList(0, 5);
+            SimulatedNode survivor = world.nodes().get(5);
+            Path backup = backUp(world, survivor);
+            world.awaitFinalBlocks(20 + random.nextInt(20));
+            survivor.kill();
+            restored.forEach(SimulatedNode::loseDisk);
+
+            TrustedBlock point = restore(world, backup, restored.getFirst());
+            for (SimulatedNode node : world.withoutFirstStartMarks().nodes().subList(0, 5)) {
+                node.restartWith(point);
+                node.restartWith(SyncMode.AUTO, FOR_EVER);
+            }
+            world.await("the ledger goes on", () -> restored.getFirst().height() > point.height());
+            survivor.start();
+
+            world.await(
+                    "the survivor stops",
+                    () -> survivor.quorum().orElseThrow().role().isAbandoned());
+            world.await("all follow", () -> restored.stream().allMatch(node -> node.height() > point.height() + 16));
+            assertThat(restored).allMatch(node -> node.chain().lowestHeight() > 0);
+            assertThat(world.accused()).isEmpty();
+            world.audit().checkVotes();
+        });
+    }
+
+    @Test
+    void shouldLetAValidatorReturnFromACheckpointAndFetchTheOlderBlocksLater() {
+        Seeds.play(2, seed -> World.ofValidators(seed, 4, RulesVersion.REFUNDS), (world, random) -> {
+            world.network().mesh().start();
+            world.addNodes(5).transferEvery(700).payPointsEvery(700).awaitFinalBlocks(35);
+            SimulatedNode validator = world.nodes().get(3);
+            SimulatedNode follower = world.nodes().get(4);
+
+            for (SimulatedNode node : List.of(validator, follower)) {
+                node.loseDisk();
+                node.restartWith(SyncMode.AUTO, FOR_EVER);
+            }
+            world.await("it joins", () -> validator.height() > 0);
+            assertThat(validator.chain().lowestHeight()).isPositive();
+            assertThat(follower.chain().baseHeight()).isZero();
+            validator.storage().failAfter(random.nextInt(120), random.nextBoolean());
+            world.await(
+                    "it has every block",
+                    () -> validator.isUp() && validator.chain().baseHeight() == 0);
+
+            world.nextFinalMillis();
+            world.settle();
+            world.checkEverything();
+            // The audit applies every block again, and compares the sums per shop too.
+            StoreAudit.check(validator.chain(), validator.storage());
+        });
+    }
+
+    @Test
+    void shouldBanTheSenderOfAForgedCheckpointAndAskNoEarlierRelease() {
+        World world = World.ofValidators(1, 4, RulesVersion.REFUNDS);
+        SimulatedNode node = world.addNode(Mischief.NONE);
+        node.restartWith(SyncMode.AUTO, FOR_EVER);
+        FinalChain foreign = new FinalChain("foreign", RulesVersion.REFUNDS).grow(20);
+        Message tip = new Message.AnnounceTip(
+                foreign.chain().head().header(), foreign.chain().head().work());
+        ScriptedValidator released = new ScriptedValidator(world, Money.key(1)).asReleasedWithAssets();
+        ScriptedValidator forger = new ScriptedValidator(world, Money.key(2));
+
+        released.tell(node, tip);
+        forger.tell(
+                node,
+                tip,
+                new Message.Base(
+                        0, ByteBuffer.wrap(foreign.chain().proveBase(15, 0).orElseThrow())));
+        node.letItThink();
+
+        assertThat(released.takeHeard()).isNotEmpty().noneMatch(Message.GetBase.class::isInstance);
+        assertThat(forger.points()).isEqualTo(100);
+        assertThat(node.chain().lowestHeight()).isZero();
+    }
+
+    private static void switchRules(World world, MaliciousValidator malicious) {
+        world.nodes().forEach(node -> world.order(node, () -> node.rulesSwitch().arm(RulesVersion.REFUNDS, false)));
+        malicious.arm();
+        world.await("the rules switch", () -> world.nodes().getFirst().rules() == RulesVersion.REFUNDS);
+    }
+
+    private static void awaitBase(World world, List<SimulatedNode> nodes, long height) {
+        world.awaitFinalBlocks(70);
+        world.awaitFinalBlocks(50);
+        world.await(
+                "the blocks are deleted",
+                () -> nodes.stream().allMatch(node -> node.chain().baseHeight() > height));
+    }
+
+    private static boolean isLevel(SimulatedNode node, SimulatedNode other) {
+        return node.isUp() && node.chain().head().equals(other.chain().head());
+    }
+
+    private Path backUp(World world, SimulatedNode node) {
+        Path folder = directory.resolve(node.chain().head().hash().toHex()).resolve("backup");
+        world.await("it has a certificate for its head", node::hasAllBodies);
+        ChainBackup.run(BackupSource.of(node.chain(), node.consensus()), folder, Optional.empty(), silence());
+        return folder;
+    }
+
+    private static TrustedBlock restore(World world, Path backup, SimulatedNode node) {
+        // The nodes' clocks are up to two seconds ahead.
+        world.runFor(3_000);
+        Instant now = Instant.ofEpochMilli(world.schedule().nowMillis());
+        Path store = backup.resolveSibling("chain");
+        new ChainRestore(backup, Optional.empty(), Optional.empty(), 100, InstantSource.fixed(now), silence())
+                .restore(store);
+        try (RocksStorage storage = RocksStorage.open(store)) {
+            node.replaceDisk(storage);
+        }
+        node.start();
+        return TrustedBlock.restoredAt(node.chain().bestHeader().header(), now);
+    }
+
+    private static ProgressBar silence() {
+        return new ProgressBar(
+                new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8), false, () -> 0);
+    }
+}
