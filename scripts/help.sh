@@ -12,9 +12,10 @@ help_command() {
         start) help_short 'start NAME' "Starts a process that is down, such as node-1 or wallet, and waits until it is healthy." ;;
         down) help_short down "Stops everything and keeps the data. ./rensa up continues with it." ;;
         reset) help_short 'reset [--yes]' "Stops everything, and deletes the chain, the wallets and the logs. It asks first." ;;
-        backup) help_short 'backup FOLDER [--from URL]' "Adds the new final blocks of a running node (default node-1) to a backup." \
+        backup) help_short 'backup FOLDER [--from URL[,URL] [--hold]]' "Adds the new final blocks of a running node (default node-1) to a backup." \
             "./rensa verify FOLDER [--genesis FILE] checks a backup completely, without a node. See docs/backup.md." ;;
-        restore) help_short 'restore FOLDER' "Restores the ledger from a backup, after all nodes have lost their chains. See docs/backup.md." ;;
+        restore) help_short 'restore FOLDER [--all]' "Restores a lost ledger from a backup. It asks before it stops nodes or puts a chain aside." \
+            "It begins with the newest saved state, and with --all with the first block. See docs/backup.md." ;;
         install) help_short install "Installs the Java library and its JUnit extension for your own Maven projects. See docs/client.md." ;;
         native) help_short 'native [node] [wallet] [explorer]' "Builds native programs, with GRAALVM_HOME or in a container." ;;
         kind) help_short kind "Creates a cluster with kind, installs the chart and makes a test payment." ;;

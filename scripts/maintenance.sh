@@ -82,11 +82,14 @@ maintenance_verify() {
 }
 
 maintenance_backup() {
-    [ $# -eq 1 ] || { [ $# -eq 3 ] && [ "$2" = --from ]; } || fail "Usage: ./rensa backup FOLDER [--from URL]"
+    case $#:${2:-}:${4:-} in
+        1:: | 3:--from: | 4:--from:--hold) ;;
+        *) fail "Usage: ./rensa backup FOLDER [--from URL[,URL] [--hold]]" ;;
+    esac
     settings_load
     jdk_use
     maintenance_trust
-    genesis_run backup "$1" --from "${3:-$(service_url node-1)}"
+    genesis_run backup "$1" --from "${3:-$(service_url node-1)}" "${@:4}"
 }
 
 # The value of rensa.trusted-block that the last restore has printed. Every node starts with it.
@@ -102,18 +105,43 @@ maintenance_trust() {
     export RENSA_TRUSTED_BLOCK
 }
 
-# Restores into node-1. The other nodes download the chain from it.
+# The whole restore. It deletes no chain, and leaves them as they were if the backup cannot be restored.
 maintenance_restore() {
-    local output
-    [ $# -eq 1 ] || fail "Usage: ./rensa restore FOLDER"
+    local folder running name output aside names=
+    [ $# -eq 1 ] || { [ $# -eq 2 ] && [ "$2" = --all ]; } || fail "Usage: ./rensa restore FOLDER [--all]"
     [ -n "$(genesis_file)" ] || fail "$home holds no quorum network. Create it with ./rensa up --genesis FILE, then see docs/backup.md."
-    [ -z "$(process_running)" ] || fail "The network is running. Stop it first: ./rensa down."
-    say "Restoring the chain of node-1 …"
+    folder=$(maintenance_path "$1")
+    [ -r "$folder/genesis.json" ] || fail "$1 is not a backup: it has no genesis.json."
     settings_load
+    running=$(process_running)
+    for name in "$home"/node-[1-9]; do
+        [ ! -d "$name/chain" ] || names="$names ${name##*/}"
+    done
+    if [ -n "$running$names" ]; then
+        confirm "Stop the network, and replace its ledger by the backup? Later payments that no node has are lost." \
+            || fail "Nothing was restored."
+        network_down >/dev/null
+    fi
+    for name in $names; do
+        say "Saving the newer blocks of $name …"
+        (maintenance_run "$name" backup "$folder") || say "$name adds nothing to the backup."
+    done
+    aside=chain.before-$(date +%Y%m%d-%H%M%S)
+    [ ! -d "$home/node-1/chain" ] || mv "$home/node-1/chain" "$home/node-1/$aside"
+    say "Restoring the chain of node-1 …"
     RENSA_LAB_ENABLED=$(settings_lab)
     export RENSA_LAB_ENABLED
-    output=$(maintenance_run node-1 restore "$(maintenance_path "$1")") || exit
+    if ! output=$(maintenance_run node-1 restore "$folder" "${@:2}"); then
+        [ ! -d "$home/node-1/$aside" ] || mv "$home/node-1/$aside" "$home/node-1/chain"
+        exit 1
+    fi
     printf '%s\n' "${output##*rensa.trusted-block=}" >"$(maintenance_restored_file)"
+    for name in $names; do
+        [ "$name" = node-1 ] || mv "$home/$name/chain" "$home/$name/$aside"
+    done
     say "$output"
+    [ -z "$names" ] || say "The former chains are in $home/node-*/$aside. Delete them when the network runs."
     say "./rensa up gives this setting to the nodes of $home."
+    unset RENSA_LAB_ENABLED
+    [ -z "$running" ] || network_up
 }
