@@ -1,5 +1,6 @@
 package dev.rensa.bench;
 
+import dev.rensa.bench.age.AgeBench;
 import dev.rensa.bench.asset.AssetBench;
 import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.comparison.Comparison;
@@ -113,6 +114,7 @@ public final class Bench {
             case 'o' -> SoakBench.run(report, run, options.soak());
             case 'p' -> DiskBench.run(report, run, options.round());
             case 'q' -> finality(report, run, options);
+            case 'r' -> new AgeBench(report, work, run).run(options.ages());
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param soak (o) duration and traffic
  * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
  * @param spacingMillis (q) least time between blocks; empty for the default of a new network
+ * @param ages (r) lengths of chains
  * @param ceilingTime how long each measurement of the signature ceiling takes
  * @param markdown file for the table; empty for none
  */
@@ -61,13 +62,14 @@ record BenchOptions(
         SoakBench.Plan soak,
         int round,
         OptionalInt spacingMillis,
+        List<Integer> ages,
         Duration ceilingTime,
         String markdown) {
 
-    /** The soak takes two hours, so it runs only when it is named. */
+    /** The soak and the history take two hours each, so they run only when they are named. */
     static final String ALL_PARTS = "abcdefghijklmnpq";
 
-    /** The name of each part, from a on. Each has a letter after q, so none can be taken for a row of letters. */
+    /** The name of each part, from a on. Each has a letter after r, so none can be taken for a row of letters. */
     static final List<String> NAMES = List.of(
             "throughput",
             "catch-up",
@@ -85,7 +87,8 @@ record BenchOptions(
             "payout",
             "soak",
             "disk",
-            "finality");
+            "finality",
+            "history");
 
     private static final String SEE_HELP = " ./rensa bench --help lists parts and options.";
 
@@ -104,6 +107,7 @@ record BenchOptions(
             Map.entry("--spacing", ""),
             Map.entry("--rate", "50"),
             Map.entry("--round", "20000"),
+            Map.entry("--ages", "10000,10000000"),
             Map.entry("--markdown", ""));
 
     /** Small enough to see in some minutes that everything works. */
@@ -117,7 +121,8 @@ record BenchOptions(
             Map.entry("--store-blocks", "10000"),
             Map.entry("--store-accounts", "10000"),
             Map.entry("--holders", "10000"),
-            Map.entry("--wallets", "10000"));
+            Map.entry("--wallets", "10000"),
+            Map.entry("--ages", "10000,30000"));
 
     /** Parts with their options. */
     static BenchOptions parse(List<String> arguments) {
@@ -162,6 +167,7 @@ record BenchOptions(
                 soak(values, quick),
                 number("--round", value.apply("--round")),
                 optionalNumber("--spacing", value.apply("--spacing")),
+                numbers("--ages", value.apply("--ages")),
                 Duration.ofMillis(quick ? 300 : 3_000),
                 value.apply("--markdown"));
     }
@@ -199,7 +205,7 @@ record BenchOptions(
         if (NAMES.contains(word)) {
             return Character.toString('a' + NAMES.indexOf(word));
         }
-        if (!word.matches("[a-q]+")) {
+        if (!word.matches("[a-r]+")) {
             throw new IllegalArgumentException("bench has no part '" + word + "'." + SEE_HELP);
         }
         return word;

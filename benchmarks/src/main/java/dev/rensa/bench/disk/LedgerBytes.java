@@ -20,12 +20,12 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** Measures a node's ledger as it will be after RocksDB has flushed and compacted it. */
-final class LedgerBytes {
+public final class LedgerBytes {
 
     private LedgerBytes() {}
 
     /** The bytes of each table, from a compacted copy. The node must be idle. */
-    static Map<String, Long> of(Path nodeDirectory) {
+    public static Map<String, Long> of(Path nodeDirectory) {
         Path copy = nodeDirectory.resolveSibling("ledger-copy");
         try (Stream<Path> folders = Files.list(nodeDirectory.resolve("chain"))) {
             Path ledger = folders.filter(folder -> Files.exists(folder.resolve("CURRENT")))

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Stores that are generated once and kept for the next run. */
 public final class ChainFiles {
@@ -28,14 +29,14 @@ public final class ChainFiles {
         }
     }
 
-    /** Copies a folder within one file system. RocksDB never changes its tables, so links replace their copies. */
+    /** Copies a folder within one file system. Tables and the files of a backup never change, so they are linked. */
     public static void copy(Path from, Path to) {
         try (var files = Files.walk(from)) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 Path target = to.resolve(from.relativize(file));
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(target);
-                } else if (file.toString().endsWith(".sst") || file.toString().endsWith(".blob")) {
+                } else if (Stream.of(".sst", ".blob", ".rensa").anyMatch(file.toString()::endsWith)) {
                     Files.createLink(target, file);
                 } else {
                     Files.copy(file, target);

@@ -24,7 +24,11 @@ public final class ValidatorKeys {
     }
 
     public static PublicKey publicKey(int number) {
-        return PrivateKey.of(secret(number)).publicKey();
+        return privateKey(number).publicKey();
+    }
+
+    public static PrivateKey privateKey(int number) {
+        return PrivateKey.of(secret(number));
     }
 
     /** Gives a node the key with a number, before its first start. */
