@@ -126,7 +126,7 @@ public final class NodeCore implements PeerEvents {
         this.announcementTimes = new BlockAnnouncementTimes(listener);
         this.snapshots = new SnapshotServer(chain, timers, states);
         this.join = new SnapshotJoin(chain, history.isSnapshot(), clock, timers, states, peerTips(), this::joined);
-        this.bases = new BaseSearch(chain, history, clock, states, this::baseMoved);
+        this.bases = new BaseSearch(chain, history, clock, states, List.of(join::baseMoved, synchroniser::baseMoved));
         this.past = new PastDownload(chain, history, clock, timers, states);
         this.pruner = new Pruner(chain, history, clock, timers, snapshots);
         this.exchange = new PeerExchange(random, timers, clock, proved);
@@ -375,11 +375,6 @@ public final class NodeCore implements PeerEvents {
         join.tick();
         bases.tick();
         past.tick();
-    }
-
-    private void baseMoved() {
-        join.baseMoved();
-        synchroniser.baseMoved();
     }
 
     /** Joining is over: blocks are fetched from here on, from a new head or from block 0. */

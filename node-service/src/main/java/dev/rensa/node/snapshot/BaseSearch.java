@@ -36,7 +36,7 @@ public final class BaseSearch {
     private final HistoryPolicy policy;
     private final InstantSource clock;
     private final BackgroundWork work;
-    private final Runnable whenMoved;
+    private final List<Runnable> whenMoved;
     private final Map<NodeKey, Source> sources = new LinkedHashMap<>();
 
     /** The lowest height that this node needs of its peers, and since when. */
@@ -69,9 +69,10 @@ public final class BaseSearch {
     /**
      * Starts without peers.
      *
-     * @param whenMoved called after the chain has begun at a checkpoint
+     * @param whenMoved called in this order after the chain has begun at a checkpoint
      */
-    public BaseSearch(Chain chain, HistoryPolicy policy, InstantSource clock, BackgroundWork work, Runnable whenMoved) {
+    public BaseSearch(
+            Chain chain, HistoryPolicy policy, InstantSource clock, BackgroundWork work, List<Runnable> whenMoved) {
         this.chain = chain;
         this.policy = policy;
         this.clock = clock;
@@ -214,6 +215,6 @@ public final class BaseSearch {
         emptyUntilMillis = Long.MIN_VALUE;
         found = Optional.empty();
         foundHeight = 0;
-        whenMoved.run();
+        whenMoved.forEach(Runnable::run);
     }
 }
