@@ -67,7 +67,7 @@ bench_check() {
                 ;;
             *)
                 for part in ${1//,/ }; do
-                    [[ $part =~ ^[a-r]+$ || $text =~ $'\n'\ \ [a-r]\ \  "$part"\  ]] || bench_refuse "bench has no part '$part'."
+                    [[ $part =~ ^[a-r]+$ || $text =~ $'\n'\ \ [a-r]\ \ "$part"\  ]] || bench_refuse "bench has no part '$part'."
                 done
                 ;;
         esac
