@@ -1,5 +1,6 @@
 package dev.rensa.node.app;
 
+import dev.rensa.protocol.block.RulesVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,7 +33,7 @@ class QuorumStartTest {
         Genesis quorum = new FinalChain("arming").chain().genesis();
 
         assertThat(QuorumStart.armedRules(Optional.of(2), quorum)).isEqualTo(2);
-        assertThatThrownBy(() -> QuorumStart.armedRules(Optional.of(3), quorum))
+        assertThatThrownBy(() -> QuorumStart.armedRules(Optional.of(RulesVersion.NEWEST + 1), quorum))
                 .hasMessageContaining("upgrade the node");
         assertThatThrownBy(() -> QuorumStart.armedRules(Optional.of(2), mined.genesis()))
                 .hasMessageContaining("only for quorum networks");

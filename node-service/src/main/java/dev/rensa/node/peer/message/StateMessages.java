@@ -49,11 +49,9 @@ final class StateMessages {
 
     static final BodyCodec<Message.Base> BASE = new BodyCodec<>(
             Message.Base.class,
-            (writer, base) -> writer.writeU63(base.baseHeight()).writeBytes(base.proofBytes()),
-            reader -> new Message.Base(
-                    reader.readU63(),
-                    ByteBuffer.wrap(reader.readBytes(reader.remaining())).asReadOnlyBuffer()),
-            base -> Long.BYTES + base.proof().remaining());
+            (writer, base) -> writeSized(writer.writeU63(base.baseHeight()), base.proof()),
+            reader -> new Message.Base(reader.readU63(), readSized(reader)),
+            base -> Long.BYTES + Integer.BYTES + base.proof().remaining());
 
     static final BodyCodec<Message.GetPast> PAST_REQUEST = new BodyCodec<>(
             Message.GetPast.class,
@@ -63,12 +61,19 @@ final class StateMessages {
 
     static final BodyCodec<Message.Past> PAST = new BodyCodec<>(
             Message.Past.class,
-            (writer, past) -> writer.writeBytes(past.pageBytes()),
-            reader -> new Message.Past(
-                    ByteBuffer.wrap(reader.readBytes(reader.remaining())).asReadOnlyBuffer()),
-            past -> past.page().remaining());
+            (writer, past) -> writeSized(writer, past.page()),
+            reader -> new Message.Past(readSized(reader)),
+            past -> Integer.BYTES + past.page().remaining());
 
     private StateMessages() {}
+
+    private static void writeSized(ByteWriter writer, ByteBuffer bytes) {
+        writer.writeU31(bytes.remaining()).writeBytes(copyOf(bytes));
+    }
+
+    private static ByteBuffer readSized(ByteReader reader) {
+        return ByteBuffer.wrap(reader.readBytes(reader.readU31())).asReadOnlyBuffer();
+    }
 
     static byte[] copyOf(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.remaining()];

@@ -1,5 +1,6 @@
 package dev.rensa.node.quorum.finality;
 
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.node.chain.BaseRules;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
@@ -314,7 +315,9 @@ public final class VotingConsensus extends FinalHeaderRules {
 
     /** R-Q1 and R-Q4: the validator-change flag and the seal of a header that follows the given state. */
     public Optional<Rejection> checkEpochFlag(EpochState before, BlockHeader header) {
-        if (bases.isSeal(header) && !header.stateRoot().equals(before.seal())) {
+        // R-V6: later rules may seal other things.
+        boolean hasKnownSeal = bases.isSeal(header) && RulesVersion.isKnown(header.version());
+        if (hasKnownSeal && !header.stateRoot().equals(before.seal())) {
             return rejected("block " + header.hash() + " has a wrong seal of the validators");
         }
         return Proposal.of(header).endsEpoch() == endsEpoch(before, header)
