@@ -1,6 +1,5 @@
 package dev.rensa.node.app;
 
-import dev.rensa.protocol.block.RulesVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.maintenance.FinalChain;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.time.StepLimit;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import java.io.IOException;

@@ -159,7 +159,7 @@ class OldLedgerSimulationTest {
                     "the survivor stops",
                     () -> survivor.quorum().orElseThrow().role().isAbandoned());
             world.await("all follow", () -> restored.stream().allMatch(node -> node.height() > point.height() + 16));
-            
+
             assertThat(world.accused()).isEmpty();
             world.audit().checkVotes();
         });

@@ -115,7 +115,11 @@ public enum FrameType {
     STATE_CHUNK(67, StateMessages.CHUNK, bytes(MAX_CHUNK_BYTES), answerTo(GET_STATE_CHUNK)),
     /** Up to 4,000 headers are read from disk. */
     GET_BASE(68, StateMessages.BASE_REQUEST, bytes(Long.BYTES), requestInOrder(WorkCost.flat(64))),
-    BASE(69, StateMessages.BASE, bytes(Long.BYTES + Integer.BYTES + MessageLimits.MAX_BASE_PROOF_BYTES), answerTo(GET_BASE)),
+    BASE(
+            69,
+            StateMessages.BASE,
+            bytes(Long.BYTES + Integer.BYTES + MessageLimits.MAX_BASE_PROOF_BYTES),
+            answerTo(GET_BASE)),
     /** Up to 2,000 headers or 256 bodies are read from disk. */
     GET_PAST(70, StateMessages.PAST_REQUEST, bytes(Long.BYTES + 1), requestInOrder(WorkCost.flat(64))),
     /** A page of headers has less than 8 MiB, and a page of bodies ends with one that can be a largest block. */

@@ -1,11 +1,11 @@
 package dev.rensa.node.quorum.finality;
 
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.node.chain.BaseRules;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
