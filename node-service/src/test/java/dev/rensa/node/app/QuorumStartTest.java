@@ -9,6 +9,7 @@ import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.maintenance.FinalChain;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.time.StepLimit;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import java.io.IOException;
@@ -32,7 +33,7 @@ class QuorumStartTest {
         Genesis quorum = new FinalChain("arming").chain().genesis();
 
         assertThat(QuorumStart.armedRules(Optional.of(2), quorum)).isEqualTo(2);
-        assertThatThrownBy(() -> QuorumStart.armedRules(Optional.of(3), quorum))
+        assertThatThrownBy(() -> QuorumStart.armedRules(Optional.of(RulesVersion.NEWEST + 1), quorum))
                 .hasMessageContaining("upgrade the node");
         assertThatThrownBy(() -> QuorumStart.armedRules(Optional.of(2), mined.genesis()))
                 .hasMessageContaining("only for quorum networks");

@@ -41,14 +41,48 @@ final class StateMessages {
     static final BodyCodec<Message.StateChunk> CHUNK = new BodyCodec<>(
             Message.StateChunk.class, StateMessages::write, StateMessages::readChunk, StateMessages::size);
 
+    static final BodyCodec<Message.GetBase> BASE_REQUEST = new BodyCodec<>(
+            Message.GetBase.class,
+            (writer, request) -> writer.writeU63(request.trustedHeight()),
+            reader -> new Message.GetBase(reader.readU63()),
+            _ -> Long.BYTES);
+
+    static final BodyCodec<Message.Base> BASE = new BodyCodec<>(
+            Message.Base.class,
+            (writer, base) -> writeSized(writer.writeU63(base.baseHeight()), base.proof()),
+            reader -> new Message.Base(reader.readU63(), readSized(reader)),
+            base -> Long.BYTES + Integer.BYTES + base.proof().remaining());
+
+    static final BodyCodec<Message.GetPast> PAST_REQUEST = new BodyCodec<>(
+            Message.GetPast.class,
+            (writer, request) -> writer.writeU63(request.top()).writeFlag(request.wantsBodies()),
+            reader -> new Message.GetPast(reader.readU63(), reader.readFlag()),
+            _ -> Long.BYTES + 1);
+
+    static final BodyCodec<Message.Past> PAST = new BodyCodec<>(
+            Message.Past.class,
+            (writer, past) -> writeSized(writer, past.page()),
+            reader -> new Message.Past(readSized(reader)),
+            past -> Integer.BYTES + past.page().remaining());
+
     private StateMessages() {}
 
+    private static void writeSized(ByteWriter writer, ByteBuffer bytes) {
+        writer.writeU31(bytes.remaining()).writeBytes(copyOf(bytes));
+    }
+
+    private static ByteBuffer readSized(ByteReader reader) {
+        return ByteBuffer.wrap(reader.readBytes(reader.readU31())).asReadOnlyBuffer();
+    }
+
+    static byte[] copyOf(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.duplicate().get(bytes);
+        return bytes;
+    }
+
     private static void write(ByteWriter writer, Message.StateRoots roots) {
-        writer.writeFixed(roots.block()).writeList(roots.pages(), (w, page) -> {
-            byte[] bytes = new byte[page.remaining()];
-            page.duplicate().get(bytes);
-            w.writeSized16(bytes);
-        });
+        writer.writeFixed(roots.block()).writeList(roots.pages(), (w, page) -> w.writeSized16(copyOf(page)));
     }
 
     private static Message.StateRoots readRoots(ByteReader reader) {
