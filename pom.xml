@@ -96,6 +96,7 @@
         <!-- The JUnit tags that select *Test and *IT classes; see the profiles quick and rest. -->
         <test.tags>any() | none()</test.tags>
         <it.tags>!(cluster | images)</it.tags>
+        <service.cache>false</service.cache>
 
         <errorprone.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.rensa</errorprone.main>
         <!-- Tests pass null on purpose, to see it refused. -->
@@ -643,6 +644,8 @@
             <properties>
                 <test.tags>postgres | browser | system | slow | simulation</test.tags>
                 <it.tags>!(smoke | cluster | images)</it.tags>
+                <!-- Recording AOT caches pays off only when most process tests run. -->
+                <service.cache>true</service.cache>
             </properties>
         </profile>
         <!-- ./rensa bench builds it; nobody else waits for it. -->

@@ -48,6 +48,7 @@
                     <systemPropertyVariables>
                         <!-- The services of a test end before the optimising compiler pays off. -->
                         <service.jvm.option>-XX:TieredStopAtLevel=1</service.jvm.option>
+                        <service.cache>${service.cache}</service.cache>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>

@@ -25,9 +25,17 @@ public enum Packaging {
 
     private static final String HEAP = "-Xmx512m";
 
-    /** The form that the environment selects. */
+    /** The form that the environment selects. Without one, the property {@code service.cache} asks for the caches. */
     public static Packaging selected() {
-        return valueOf(System.getenv().getOrDefault("RENSA_PACKAGING", "jvm").toUpperCase(Locale.ROOT));
+        String name = System.getenv("RENSA_PACKAGING");
+        if (name != null) {
+            return valueOf(name.toUpperCase(Locale.ROOT));
+        }
+        if (!Boolean.getBoolean("service.cache")) {
+            return JVM;
+        }
+        AotCaches.provide();
+        return CACHE;
     }
 
     /** Whether the native program of a module such as {@code node-service} is built. */
@@ -40,7 +48,7 @@ public enum Packaging {
         Path target = target(module);
         List<String> command = new ArrayList<>(this == NATIVE ? nativeProgram(module) : java(jvmOptions));
         settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
-        Path cache = target.resolve("app.aot");
+        Path cache = cache(module);
         command.addAll(
                 switch (this) {
                     case JVM ->
@@ -103,7 +111,11 @@ public enum Packaging {
         return arguments;
     }
 
-    private static Path target(String module) {
+    static Path cache(String module) {
+        return target(module).resolve("app.aot");
+    }
+
+    static Path target(String module) {
         return Stream.of("..", ".")
                 .map(root -> Path.of(root, module, "target").toAbsolutePath().normalize())
                 .filter(target -> Files.exists(target.resolve("quarkus-app/quarkus-run.jar")))
