@@ -102,9 +102,7 @@ class PageRenderer {
                 clock.hasAssets(),
                 reader.aheadMillis(),
                 clock.nowMillis(),
-                genesis.flatMap(_ -> chain.windowStart())
-                        .map(it -> it.header().timestampMillis())
-                        .orElse(null));
+                genesis.flatMap(_ -> chain.windowStartMillis()).orElse(null));
         return preferences.respond(
                 status,
                 page.setLocale(preferences.locale()).data("shell", shell).render());

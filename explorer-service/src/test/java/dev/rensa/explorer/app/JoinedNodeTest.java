@@ -46,7 +46,7 @@ class JoinedNodeTest {
                 .then()
                 .body("state", equalTo("waiting"))
                 .body("height", equalTo(0))
-                .body("detail", allOf(containsString("node-1"), containsString("snapshot")));
+                .body("detail", allOf(containsString("node-1"), containsString("has every block")));
         assertThat(get("/").asString()).contains("The index stays at 0 of 30", "node node-1 does not have the blocks");
         get("/api/tx/" + UNKNOWN).then().statusCode(404).body("detail", containsString("block 0 of 30"));
 

@@ -102,9 +102,7 @@ public class AccountStatements {
         Moment tip = after(chain.tipHeight());
         Long fromMillis = period.hasStart()
                 ? Long.valueOf(period.fromMillis())
-                : chain.windowStart()
-                        .map(it -> it.header().timestampMillis() + 1)
-                        .orElse(null);
+                : chain.windowStartMillis().map(it -> it + 1).orElse(null);
         Moment start = before(fromMillis == null ? period.fromMillis() : fromMillis, tip);
         Moment end = before(period.untilMillis(), tip);
         Moment first = after == null ? start : resumed(after, start, end);

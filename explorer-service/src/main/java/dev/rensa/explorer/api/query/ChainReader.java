@@ -129,8 +129,13 @@ public class ChainReader {
                 });
     }
 
+    /** The time of the index's first block, if it has deleted older ones. */
+    public Optional<Long> windowStartMillis() {
+        return windowStart().map(it -> it.header().timestampMillis());
+    }
+
     /** The first block of the index, if it has deleted older ones. */
-    public Optional<IndexedBlock> windowStart() {
+    Optional<IndexedBlock> windowStart() {
         long oldest = queries.oldestHeight();
         return oldest == 0 ? Optional.empty() : queries.blockAt(oldest);
     }
