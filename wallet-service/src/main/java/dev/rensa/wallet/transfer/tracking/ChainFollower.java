@@ -1,10 +1,10 @@
 package dev.rensa.wallet.transfer.tracking;
 
-import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
