@@ -8,6 +8,8 @@ fullnameOverride: ""
 commonLabels: {}
 # -- Refuses settings that are unsafe in production: the development network, whose faucet key is public, generated secrets, and the lab
 production: false
+# -- Format of the logs of nodes, wallet and explorer: `text` or `json`
+logFormat: text
 
 lab:
   # -- Whether the explorer can disturb connections between nodes on purpose. Needs `node.admin.existingSecret`, and `explorer.admin.existingSecret` if others can reach the explorer
@@ -46,6 +48,8 @@ serviceAccount:
 node:
   # -- Number of nodes. Scaling restarts no running node
   replicas: 3
+  # -- Stops all nodes and the backup of the chain, and changes no other pod. A restore needs it
+  stopped: false
   image:
     # -- Repository
     repository: rensa/node
@@ -55,6 +59,14 @@ node:
     digest: ""
   # -- Further settings of a node (docs/operations-node.md), such as `rensa.mempool.max-bytes: 134217728`
   config: {}
+  history:
+    # -- How long the nodes of a quorum network keep blocks, in days such as `30d`; empty for ever. Older blocks are deleted under rules 3 (docs/sizing.md)
+    window: ""
+    # -- Numbers of the pods that keep all blocks, such as `[4]`. They apply every block, and the backup asks them first
+    keepAll: []
+  sync:
+    # -- How the other pods fill an empty volume: `auto`, `full` or `snapshot`
+    mode: auto
   mining:
     # -- Whether miners run after a start
     enabled: true
@@ -89,7 +101,7 @@ node:
   # -- Permitted node keys, 64 hexadecimal digits each. If set, all other nodes are refused
   allowedKeys: []
   persistence:
-    # -- Size of each node's volume. docs/operations-node.md has a sizing table, docs/kubernetes.md how to enlarge it
+    # -- Size of each node's volume. docs/sizing.md says how long it lasts. An upgrade cannot change it; see docs/kubernetes.md
     size: 10Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -135,7 +147,7 @@ node:
 wallet:
   # -- Whether to install the wallet
   enabled: true
-  # -- Number of replicas. More than one needs PostgreSQL, and a restore needs 0
+  # -- Number of replicas. More than one needs PostgreSQL. A restore needs 0, which also suspends the wallet's backup
   replicas: 1
   image:
     # -- Repository
@@ -184,7 +196,7 @@ wallet:
     # -- Key within the Secret
     key: password
   persistence:
-    # -- Size of the volume. docs/operations-node.md has a sizing table
+    # -- Size of the volume. docs/sizing.md says how long it lasts
     size: 1Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -239,6 +251,8 @@ explorer:
     digest: ""
   # -- Further settings of the explorer, such as `rensa.explorer.poll-interval: 2s`
   config: {}
+  # -- How long the index keeps blocks and transactions, in days such as `90d`; empty for ever
+  window: ""
   admin:
     # -- Secret with the key for administrative calls: the lab, and rebuilding the index. Without it they work only through `kubectl port-forward`
     existingSecret: ""
@@ -263,7 +277,7 @@ explorer:
   persistence:
     # -- Whether the index has a volume. It can be rebuilt from the nodes at any time
     enabled: true
-    # -- Size of the volume. docs/operations-node.md has a sizing table
+    # -- Size of the volume. docs/sizing.md says how long it lasts
     size: 5Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -309,7 +323,9 @@ backup:
   existingClaim: ""
   # -- Schedule of the backup. A restore loses the payments after the last run
   schedule: "*/10 * * * *"
-  # -- Schedule on which a CronJob verifies the whole backup, such as `0 3 * * 0`. It needs temporary space as large as a node's volume
+  # -- Whether nodes with a window keep the blocks that the backup lacks. The backup then gets the key in `node.admin.existingSecret`
+  hold: false
+  # -- Schedule on which a CronJob verifies the whole backup, such as `0 3 * * 0`. It needs temporary space for all blocks, up to the size of a node's volume
   verifySchedule: ""
   # -- Annotations of the pods that back up, verify and restore. Use them to switch off a sidecar that would keep these Jobs running
   podAnnotations: {}

@@ -255,6 +255,11 @@ topologySpreadConstraints:
 {{- end }}
 {{- end }}
 
+{{/* The default is left out, because older images refuse the setting. Takes (dict "root" $ "set" …). */}}
+{{- define "rensa.logSettings" -}}
+{{- if eq (.root.Values.logFormat | default "text") "json" }}{{ $_ := set .set "rensa.log.format" "json" }}{{ end }}
+{{- end }}
+
 {{/*
 The address of a service for browsers, if the Ingress has a host for it. An HTTPRoute does not show whether its gateway uses TLS.
 Takes (dict "root" $ "component" "wallet").

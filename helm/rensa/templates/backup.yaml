@@ -1,4 +1,4 @@
-{{- /* A Job that runs one command of the node's program. It gets no key. Takes (dict "root" $ "args" … "data" a volume). */}}
+{{- /* A Job that runs one command of the node's program. Only --hold gets a key. Takes (dict "root" $ "args" … "data" a volume). */}}
 {{- define "rensa.backupJob" -}}
 {{- $v := .root.Values }}
 {{- $writes := eq (first .args) "backup" }}
@@ -34,6 +34,13 @@ template:
           {{- with get (default dict $v.node.config) "rensa.trusted-block" }}
           - name: RENSA_TRUSTED_BLOCK
             value: {{ . | trim | quote }}
+          {{- end }}
+          {{- if has "--hold" .args }}
+          - name: RENSA_ADMIN_KEY
+            valueFrom:
+              secretKeyRef:
+                name: {{ $v.node.admin.existingSecret }}
+                key: {{ $v.node.admin.key }}
           {{- end }}
           {{- if $tls }}
           - name: SSL_CERT_FILE
@@ -75,11 +82,31 @@ template:
         emptyDir:
           sizeLimit: 256Mi
 {{- end }}
+{{- /* The claim of a node, and a Job that fills it from the backup. Takes (dict "root" $ "pod" "0" "job" its name "args" …). */}}
+{{- define "rensa.fillNode" -}}
+{{- $name := include "rensa.fullname" .root }}
+{{- $claim := printf "data-%s-node-%s" $name .pod -}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: {{ $claim }}
+  labels:
+    {{- include "rensa.selector" (dict "root" .root "component" "node") | nindent 4 }}
+spec:
+  {{- include "rensa.claim" .root.Values.node.persistence | nindent 2 }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ $name }}-{{ .job }}
+spec:
+  {{- $data := dict "persistentVolumeClaim" (dict "claimName" $claim) }}
+  {{- include "rensa.backupJob" (dict "root" .root "args" .args "data" $data) | nindent 2 }}
+{{- end }}
 {{- if include "rensa.backupClaim" . }}
 {{- $name := include "rensa.fullname" . }}
 {{- $labels := include "rensa.labels" (dict "root" $ "component" "backup") }}
 {{- $scratch := dict "emptyDir" (dict "sizeLimit" .Values.node.persistence.size) }}
-{{- $firstClaim := printf "data-%s-node-0" $name }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -89,13 +116,15 @@ metadata:
 spec:
   schedule: {{ .Values.backup.schedule | default "*/10 * * * *" | quote }}
   concurrencyPolicy: Forbid
+  {{- if .Values.node.stopped }}
+  suspend: true
+  {{- end }}
   jobTemplate:
     spec:
       # A run that cannot start or end would block all later ones.
       activeDeadlineSeconds: 21600
-      {{- $from := printf "http://%s-node:8080" $name }}
-      {{- if include "rensa.nodeApiSecret" . }}{{ $from = printf "https://%s-node.%s.svc:8443" $name .Release.Namespace }}{{ end }}
-      {{- $args := list "backup" "/backup/chain" "--from" $from }}
+      {{- $args := list "backup" "/backup/chain" "--from" (include "rensa.backupSources" .) }}
+      {{- if .Values.backup.hold }}{{ $args = append $args "--hold" }}{{ end }}
       {{- include "rensa.backupJob" (dict "root" $ "args" $args "data" $scratch) | nindent 6 }}
 {{- with .Values.backup.verifySchedule }}
 ---
@@ -129,22 +158,15 @@ data:
     spec:
       {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $scratch) | nindent 6 }}
   restore: |
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata:
-      name: {{ $firstClaim }}
-      labels:
-        {{- include "rensa.selector" (dict "root" $ "component" "node") | nindent 8 }}
-    spec:
-      {{- include "rensa.claim" .Values.node.persistence | nindent 6 }}
+    {{- $keepAll := include "rensa.keepAll" . | fromJsonArray }}
+    {{- $restore := list "restore" "/backup/chain" }}
+    {{- /* The first node begins at a saved state only if it needs no older blocks, or gets them from another pod. */}}
+    {{- if or (has "0" $keepAll) (not (or $keepAll (include "rensa.window" .))) }}{{ $restore = append $restore "--all" }}{{ end }}
+    {{- include "rensa.fillNode" (dict "root" $ "pod" "0" "job" "restore" "args" $restore) | nindent 4 }}
+    {{- range without $keepAll "0" }}
     ---
-    apiVersion: batch/v1
-    kind: Job
-    metadata:
-      name: {{ $name }}-restore
-    spec:
-      {{- $data := dict "persistentVolumeClaim" (dict "claimName" $firstClaim) }}
-      {{- include "rensa.backupJob" (dict "root" $ "args" (list "restore" "/backup/chain") "data" $data) | nindent 6 }}
+    {{- include "rensa.fillNode" (dict "root" $ "pod" . "job" (printf "import-%s" .) "args" (list "import" "/backup/chain")) | nindent 4 }}
+    {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1

@@ -20,6 +20,20 @@
 {{- if and (include "rensa.armRules" .) (not (include "rensa.genesisConfigMap" .)) }}
 {{- fail "node.validators.armRules is only for quorum networks, and the development network mines: set it to 0." }}
 {{- end }}
+{{- if and (include "rensa.window" .) (not (include "rensa.genesisConfigMap" .)) }}
+{{- fail "node.history.window is only for quorum networks, and the development network mines: leave it empty." }}
+{{- end }}
+{{- range include "rensa.keepAll" . | fromJsonArray }}
+{{- if index (default dict $v.node.config) "rensa.history.window" }}
+{{- fail "rensa.history.window in node.config would also delete the blocks of the pods in node.history.keepAll: use node.history.window instead." }}
+{{- end }}
+{{- if ge (int .) (int $v.node.replicas) }}
+{{- fail (printf "node.history.keepAll names pod %s, but the numbers of the %d pods begin with 0: correct it, or raise node.replicas." . (int $v.node.replicas)) }}
+{{- end }}
+{{- end }}
+{{- if and (default dict $v.backup).hold (not (and (include "rensa.backupClaim" .) $v.node.admin.existingSecret)) }}
+{{- fail "backup.hold needs backup.existingClaim, and one admin key for all nodes in node.admin.existingSecret. No Job gets the validators' own admin keys: with those, name a follower in node.history.keepAll instead." }}
+{{- end }}
 {{- if and $v.production (not (include "rensa.genesisConfigMap" .)) }}
 {{- fail "production=true refuses the development network, because its faucet key is public: set your own genesis in genesis.document or genesis.existingConfigMap (see docs/operations-node.md)." }}
 {{- end }}

@@ -10,6 +10,8 @@
 {{- with include "rensa.publicUrl" (dict "root" . "component" "wallet") }}{{ $_ := set $set "rensa.explorer.wallet-url" . }}{{ end }}
 {{- include "rensa.tlsSettings" (dict "set" $set "values" .Values.explorer) }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "explorer" "values" .Values.explorer) }}
+{{- with .Values.explorer.window }}{{ $_ := set $set "rensa.explorer.window" . }}{{ end }}
+{{- include "rensa.logSettings" (dict "root" . "set" $set) }}
 {{- include "rensa.properties" (dict "set" $set "more" .Values.explorer.config "where" "explorer.config") }}
 {{- end }}
 {{- if .Values.explorer.enabled }}

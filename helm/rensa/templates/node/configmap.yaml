@@ -32,6 +32,8 @@
 {{- $_ := set $set "quarkus.http.ssl-port" 8443 }}
 {{- include "rensa.serverCertificate" (dict "set" $set "folder" "/etc/rensa/api-tls") }}
 {{- end }}
+{{- include "rensa.historySettings" (dict "root" . "set" $set) }}
+{{- include "rensa.logSettings" (dict "root" . "set" $set) }}
 {{- include "rensa.properties" (dict "set" $set "more" .Values.node.config "where" "node.config") }}
 {{- end }}
 apiVersion: v1

@@ -9,7 +9,7 @@ metadata:
   labels:
     {{- include "rensa.labels" (dict "root" $ "component" "node") | nindent 4 }}
 spec:
-  replicas: {{ .Values.node.replicas }}
+  replicas: {{ if .Values.node.stopped }}0{{ else }}{{ .Values.node.replicas }}{{ end }}
   serviceName: {{ include "rensa.peersName" . }}
   # Nodes start in parallel. Each can start the network alone.
   podManagementPolicy: Parallel

@@ -60,6 +60,10 @@ metadata:
 spec:
   schedule: {{ $backup.schedule | default "5 * * * *" | quote }}
   concurrencyPolicy: Forbid
+  {{- /* A run would disturb a restore. */}}
+  {{- if eq (int .Values.wallet.replicas) 0 }}
+  suspend: true
+  {{- end }}
   jobTemplate:
     spec:
       # A run that cannot start or end would block all later ones.

@@ -13,6 +13,7 @@
 {{- with include "rensa.publicUrl" (dict "root" . "component" "explorer") }}{{ $_ := set $set "rensa.wallet.explorer-url" . }}{{ end }}
 {{- include "rensa.tlsSettings" (dict "set" $set "values" .Values.wallet) }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "wallet" "values" .Values.wallet) }}
+{{- include "rensa.logSettings" (dict "root" . "set" $set) }}
 {{- include "rensa.properties" (dict "set" $set "more" .Values.wallet.config "where" "wallet.config") }}
 {{- end }}
 {{- if .Values.wallet.enabled }}

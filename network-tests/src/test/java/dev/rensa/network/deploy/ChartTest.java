@@ -102,6 +102,11 @@ class ChartTest {
         lab.enabled=true,node.admin.existingSecret=a,networkPolicy.enabled=false,ingress.enabled=true,ingress.hosts.explorer=e.org | name it in explorer.admin.existingSecret
         explorer.config.rensa\\.explorer\\.admin-key=a    | is set by the chart
         genesis.existingConfigMap=g,genesis.parts=2        | genesis.parts needs genesis.existingConfigMap and genesis.networkHash
+        node.history.window=30m                            | does not match pattern
+        node.history.window=30d                            | only for quorum networks
+        node.history.keepAll[0]=3                          | the numbers of the 3 pods begin with 0
+        node.history.keepAll[0]=2,node.config.rensa\\.history\\.window=30d | use node.history.window instead
+        backup.hold=true,backup.existingClaim=b            | name a follower in node.history.keepAll instead
         node.validators.ownAdminKeys=true                  | name it in node.validators.existingSecret
         node.validators.ownAdminKeys=true,node.validators.existingSecret=v,node.admin.existingSecret=a | is one for each: choose one
         node.validators.ownAdminKeys=true,node.validators.existingSecret=v,lab.enabled=true | one admin key for all nodes: set

@@ -1,0 +1,26 @@
+# Four validators that keep a month of blocks, and one follower that keeps all. Add these to the values of ./rensa genesis.
+# The sizes are those of docs/sizing.md for a year at one payment per second. Set them before the first installation.
+production: true
+genesis:
+  existingConfigMap: points-genesis
+node:
+  replicas: 5
+  validators:
+    existingSecret: points-validators
+    ownAdminKeys: true
+  history:
+    window: 30d
+    keepAll: [4]
+  persistence:
+    size: 20Gi
+wallet:
+  masterSecret:
+    existingSecret: points-wallet
+  persistence:
+    size: 70Gi
+explorer:
+  window: 30d
+  persistence:
+    size: 10Gi
+backup:
+  existingClaim: points-backup

@@ -1,0 +1,46 @@
+{{/* helm upgrade --reuse-values brings the values of an older chart, in which these are missing. */}}
+{{- define "rensa.window" -}}
+{{- with .Values.node.history }}{{ .window | default "" }}{{ end }}
+{{- end }}
+
+{{/* The numbers of the pods that keep all blocks, for fromJsonArray. They are texts, because numbers of YAML are floating-point. */}}
+{{- define "rensa.keepAll" -}}
+{{- $pods := list }}
+{{- range (default dict .Values.node.history).keepAll }}{{ $pods = append $pods (int . | toString) }}{{ end }}
+{{- toJson $pods }}
+{{- end }}
+
+{{/*
+Adds the window and the mode of synchronisation to the nodes' settings. All pods share one file, so an expression gives a pod its
+own value. Defaults are left out, because older images refuse them. Takes (dict "root" $ "set" …).
+*/}}
+{{- define "rensa.historySettings" -}}
+{{- $window := include "rensa.window" .root }}
+{{- $mode := (default dict .root.Values.node.sync).mode | default "auto" }}
+{{- with $window }}{{ $_ := set $.set "rensa.history.window" . }}{{ end }}
+{{- if ne $mode "auto" }}{{ $_ := set .set "rensa.sync.mode" $mode }}{{ end }}
+{{- range include "rensa.keepAll" .root | fromJsonArray }}
+{{- $pod := printf "%s-node-%s" (include "rensa.fullname" $.root) . }}
+{{- $_ := set $.set "rensa.sync.mode" (printf "${chart.sync-mode.${rensa.name}:%s}" $mode) }}
+{{- $_ := set $.set (printf "chart.sync-mode.%s" $pod) "full" }}
+{{- if $window }}
+{{- $_ := set $.set "rensa.history.window" (printf "${chart.window.${rensa.name}:%s}" $window) }}
+{{- $_ := set $.set (printf "chart.window.%s" $pod) "" }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
+The nodes that the backup asks. Those with all blocks come first, so that a new backup begins with block 1. The Service would
+lead to any node, also to one that has lost its volume.
+*/}}
+{{- define "rensa.backupSources" -}}
+{{- $pods := concat (include "rensa.keepAll" . | fromJsonArray) (until (int .Values.node.replicas) | toStrings) | uniq }}
+{{- $pattern := empty (include "rensa.nodeApiSecret" .) | ternary "http://%s:8080" "https://%s:8443" }}
+{{- $urls := list }}
+{{- range $pods }}
+{{- $host := printf "%s-node-%s.%s.%s.svc" (include "rensa.fullname" $) . (include "rensa.peersName" $) $.Release.Namespace }}
+{{- $urls = append $urls (printf $pattern $host) }}
+{{- end }}
+{{- join "," $urls }}
+{{- end }}
