@@ -2,7 +2,7 @@
 node:
   tls:
     existingSecret: peers-tls
-  allowedKeys: [@validators@]
+  allowedKeys: [@nodeKeys@]
   # All pods share a few cores here, on which the optimising compiler would delay every start.
   jvmOptions: -XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 wallet:

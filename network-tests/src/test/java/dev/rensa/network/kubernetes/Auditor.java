@@ -1,5 +1,6 @@
 package dev.rensa.network.kubernetes;
 
+import static dev.rensa.network.kubernetes.ProductionRelease.FOLLOWER;
 import static dev.rensa.network.kubernetes.ProductionRelease.NETWORK;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -69,7 +70,7 @@ final class Auditor {
                                 .sent(points)
                                 .all()
                                 .filter(Payment::isFinal)
-                                .map(payment -> sale(payment.memo(), payment.operations()))
+                                .flatMap(payment -> sales(payment.memo(), payment.operations()))
                                 .toList()),
                 Comparison.of(
                         "wallet, received",
@@ -78,21 +79,35 @@ final class Auditor {
                                 .payments()
                                 .received(points)
                                 .all()
-                                .filter(Received::isFinal)
-                                .map(payment -> sale(payment.memo(), payment.operations()))
+                                .filter(payment -> payment.isFinal() && !isShopsCopyOfRefund(payment))
+                                .flatMap(payment -> sales(payment.memo(), payment.operations()))
                                 .toList()),
                 Comparison.of("explorer", confirmed, explorer()));
     }
 
+    /** Whether the ledger has each of these sales once. It may have others. */
+    static boolean isOnceInLedger(List<Sale> sales) {
+        List<Sale> found =
+                ledger(height(FOLLOWER)).stream().filter(sales::contains).toList();
+        return Comparison.of("ledger", sales, found).agrees();
+    }
+
+    /** The kinds of the confirmed sales. */
+    List<String> kinds() {
+        return confirmed.stream().map(Sale::kind).distinct().toList();
+    }
+
     Comparison compareWebhooks() {
-        List<Sale> spent = confirmed.stream().filter(sale -> !sale.earns()).toList();
+        List<Sale> spent = confirmed.stream()
+                .filter(sale -> sale.kind().equals("redeem"))
+                .toList();
         NETWORK.await(
                 "all webhooks are delivered",
                 () -> business.admin().webhooks().list().getFirst().waiting() == 0);
         return Comparison.of("webhooks", spent, business.receiver().booked());
     }
 
-    /** Each balance of a customer that differs from the till's sum, in the wallet, the explorer or a validator. */
+    /** Each balance of a customer that differs from the till's sum, in the wallet, the explorer or a node. */
     List<String> wrongBalances() {
         List<String> wrong = new ArrayList<>();
         for (Till till : business.tills()) {
@@ -102,42 +117,46 @@ final class Auditor {
             shown.add(till.customer().balance(Sale.ASSET).value().longValueExact());
             shown.add(sum(
                     proxy.get("/explorer/api/address/" + address + "/assets").at("/assets/0/lots")));
-            for (int node = 0; node < ProductionRelease.VALIDATORS; node++) {
+            for (int node = 0; node <= FOLLOWER; node++) {
                 shown.add(sum(ask(node, "/accounts/" + address + "/lots", "lots")));
             }
             if (shown.stream().anyMatch(balance -> balance != expected)) {
-                wrong.add("%s should have %d, but wallet, explorer and validators show %s"
+                wrong.add("%s should have %d, but wallet, explorer and nodes show %s"
                         .formatted(till.customer().label(), expected, shown));
             }
         }
         return wrong;
     }
 
-    /** Verifies the receipt of the last sale with nothing but the operator's copy of the genesis. */
-    void verifyReceipt(RehearsalFolder folder) {
-        Payment last = business.admin()
+    /** Verifies two receipts with nothing but the operator's copy of the genesis. Only the follower has the first. */
+    void verifyReceipts(RehearsalFolder folder) {
+        List.of(confirmed.getFirst(), confirmed.getLast()).forEach(sale -> verifyReceipt(sale, folder));
+    }
+
+    private void verifyReceipt(Sale sale, RehearsalFolder folder) {
+        Payment payment = business.admin()
                 .payments()
-                .sent(Where.asset(Sale.ASSET).memo(confirmed.getLast().key()))
+                .sent(Where.asset(Sale.ASSET).memo(sale.key()))
                 .all()
                 .filter(Payment::isFinal)
                 .findFirst()
                 .orElseThrow();
         String receipt = folder.write(
-                        "receipt.json", business.admin().payments().receipt(last.id()))
+                        "receipt.json", business.admin().payments().receipt(payment.id()))
                 .toString();
         business.command("verify", receipt, "--genesis=" + folder.file("network/genesis.json"));
     }
 
     private static Stream<Sale> confirmedBy(Till till) {
-        return till.entries().stream().filter(Till.Entry::paid).map(Till.Entry::sale);
+        return till.entries().stream().filter(Till.Entry::paid).flatMap(entry -> entry.visit().sales().stream());
     }
 
     private static List<Sale> ledger(long height) {
         List<Sale> sales = new ArrayList<>();
         long next = 1;
         while (next <= height) {
-            for (JsonNode block : ask(0, "/chain?limit=100&from=" + next, "chain")) {
-                block.required("transactions").forEach(transaction -> sales.add(sale(transaction)));
+            for (JsonNode block : ask(FOLLOWER, "/chain?limit=100&from=" + next, "chain")) {
+                block.required("transactions").forEach(transaction -> sales.addAll(sales(transaction)));
                 next++;
             }
         }
@@ -149,7 +168,7 @@ final class Auditor {
         String after = "";
         do {
             JsonNode page = proxy.get("/explorer/api/asset/" + Sale.ASSET + "/txs" + after);
-            page.required("transactions").forEach(transaction -> sales.add(sale(transaction)));
+            page.required("transactions").forEach(transaction -> sales.addAll(sales(transaction)));
             after = page.hasNonNull("next") ? "?after=" + page.get("next").asText() : "";
         } while (!after.isEmpty());
         return sales;
@@ -168,18 +187,40 @@ final class Auditor {
         return answer[0].get(field);
     }
 
-    private static Sale sale(JsonNode transaction) {
+    private static List<Sale> sales(JsonNode transaction) {
         JsonNode operations = transaction.path("operations");
-        JsonNode first = operations.path(0);
-        return new Sale(first.path("memo").asText(), first.path("kind").asText(), sum(operations));
+        String key = keyIn(operations.path(0).path("memo").asText());
+        return sumByKind(operations
+                        .valueStream()
+                        .map(lot -> new Sale(key, lot.path("kind").asText(), lot.path("amount").asLong())))
+                .toList();
     }
 
-    private static Sale sale(String memo, List<OperationDetails> operations) {
-        long points = operations.stream()
-                .flatMap(operation -> operation.quantity().stream())
-                .mapToLong(quantity -> quantity.value().longValueExact())
-                .sum();
-        return new Sale(memo, operations.getFirst().kind(), points);
+    private static Stream<Sale> sales(String memo, List<OperationDetails> operations) {
+        return sumByKind(operations.stream()
+                .flatMap(lot -> lot.quantity().stream()
+                        .map(points -> new Sale(keyIn(memo), lot.kind(), points.value().longValueExact()))));
+    }
+
+    /** A transaction has one operation for each lot. */
+    private static Stream<Sale> sumByKind(Stream<Sale> lots) {
+        return lots
+                .collect(Collectors.toMap(
+                        Sale::kind, lot -> lot, (a, b) -> new Sale(a.key(), a.kind(), a.points() + b.points())))
+                .values()
+                .stream();
+    }
+
+    /** The memo of a refund also has the refund's id. */
+    private static String keyIn(String memo) {
+        return memo.split(" ", 2)[0];
+    }
+
+    /** Both the customer and the shop receive a refund. */
+    private static boolean isShopsCopyOfRefund(Received payment) {
+        return payment.operations().stream()
+                .anyMatch(lot -> lot.kind().equals("refund")
+                        && lot.change().orElseThrow().value().signum() == 0);
     }
 
     private static long sum(JsonNode parts) {

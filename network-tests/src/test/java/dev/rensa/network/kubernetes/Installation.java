@@ -121,8 +121,11 @@ final class Installation {
 
     /** Restores the backup of the chain, and returns the argument for helm that sets the trusted block. */
     String restoreFirstNode() {
-        String setting = runJobOfChart("restore").lines().toList().getLast();
-        return "--set=node.config." + setting.replace(".", "\\.");
+        return trustedBlockIn(runJobOfChart("restore"));
+    }
+
+    static String trustedBlockIn(String logOfRestore) {
+        return "--set=node.config." + logOfRestore.lines().toList().getLast().replace(".", "\\.");
     }
 
     String runJobOfChart(String command) {

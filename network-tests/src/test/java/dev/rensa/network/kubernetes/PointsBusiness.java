@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.cli.local.RensaScript;
 import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.event.EventSelection;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.request.NewTill;
 import dev.rensa.client.view.AccessKey;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -80,6 +82,34 @@ final class PointsBusiness {
                         .orElseThrow());
     }
 
+    /** Gives each till a till's key, and its customer a card. A token cannot be a till, so one goes on as it is. */
+    void handOutCards() throws IOException, InterruptedException {
+        Quantity limit = Quantity.of(1_000_000, Sale.ASSET);
+        for (int till = 1; till <= TILLS; till++) {
+            if (!usesTokens(till)) {
+                NewTill rights = NewTill.ofShop(wallet("shop-" + till).id())
+                        .maxCharge(limit)
+                        .maxEarn(limit);
+                AccessKey key = admin.keys().create("card reader " + till, rights);
+                String card = admin.cards()
+                        .create(wallet("customer-" + till).id())
+                        .code()
+                        .orElseThrow();
+                folder.write("tills/" + till + ".reader", key.secret().orElseThrow());
+                folder.write("tills/" + till + ".card", card);
+            }
+        }
+        connectCardReaders();
+    }
+
+    private void connectCardReaders() throws IOException, InterruptedException {
+        for (int till = 1; till <= tills.size(); till++) {
+            if (folder.has("tills/" + till + ".card")) {
+                tills.get(till - 1).readCards(cardReader(till).till(), folder.read("tills/" + till + ".card"));
+            }
+        }
+    }
+
     /** Runs the command line as the administrator. */
     String command(String... arguments) {
         RensaScript.Outcome outcome = proxy.commandLine(adminKey).run(arguments);
@@ -105,18 +135,26 @@ final class PointsBusiness {
         return tills;
     }
 
-    /** The client of a till, with its own connections and credentials. */
+    /** The client of a till that may spend from its wallets. */
     Rensa client(int till) throws IOException, InterruptedException {
+        Rensa.Builder client = connection(till);
+        return (usesTokens(till)
+                        ? client.bearerToken(proxy.tokens("till"))
+                        : client.apiKey(folder.read("tills/" + till + ".key")))
+                .build();
+    }
+
+    /** The client of a till that may only charge cards. */
+    Rensa cardReader(int till) throws IOException, InterruptedException {
+        return connection(till).apiKey(folder.read("tills/" + till + ".reader")).build();
+    }
+
+    private Rensa.Builder connection(int till) throws IOException, InterruptedException {
         HttpClient.Version version = till % 2 == 0 ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
         PublicProxy connection = new PublicProxy(folder, version);
         assertThat(connection.version()).as("the protocol of till %d", till).isEqualTo(version);
         // A customer does not wait for the library's defaults of 30 s and 60 s.
-        Rensa.Builder client =
-                connection.wallet().timeout(Duration.ofSeconds(5)).waitTime(Duration.ofSeconds(5));
-        return (usesTokens(till)
-                        ? client.bearerToken(connection.tokens("till"))
-                        : client.apiKey(folder.read("tills/" + till + ".key")))
-                .build();
+        return connection.wallet().timeout(Duration.ofSeconds(5)).waitTime(Duration.ofSeconds(5));
     }
 
     void openTills() throws IOException, InterruptedException {
@@ -124,6 +162,7 @@ final class PointsBusiness {
             tills.add(new Till(tills.size() + 1, folder, client(tills.size() + 1)));
         }
         if (running.isEmpty()) {
+            connectCardReaders();
             tills.forEach(till -> running.add(till.open()));
         }
     }

@@ -2,6 +2,7 @@ package dev.rensa.network.kubernetes;
 
 import static dev.rensa.network.kubernetes.ProductionRelease.NAMESPACE;
 import static dev.rensa.network.kubernetes.ProductionRelease.NETWORK;
+import static dev.rensa.network.kubernetes.ProductionRelease.NODES;
 import static dev.rensa.network.kubernetes.ProductionRelease.VALIDATORS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,6 +25,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
@@ -69,8 +71,7 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
     }
 
     private void machines() {
-        assertThat(NAMESPACE.ofPods(Installation.NODES, ".spec.nodeName"))
-                .hasSize(VALIDATORS)
+        assertThat(IntStream.range(0, VALIDATORS).mapToObj(ProductionRelease::machineOf))
                 .doesNotHaveDuplicates();
         for (int node = 0; node < VALIDATORS; node++) {
             assertThat(NETWORK.askNode(node, "/status").path("role").asText()).isEqualTo("validator");
@@ -95,18 +96,18 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
 
     private void peers() {
         assertThat(NAMESPACE.field("configmap/rensa-node", ".data")).contains("rensa.peer.tls.mutual=true");
-        NAMESPACE.kubectl("scale", "statefulset/rensa-node", "--replicas=" + (VALIDATORS + 1));
+        NAMESPACE.kubectl("scale", "statefulset/rensa-node", "--replicas=" + (NODES + 1));
         try {
             NETWORK.await(
-                    "the fifth node is refused",
-                    () -> Stream.of(0, VALIDATORS)
+                    "a further node is refused",
+                    () -> Stream.of(0, NODES)
                             .anyMatch(node ->
                                     NETWORK.askNode(node, "/peers").toString().contains("node-key-not-allowed")));
-            assertThat(NETWORK.askNode(VALIDATORS, "/status").required("height").asLong())
+            assertThat(NETWORK.askNode(NODES, "/status").required("height").asLong())
                     .isZero();
         } finally {
-            NAMESPACE.kubectl("scale", "statefulset/rensa-node", "--replicas=" + VALIDATORS);
-            NAMESPACE.kubectl("delete", "pvc", "data-rensa-node-" + VALIDATORS);
+            NAMESPACE.kubectl("scale", "statefulset/rensa-node", "--replicas=" + NODES);
+            NAMESPACE.kubectl("delete", "pvc", "data-rensa-node-" + NODES);
         }
     }
 
@@ -116,7 +117,7 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
                 "explorer", () -> proxy.get("/explorer/api/nodes"));
         lists.forEach((service, list) -> assertThat(list.get().findValuesAsText("url"))
                 .as("the nodes of the " + service)
-                .hasSize(VALIDATORS)
+                .hasSize(NODES)
                 .allMatch(url -> url.startsWith("https://")));
         assertThat(NAMESPACE.field("cronjob/rensa-backup", "..args")).contains("https://");
     }
@@ -174,6 +175,9 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
         assertRefused(
                 404, () -> till.wallets().get(business.wallet("customer-2").id()));
         assertRefused(403, () -> till.keys().list());
+        Rensa reader = business.cardReader(1);
+        assertRefused(
+                403, () -> reader.wallets().get(business.wallet("customer-1").id()));
         assertRefused(403, () -> business.client(PointsBusiness.TILLS).keys().list());
     }
 

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.protocol.crypto.PrivateKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,8 +24,13 @@ final class ProductionRelease {
     static final Installation NETWORK = new Installation(NAMESPACE);
     static final int VALIDATORS = 4;
 
-    /** The validators, two wallets and an explorer. */
-    static final int PODS = VALIDATORS + 3;
+    /** The number of the pod that keeps all blocks. It comes with {@link #upgrade}. */
+    static final int FOLLOWER = VALIDATORS;
+
+    static final int NODES = VALIDATORS + 1;
+
+    /** The nodes, two wallets and an explorer. */
+    static final int PODS = NODES + 3;
 
     static final long SUPPLY = 1_000_000;
 
@@ -30,8 +38,10 @@ final class ProductionRelease {
     private static final String NEXT_TAG = "rehearsal";
     private static final String TLS =
             "--set=wallet.tls.existingSecret=wallet-tls,explorer.tls.existingSecret=explorer-tls";
-    private static final String WALLET_BACKUP = "--set=wallet.backup.existingClaim=wallet-backup,"
-            + "wallet.backup.existingSecret=operator,wallet.backup.key=password,wallet.backup.schedule=*/2 * * * *";
+    private static final List<String> SCHEDULES = List.of("cronjob/rensa-backup", "cronjob/rensa-wallet-backup");
+
+    /** A node keeps three intervals. The tills would need a quarter of an hour for those of the usual genesis. */
+    private static final int CHECKPOINT_INTERVAL = 50;
 
     private final RehearsalFolder folder;
     private final PrivateAuthority authority;
@@ -54,6 +64,14 @@ final class ProductionRelease {
         }
     }
 
+    static String machineOf(int node) {
+        return NAMESPACE.field("pod/rensa-node-" + node, ".spec.nodeName");
+    }
+
+    GeneratedFiles files() {
+        return files;
+    }
+
     String adminKey() {
         return folder.read("network/secrets.yaml").replaceAll("(?s).*?\\sadmin-key: \"(\\w+)\".*", "$1");
     }
@@ -61,7 +79,8 @@ final class ProductionRelease {
     /** Founds the network with the last release. */
     void installReleased(Path checkout) throws IOException {
         GeneratedFiles.by(checkout, files.folder(), "genesis", "--name=points", "--supply=" + SUPPLY, "--heartbeat=10");
-        writeValues();
+        shortenCheckpointInterval();
+        writeValues(addKeyOfFollower());
         for (String service : List.of("wallet", "explorer")) {
             authority.issue(service + "-tls", "DNS:rensa-%s.rensa.svc.cluster.local".formatted(service));
         }
@@ -72,16 +91,10 @@ final class ProductionRelease {
         folder.write("operator/ca.crt", folder.read("peers-tls/ca.crt"));
         NAMESPACE.createRestricted();
         applyOwnObjects();
-        for (String claim : List.of("backup", "wallet-backup")) {
-            NAMESPACE.apply("""
-                apiVersion: v1
-                kind: PersistentVolumeClaim
-                metadata: {name: %s}
-                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-                """.formatted(claim));
-        }
-        // The first pod decides on which machine the volume is.
-        runJob("prepare-backup", "true");
+        // None of these volumes is on the machine that fails.
+        createClaim("backup", "{}", Surroundings.MACHINE);
+        createClaim("wallet-backup", "{}", "machine-3");
+        createClaim("data-rensa-node-" + FOLLOWER, "{app.kubernetes.io/instance: rensa}", Surroundings.MACHINE);
         Path tls = folder.write("released-values.yaml", RehearsalFolder.template("released-values.yaml", Map.of()));
         install("released", checkout.getFileName().toString(), "--values=" + tls);
     }
@@ -92,8 +105,9 @@ final class ProductionRelease {
     }
 
     void upgrade(String... more) {
-        Stream<String> tls = Stream.of(TLS + ",node.apiTls.existingSecret=node-tls", WALLET_BACKUP);
-        install("next", NEXT_TAG, Stream.concat(tls, Stream.of(more)).toArray(String[]::new));
+        Path values = folder.write("next-values.yaml", RehearsalFolder.template("next-values.yaml", Map.of()));
+        Stream<String> added = Stream.of(TLS, "--values=" + values);
+        install("next", NEXT_TAG, Stream.concat(added, Stream.of(more)).toArray(String[]::new));
     }
 
     void rollBack(Path checkout) {
@@ -102,30 +116,26 @@ final class ProductionRelease {
     }
 
     void awaitScheduledBackups(Instant after) {
-        for (String schedule : List.of("cronjob/rensa-backup", "cronjob/rensa-wallet-backup")) {
+        for (String schedule : SCHEDULES) {
             NETWORK.await(
                     schedule + " has succeeded", () -> lastSuccess(schedule).isAfter(after));
         }
     }
 
-    /** Returns the end of the wallet's last backup. */
-    Instant suspendWalletBackup() {
-        String schedule = "cronjob/rensa-wallet-backup";
-        NAMESPACE.kubectl("patch", schedule, "--patch={\"spec\":{\"suspend\":true}}");
+    /** Afterwards the rehearsal decides which backup is the newer one. */
+    void suspendBackups() {
+        for (String schedule : SCHEDULES) {
+            NAMESPACE.kubectl("patch", schedule, "--patch={\"spec\":{\"suspend\":true}}");
+        }
         NETWORK.await(
-                "no backup of the wallet runs",
-                () -> NAMESPACE.field(schedule, ".status.active").isEmpty());
-        return lastSuccess(schedule);
+                "no backup runs",
+                () -> SCHEDULES.stream()
+                        .allMatch(schedule -> NAMESPACE.field(schedule, ".status.active").isEmpty()));
     }
 
-    /** Waits for a scheduled backup of the chain that begins after this call. */
-    void awaitNewChainBackup() {
-        String schedule = "cronjob/rensa-backup";
-        Instant now = Instant.now();
-        NETWORK.await(schedule + " has begun and succeeded", () -> {
-            Instant begin = Instant.parse(NAMESPACE.field(schedule, ".status.lastScheduleTime"));
-            return begin.isAfter(now) && lastSuccess(schedule).isAfter(begin);
-        });
+    void backUpWallet() {
+        NAMESPACE.kubectl("create", "job", "last-of-the-wallet", "--from=cronjob/rensa-wallet-backup");
+        NETWORK.awaitJob("last-of-the-wallet");
     }
 
     /** Only the claims with the backups stay. */
@@ -136,32 +146,40 @@ final class ProductionRelease {
                 .isEqualTo("persistentvolumeclaim/backup\npersistentvolumeclaim/wallet-backup");
     }
 
-    /** Returns the argument for helm that every later upgrade needs. */
-    String restoreChain() {
-        String oneWallet = "--set=wallet.replicas=1";
+    /** Installs the release with no pod, and fills its volumes and the wallet's database. Returns the restore's log. */
+    String restore() {
         applyOwnObjects();
-        upgrade(oneWallet);
-        NAMESPACE.kubectl(
-                "delete", "statefulset,pvc", "--selector=app.kubernetes.io/instance=rensa," + Installation.NODES);
-        String trustedBlock = NETWORK.restoreFirstNode();
-        upgrade(oneWallet, trustedBlock);
-        return trustedBlock;
-    }
-
-    /** Afterwards one replica runs. */
-    void restoreWallet(String trustedBlock) {
-        upgrade("--set=wallet.replicas=0", trustedBlock);
-        NETWORK.await(
-                "the wallet has stopped",
-                () -> NAMESPACE
-                        .kubectl("get", "pods", "--selector=app.kubernetes.io/component=wallet", "--output=name")
-                        .isEmpty());
+        upgrade("--set=node.stopped=true,wallet.replicas=0,explorer.enabled=false");
         NAMESPACE.apply(NAMESPACE.field("configmap/rensa-wallet-backup", ".data.restore"));
+        String log = NETWORK.runJobOfChart("restore");
+        NETWORK.awaitJob("rensa-import-" + FOLLOWER);
         NETWORK.awaitJob("rensa-wallet-restore");
-        upgrade("--set=wallet.replicas=1", trustedBlock);
+        return log;
     }
 
-    private void writeValues() throws IOException {
+    /** The command of the last release has no option for it. The network's hash changes, so it is not pinned. */
+    private void shortenCheckpointInterval() {
+        for (String file : List.of("network/genesis.json", "network/values.yaml")) {
+            String text = folder.read(file)
+                    .replaceFirst("(\"checkpointInterval\" *: *)\\d+", "$1" + CHECKPOINT_INTERVAL)
+                    .replaceFirst(" *networkHash: .*\n", "");
+            folder.write(file, text + "\n");
+        }
+    }
+
+    /** The list of permitted keys must know it, also after the loss of its volume. Returns the public key. */
+    private String addKeyOfFollower() {
+        byte[] secret = new byte[PrivateKey.LENGTH];
+        new SecureRandom().nextBytes(secret);
+        folder.append(
+                "network/secrets.yaml",
+                "  node-%d.key: \"%s\"".formatted(FOLLOWER, HexFormat.of().formatHex(secret)));
+        try (PrivateKey key = PrivateKey.of(secret)) {
+            return key.publicKey().toHex();
+        }
+    }
+
+    private void writeValues(String followerKey) throws IOException {
         JsonNode genesis = new ObjectMapper().readTree(files.read("genesis.json"));
         String validators = genesis.at("/quorum/validators").toString().replaceAll("[\\[\\]]", "");
         NETWORK.await("the proxy has an address", () -> !proxyAddress().isEmpty());
@@ -170,8 +188,8 @@ final class ProductionRelease {
                 RehearsalFolder.template(
                         "values.yaml",
                         Map.of(
-                                "validators",
-                                validators,
+                                "nodeKeys",
+                                validators + ",\"" + followerKey + "\"",
                                 "proxy",
                                 proxyAddress(),
                                 "operator",
@@ -216,18 +234,24 @@ final class ProductionRelease {
         return folder.digest("rensa/" + service + ":" + tag + " ");
     }
 
-    private void runJob(String name, String script) {
+    /** The first pod decides on which machine a volume is. */
+    private void createClaim(String name, String labels, String machine) {
         NAMESPACE.apply("""
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: %s, labels: %s}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            ---
             apiVersion: batch/v1
             kind: Job
-            metadata: {name: %s}
+            metadata: {name: prepare-%s}
             spec:
               backoffLimit: 0
               template:
                 spec:
             %s""".formatted(
-                        name, surroundings.jobSpec("operator", "backup", script).indent(6)));
-        NETWORK.awaitJob(name);
+                        name, labels, name, surroundings.jobSpec(machine, "operator", name, "true").indent(6)));
+        NETWORK.awaitJob("prepare-" + name);
     }
 
     private static String proxyAddress() {

@@ -77,11 +77,14 @@ public final class Rehearsal {
                 new Step("upgrade", Kind.SELLING, release::upgradeAsItIs),
                 new Step("rollback", Kind.SELLING, () -> release.rollBack(released)),
                 new Step("upgrade-again", Kind.SELLING, release::upgrade),
+                new Step("switch", Kind.SELLING, () -> PruningNodes.switchRules(release.files())),
+                new Step("cards", Kind.SELLING, () -> business.handOutCards()),
                 new Step(
                         "checklist",
                         Kind.SELLING,
                         () -> new ProductionChecks(folder, release, business, proxy).runAll(report)),
-                new Step("lost-volume", Kind.SELLING, this::loseVolume),
+                new Step("pruning", Kind.SELLING, PruningNodes::awaitPruning),
+                new Step("lost-volume", Kind.SELLING, PruningNodes::loseVolume),
                 new Step("power-cut", Kind.SELLING, this::cutPower),
                 new Step("failover", Kind.SELLING, () -> database.failOver(business::awaitSales)),
                 new Step("power-back", Kind.SELLING, this::restorePower, Set.of(POD_DOWN)),
@@ -165,26 +168,14 @@ public final class Rehearsal {
 
     private void install() throws IOException {
         release.installReleased(released);
-        alerts.awaitPods(PODS);
+        // The follower comes later.
+        alerts.awaitPods(PODS - 1);
     }
 
     private void open() throws IOException, GeneralSecurityException, InterruptedException {
         business().found();
         business.openTills();
         business.awaitSales();
-    }
-
-    private void loseVolume() {
-        String before = NAMESPACE.field("pvc/data-rensa-node-1", ".metadata.uid");
-        NETWORK.deleteVolume(1);
-        NETWORK.awaitReadyPods(PODS);
-        assertThat(NAMESPACE.field("pvc/data-rensa-node-1", ".metadata.uid")).isNotEqualTo(before);
-        // The counts of proposals cover 100 blocks.
-        long height = NETWORK.askNode(0, "/status").required("height").asLong();
-        NETWORK.await(
-                "100 more blocks are final",
-                () -> NETWORK.askNode(1, "/status").path("height").asLong() > height + 100);
-        ProductionChecks.awaitProposals();
     }
 
     private void cutPower() {
@@ -207,33 +198,58 @@ public final class Rehearsal {
         ProductionChecks.awaitProposals();
     }
 
-    private void loseEverythingAndRestore() {
-        // The wallet's backup is the older one, so that the restored chain has sales that the database lacks.
-        Instant backups = release.suspendWalletBackup();
+    /** The wallet's backup is newer than the chain's, and the tills have sales that are in neither. */
+    private void loseEverythingAndRestore() throws IOException, InterruptedException {
+        release.suspendBackups();
+        NETWORK.backUp("last-of-the-chain");
+        Instant chainSaved = Instant.now();
         business.awaitSales();
-        release.awaitNewChainBackup();
+        Instant walletSaved = Instant.now();
+        release.backUpWallet();
         business.awaitSales();
+        business.closeTills();
         database.destroy();
         release.destroy();
-        // A backup has the state of its start, which is earlier than the time that Kubernetes records.
-        int repeated = business.tills().stream()
-                .mapToInt(till -> till.repeatSince(backups.minus(Duration.ofMinutes(2))))
-                .sum();
-        report.note("After the restore the tills repeated %d sales with their old keys.".formatted(repeated));
         database.start();
-        alerts.awaitFiring(GONE);
-        String trustedBlock = release.restoreChain();
-        release.restoreWallet(trustedBlock);
-        long height = NETWORK.askNode(0, "/status").required("height").asLong();
-        NETWORK.await(
-                "the wallet has read the chain",
-                () -> business.admin().status().followedHeight().orElse(-1) >= height);
-        business.admin().connection().json(HttpCall.of("POST", "restore", "release"));
+        String log = release.restore();
+        report.check("restore", () -> assertThat(log).contains("Beginning with the state"));
+        report.check("restore", () -> alerts.awaitFiring(GONE));
+        String trustedBlock = Installation.trustedBlockIn(log);
+        release.upgrade("--set=wallet.replicas=1", trustedBlock);
+        Instant started = Instant.now();
+        report.check("restore", () -> awaitLostSales(chainSaved, walletSaved));
+        int repeated = business.tills().stream()
+                .mapToInt(till -> till.repeatSince(walletSaved))
+                .sum();
+        report.note("After the restore the tills repeated %d later sales with their old keys.".formatted(repeated));
+        business.openTills();
         release.upgrade(trustedBlock);
         business.awaitSales();
-        NETWORK.backUp("after-the-restore");
+        release.awaitScheduledBackups(started);
         ProductionChecks.awaitProposals();
         alerts.awaitFiring(DIVERGED);
+    }
+
+    /** The tills are closed, so only the wallet can pay again what the chain's backup lacks. */
+    private void awaitLostSales(Instant chainSaved, Instant walletSaved) {
+        List<Sale> lost = business.tills().stream()
+                .flatMap(till -> till.entries().stream())
+                .filter(entry -> entry.paid()
+                        && entry.began().isAfter(chainSaved)
+                        && entry.ended().isBefore(walletSaved))
+                .flatMap(entry -> entry.visit().sales().stream())
+                .toList();
+        NETWORK.await(
+                "the wallet has noticed that the chain went back",
+                () -> proxy.get("/wallet/status", release.adminKey())
+                        .path("reconciliation")
+                        .hasNonNull("lastDivergence"));
+        business.admin().connection().json(HttpCall.of("POST", "restore", "release"));
+        NETWORK.await(
+                "the wallet has paid its lost transfers again",
+                () -> business.admin().status().openPayments() == 0
+                        && Auditor.isOnceInLedger(lost));
+        report.note("The wallet paid %d operations again that only its backup had.".formatted(lost.size()));
     }
 
     private void audit(String step) {
@@ -248,9 +264,10 @@ public final class Rehearsal {
                 .as("the sources that differ from the tills' records")
                 .isEmpty();
         assertThat(auditor.wrongBalances()).isEmpty();
-        auditor.verifyReceipt(folder);
+        assertThat(auditor.kinds()).contains("issue", "redeem", "refund", "revoke");
+        auditor.verifyReceipts(folder);
         report.note(
                 step
-                        + ": the balances agree in wallet, explorer and all validators, and the last receipt verifies offline.");
+                        + ": the balances agree in wallet, explorer and all nodes, and the first and the last receipt verify offline.");
     }
 }

@@ -40,9 +40,9 @@ class RehearsalTest {
 
     @Test
     void shouldFindMissingRepeatedAndChangedSales() {
-        Sale lost = Sale.of(1, 0);
-        Sale twice = Sale.of(1, 1);
-        Sale right = Sale.of(1, 2);
+        Sale lost = new Sale("sale-1-0", "issue", 20);
+        Sale twice = new Sale("sale-1-1", "redeem", 2);
+        Sale right = new Sale("sale-1-2", "issue", 22);
         Sale changed = new Sale(lost.key(), lost.kind(), lost.points() + 1);
 
         var comparison =

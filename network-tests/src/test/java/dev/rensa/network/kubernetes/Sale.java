@@ -1,28 +1,18 @@
 package dev.rensa.network.kubernetes;
 
 /**
- * What a till orders, and what the audit looks for.
+ * One movement of points that a till has ordered, and that the audit looks for.
  *
- * @param key its idempotency key and its memo
- * @param kind {@code issue} or {@code redeem}
+ * @param key the order's number, with which its memo begins
+ * @param kind {@code issue}, {@code redeem}, {@code refund} or {@code revoke}
  */
 record Sale(String key, String kind, long points) {
 
     static final String ASSET = "POINT";
     static final String PREFIX = "sale-";
 
-    /** A customer earns and spends in turn, and always earns more. */
-    static Sale of(int till, int number) {
-        String key = PREFIX + till + "-" + number;
-        return number % 2 == 0 ? new Sale(key, "issue", 20 + number % 7) : new Sale(key, "redeem", 1 + number % 11);
-    }
-
-    boolean earns() {
-        return kind.equals("issue");
-    }
-
     /** What it adds to the customer's balance. */
     long change() {
-        return earns() ? points : -points;
+        return kind.equals("issue") || kind.equals("refund") ? points : -points;
     }
 }

@@ -103,8 +103,8 @@ final class Surroundings {
     }
 
     /** The spec of a Job's pod, with a claim in {@code /data}. */
-    String jobSpec(String secret, String claim, String script) {
-        return spec(MACHINE, secret, script, "Never", "persistentVolumeClaim: {claimName: " + claim + "}");
+    String jobSpec(String machine, String secret, String claim, String script) {
+        return spec(machine, secret, script, "Never", "persistentVolumeClaim: {claimName: " + claim + "}");
     }
 
     private String spec(String machine, String secret, String script, String restart, String data) {

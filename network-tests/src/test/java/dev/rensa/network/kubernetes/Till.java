@@ -3,9 +3,13 @@ package dev.rensa.network.kubernetes;
 import dev.rensa.client.PaymentOrder;
 import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.TillDesk;
+import dev.rensa.client.TillOrder;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.PaymentFailedException;
 import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.SaleFailedException;
+import dev.rensa.client.view.ShopSale;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,19 +27,23 @@ final class Till implements Runnable {
     private static final Duration PACE = Duration.ofSeconds(1);
 
     /** A line of the till's records. A sale that was not paid was refused, or has ended unpaid. */
-    record Entry(Sale sale, Instant began, Instant ended, boolean paid) {}
+    record Entry(Visit visit, Instant began, Instant ended, boolean paid) {}
 
     /** A call that the library could not complete within its own repetitions. */
     record Trouble(Instant time, String what, boolean endsSale) {}
+
+    /** The till's own key, and the card of its customer. */
+    private record CardReader(TillDesk desk, String card) {}
 
     private final int number;
     private final RehearsalFolder folder;
     private final RensaWallet issuer;
     private final RensaWallet customer;
     private final RensaWallet shop;
-    private final Deque<Sale> repetitions = new ConcurrentLinkedDeque<>();
+    private final Deque<Visit> repetitions = new ConcurrentLinkedDeque<>();
     private final Queue<Trouble> troubles = new ConcurrentLinkedQueue<>();
     private volatile boolean open;
+    private volatile CardReader reader;
 
     Till(int number, RehearsalFolder folder, Rensa rensa) {
         this.number = number;
@@ -43,6 +51,11 @@ final class Till implements Runnable {
         this.issuer = rensa.wallets().find("issuer").orElseThrow();
         this.customer = rensa.wallets().find("customer-" + number).orElseThrow();
         this.shop = rensa.wallets().find("shop-" + number).orElseThrow();
+    }
+
+    /** The last release has no cards, so until this call the till orders operations of three wallets. */
+    void readCards(TillDesk desk, String card) {
+        reader = new CardReader(desk, card);
     }
 
     Thread open() {
@@ -58,19 +71,19 @@ final class Till implements Runnable {
     @Override
     public void run() {
         for (int next = entries().size(); open; next++) {
-            Sale sale = Sale.of(number, next);
+            Visit visit = new Visit(number, next, reader != null);
             Instant began = Instant.now();
-            boolean paid = complete(sale);
-            folder.append(records(), began + " " + Instant.now() + " " + paid);
+            boolean paid = complete(visit);
+            folder.append(records(), began + " " + Instant.now() + " " + paid + " " + visit.showsCard());
             LockSupport.parkNanos(PACE.toNanos());
         }
     }
 
     /** After the wallet's data went back, the confirmed sales since then come first, with their old keys. */
     int repeatSince(Instant time) {
-        List<Sale> recent = entries().stream()
+        List<Visit> recent = entries().stream()
                 .filter(entry -> entry.paid() && entry.ended().isAfter(time))
-                .map(Entry::sale)
+                .map(Entry::visit)
                 .toList();
         repetitions.addAll(recent);
         return recent.size();
@@ -79,9 +92,9 @@ final class Till implements Runnable {
     List<Entry> entries() {
         List<Entry> entries = new ArrayList<>();
         for (String line : folder.lines(records())) {
-            String[] parts = line.split(" ", 3);
+            String[] parts = line.split(" ", 4);
             entries.add(new Entry(
-                    Sale.of(number, entries.size()),
+                    new Visit(number, entries.size(), Boolean.parseBoolean(parts[3])),
                     Instant.parse(parts[0]),
                     Instant.parse(parts[1]),
                     Boolean.parseBoolean(parts[2])));
@@ -97,10 +110,10 @@ final class Till implements Runnable {
         return customer;
     }
 
-    private boolean complete(Sale sale) {
+    private boolean complete(Visit visit) {
         while (true) {
-            Sale repeated = repetitions.peekFirst();
-            Outcome outcome = attempt(repeated == null ? sale : repeated);
+            Visit repeated = repetitions.peekFirst();
+            Outcome outcome = attempt(repeated == null ? visit : repeated);
             if (outcome == Outcome.OPEN) {
                 LockSupport.parkNanos(PACE.toNanos());
             } else if (repeated == null) {
@@ -117,24 +130,47 @@ final class Till implements Runnable {
         OPEN
     }
 
-    private Outcome attempt(Sale sale) {
-        Quantity points = Quantity.of(sale.points(), Sale.ASSET);
-        PaymentOrder order =
-                sale.earns() ? issuer.issue(points, customer.address()) : customer.redeem(points, shop.address());
+    private Outcome attempt(Visit visit) {
         try {
-            order.memo(sale.key()).idempotencyKey(sale.key()).sendAndWait();
+            if (visit.showsCard()) {
+                return charge(visit);
+            }
+            PaymentOrder order = visit.spent() == 0
+                    ? issuer.issue(points(visit.earned()), customer.address())
+                    : customer.redeem(points(visit.spent()), shop.address());
+            order.memo(visit.key()).idempotencyKey(visit.key()).sendAndWait();
             return Outcome.PAID;
         } catch (RuntimeException e) {
-            // A wallet that waits for its restore knows neither keys nor wallets. Only 422 is about the order itself.
+            // Of the refusals, only 422 is about the order itself.
             boolean ends = e instanceof PaymentFailedException
+                    || e instanceof SaleFailedException
                     || (e instanceof RefusalException refusal && refusal.status() == 422);
             String what = e instanceof RefusalException refusal
                     ? refusal.code()
                     : e.getClass().getSimpleName();
             troubles.add(new Trouble(Instant.now(), what, ends));
-            folder.append("troubles.log", Instant.now() + " " + sale.key() + " " + e);
+            folder.append("troubles.log", Instant.now() + " " + visit.key() + " " + e);
             return ends ? Outcome.UNPAID : Outcome.OPEN;
         }
+    }
+
+    private Outcome charge(Visit visit) {
+        TillOrder order = reader.desk().sale(visit.key(), reader.card()).earn(points(visit.earned()));
+        ShopSale sale = (visit.spent() == 0 ? order : order.spend(points(visit.spent()))).sendAndWait();
+        if (sale.isEarning()) {
+            return Outcome.OPEN;
+        }
+        if (!sale.isEarned()) {
+            throw new SaleFailedException("the earning of " + visit.key(), sale.json());
+        }
+        if (visit.isUndone()) {
+            reader.desk().refund(visit.key()).sendAndWait();
+        }
+        return Outcome.PAID;
+    }
+
+    private static Quantity points(long number) {
+        return Quantity.of(number, Sale.ASSET);
     }
 
     private String records() {

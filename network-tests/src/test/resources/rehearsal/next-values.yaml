@@ -1,0 +1,19 @@
+# What the operator adds when a rollback is no longer planned. The last release knows none of the new values.
+node:
+  replicas: 5
+  apiTls:
+    existingSecret: node-tls
+  history:
+    # Longer than a restart of the follower, and short enough for the validators to delete blocks during the rehearsal.
+    window: 90s
+    keepAll: [4]
+  extraEnv:
+    - {name: RENSA_HISTORY_ALLOW_SHORT_WINDOW, value: "true"}
+wallet:
+  backup:
+    existingClaim: wallet-backup
+    existingSecret: operator
+    key: password
+    schedule: "*/2 * * * *"
+explorer:
+  window: 30d
