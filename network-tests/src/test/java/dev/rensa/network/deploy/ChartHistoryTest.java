@@ -36,7 +36,9 @@ class ChartHistoryTest {
 
     @Test
     void shouldBackUpFromEveryNodeAndFromTheFollowerFirst() {
-        assertThat(arguments(HISTORY.object("CronJob", "rensa-backup")).getLast().split(",", -1))
+        assertThat(arguments(HISTORY.object("CronJob", "rensa-backup"))
+                        .getLast()
+                        .split(",", -1))
                 .containsExactly(IntStream.of(4, 0, 1, 2, 3)
                         .mapToObj("http://rensa-node-%d.rensa-peers.chain.svc:8080"::formatted)
                         .toArray(String[]::new));

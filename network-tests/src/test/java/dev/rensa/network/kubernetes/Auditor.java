@@ -98,9 +98,8 @@ final class Auditor {
     }
 
     Comparison compareWebhooks() {
-        List<Sale> spent = confirmed.stream()
-                .filter(sale -> sale.kind().equals("redeem"))
-                .toList();
+        List<Sale> spent =
+                confirmed.stream().filter(sale -> sale.kind().equals("redeem")).toList();
         NETWORK.await(
                 "all webhooks are delivered",
                 () -> business.admin().webhooks().list().getFirst().waiting() == 0);
@@ -192,14 +191,18 @@ final class Auditor {
         String key = keyIn(operations.path(0).path("memo").asText());
         return sumByKind(operations
                         .valueStream()
-                        .map(lot -> new Sale(key, lot.path("kind").asText(), lot.path("amount").asLong())))
+                        .map(lot -> new Sale(
+                                key,
+                                lot.path("kind").asText(),
+                                lot.path("amount").asLong())))
                 .toList();
     }
 
     private static Stream<Sale> sales(String memo, List<OperationDetails> operations) {
         return sumByKind(operations.stream()
                 .flatMap(lot -> lot.quantity().stream()
-                        .map(points -> new Sale(keyIn(memo), lot.kind(), points.value().longValueExact()))));
+                        .map(points ->
+                                new Sale(keyIn(memo), lot.kind(), points.value().longValueExact()))));
     }
 
     /** A transaction has one operation for each lot. */

@@ -14,7 +14,12 @@ enum ChecklistPoint {
     PRODUCTION("production: true", "there is no faucet, and the chart refuses the lab", "production"),
     KEY_HOLDERS("No person or system holds", "this is about people. Here one Secret has the keys of all validators"),
     CLOCKS("clocks are synchronised", "all machines of this cluster share one clock"),
-    ALL_BLOCKS("has all blocks", "the validators delete old blocks, and the audit reads all from the follower", "pruning", "audit", "final-audit"),
+    ALL_BLOCKS(
+            "has all blocks",
+            "the validators delete old blocks, and the audit reads all from the follower",
+            "pruning",
+            "audit",
+            "final-audit"),
     PEERS("list of permitted keys", "a further node with the certificate is refused for its key", "peers"),
     NODE_API(
             "verify the nodes' API",

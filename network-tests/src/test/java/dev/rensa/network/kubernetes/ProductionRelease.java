@@ -130,7 +130,8 @@ final class ProductionRelease {
         NETWORK.await(
                 "no backup runs",
                 () -> SCHEDULES.stream()
-                        .allMatch(schedule -> NAMESPACE.field(schedule, ".status.active").isEmpty()));
+                        .allMatch(schedule ->
+                                NAMESPACE.field(schedule, ".status.active").isEmpty()));
     }
 
     void backUpWallet() {
@@ -250,7 +251,10 @@ final class ProductionRelease {
               template:
                 spec:
             %s""".formatted(
-                        name, labels, name, surroundings.jobSpec(machine, "operator", name, "true").indent(6)));
+                        name,
+                        labels,
+                        name,
+                        surroundings.jobSpec(machine, "operator", name, "true").indent(6)));
         NETWORK.awaitJob("prepare-" + name);
     }
 

@@ -39,8 +39,10 @@ final class PruningNodes {
     /** Waits until the oldest block of each validator has risen twice. */
     static void awaitPruning() {
         awaitOldestAbove(1);
-        awaitOldestAbove(
-                IntStream.range(0, VALIDATORS).mapToLong(PruningNodes::oldest).max().orElseThrow());
+        awaitOldestAbove(IntStream.range(0, VALIDATORS)
+                .mapToLong(PruningNodes::oldest)
+                .max()
+                .orElseThrow());
         assertThat(NETWORK.askNode(0, "/blocks/1").toString()).contains("below-snapshot-base");
         assertThat(NETWORK.askNode(FOLLOWER, "/blocks/1").path("height").asLong())
                 .as("the follower's first block")
@@ -48,7 +50,8 @@ final class PruningNodes {
     }
 
     static void loseVolume() {
-        // Alone on its machine, so that Kubernetes puts it there again. The first node answers the rehearsal's questions.
+        // Alone on its machine, so that Kubernetes puts it there again. The first node answers the rehearsal's
+        // questions.
         int node = IntStream.range(1, VALIDATORS)
                 .filter(ordinal -> !ProductionRelease.machineOf(ordinal).equals(ProductionRelease.machineOf(FOLLOWER)))
                 .findFirst()

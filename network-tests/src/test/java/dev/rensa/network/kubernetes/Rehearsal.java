@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -247,8 +246,7 @@ public final class Rehearsal {
         business.admin().connection().json(HttpCall.of("POST", "restore", "release"));
         NETWORK.await(
                 "the wallet has paid its lost transfers again",
-                () -> business.admin().status().openPayments() == 0
-                        && Auditor.isOnceInLedger(lost));
+                () -> business.admin().status().openPayments() == 0 && Auditor.isOnceInLedger(lost));
         report.note("The wallet paid %d operations again that only its backup had.".formatted(lost.size()));
     }
 
