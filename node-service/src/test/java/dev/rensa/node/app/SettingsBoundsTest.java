@@ -31,6 +31,7 @@ class SettingsBoundsTest {
             rensa.mempool.max-per-sender       | 0         | rensa.mempool.max-per-sender is 0
             rensa.mempool.max-nonce-gap        | -5        | rensa.mempool.max-nonce-gap is -5
             rensa.mempool.expiry               | 400000d   | rensa.mempool.expiry must be shorter than or equal to 365 days
+            rensa.history.window               | 30m       | rensa.history.window is only 1800 seconds
             rensa.api.max-transaction-body     | 10        | rensa.api.max-transaction-body is 10
             rensa.api.max-batch                | 0         | rensa.api.max-batch is 0
             rensa.api.max-event-clients        | -1        | rensa.api.max-event-clients is -1
@@ -39,6 +40,15 @@ class SettingsBoundsTest {
         assertThatThrownBy(() -> check(Map.of(key, value)))
                 .isInstanceOf(CannotStartException.class)
                 .hasMessageContaining(sentence);
+    }
+
+    @Test
+    void shouldTakeAWindowOfADayAndAShorterOneOnRequest() {
+        assertThatCode(() -> {
+                    check(Map.of("rensa.history.window", "1d"));
+                    check(Map.of("rensa.history.window", "30s", "rensa.history.allow-short-window", "true"));
+                })
+                .doesNotThrowAnyException();
     }
 
     @Test

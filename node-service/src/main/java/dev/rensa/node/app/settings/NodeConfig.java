@@ -240,6 +240,10 @@ public interface NodeConfig {
 
         /** How long blocks are kept, such as {@code 30d}; for ever if unset. It takes effect under rules 3. */
         Optional<Duration> window();
+
+        /** Whether the window may be shorter than a day. */
+        @WithDefault("false")
+        boolean allowShortWindow();
     }
 
     /** Mining. */

@@ -44,13 +44,24 @@ public final class SettingsBounds {
         if (config.maxReorgDepth() < 1) {
             complaints.add("rensa.max-reorg-depth is " + config.maxReorgDepth() + " and must be at least 1");
         }
-        config.history().window().ifPresent(window -> duration("rensa.history.window", window, 36_500));
+        config.history()
+                .window()
+                .ifPresent(window -> checkWindow(window, config.history().allowShortWindow()));
         number("rensa.mining.max-hashes-per-second", config.mining().maxHashesPerSecond(), 1, 1_000_000_000);
         duration("rensa.mining.heartbeat", config.mining().heartbeat());
         number("rensa.mempool.max-bytes", mempool.maxBytes(), 1 << 20, 64L << 30);
         number("rensa.mempool.max-per-sender", mempool.maxPerSender(), 1, 1_000_000);
         number("rensa.mempool.max-nonce-gap", mempool.maxNonceGap(), 0, 1_000_000);
         duration("rensa.mempool.expiry", mempool.expiry());
+    }
+
+    /** A wrong unit, such as {@code 30m} for months, would delete nearly all blocks at the start. */
+    private void checkWindow(Duration window, boolean mayBeShort) {
+        duration("rensa.history.window", window, 36_500);
+        if (!mayBeShort && window.compareTo(Duration.ofDays(1)) < 0) {
+            complaints.add("rensa.history.window is only " + window.toSeconds() + " seconds, and deleted blocks do not"
+                    + " return. Write days as in 30d, or set rensa.history.allow-short-window=true");
+        }
     }
 
     private void checkApi(NodeConfig.Api api) {
