@@ -71,6 +71,9 @@ public interface BaseRules {
         /** Whether it can lie above the newest stored header, as far as validators and slots show. */
         boolean canFollowTip();
 
+        /** Whether the ledger was restored since the newest stored header, which may therefore be a lost one. */
+        boolean followsUnknownRestore(long tipHeight);
+
         /**
          * Adds what the consensus keeps of the chain up to this block.
          *

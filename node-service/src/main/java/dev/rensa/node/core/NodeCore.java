@@ -208,9 +208,9 @@ public final class NodeCore implements PeerEvents {
         return join.progress();
     }
 
-    /** See {@link BaseSearch#problem}. From any thread. */
+    /** See {@link BaseSearch#problem} and {@link PastDownload#warning}. From any thread. */
     public Optional<String> historyProblem() {
-        return bases.problem();
+        return bases.problem().or(past::warning);
     }
 
     /** Bytes of blocks that were received and are not validated yet. From any thread. */

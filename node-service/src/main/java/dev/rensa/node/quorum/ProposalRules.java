@@ -123,7 +123,8 @@ final class ProposalRules {
                     RejectionReason.INVALID_TRANSACTION, "a transaction of the proposed block has a wrong signature"));
         }
         return consensus
-                .checkEpochFlag(consensus.state(), checked.block().header())
+                .checkEpochFlag(
+                        consensus.state(), consensus.epochs(), checked.block().header())
                 .or(() -> chain.tryOut(checked, clock.millis()));
     }
 

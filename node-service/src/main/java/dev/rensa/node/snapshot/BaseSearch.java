@@ -29,6 +29,9 @@ public final class BaseSearch {
     /** How long a peer with the next block is waited for. Discovered nodes respond within seconds. */
     static final long GAP_MILLIS = 10_000;
 
+    /** How long a node with a window believes a peer that claims the next block, and does not deliver it. */
+    private static final long CLAIM_MILLIS = 60_000;
+
     /** How long an empty node counts as such, although blocks arrive. Peers that have just started have no state yet. */
     private static final long EMPTY_MILLIS = 60_000;
 
@@ -117,15 +120,27 @@ public final class BaseSearch {
         List.copyOf(sources.values()).forEach(this::ask);
         found = found.filter(chain.installer()::mayBeginAt);
         foundHeight = found.map(base -> base.header().height()).orElse(0L);
-        boolean hasGap = found.isPresent()
-                && clock.millis() - Math.max(foundMillis, neededSinceMillis) >= GAP_MILLIS
-                && sources.values().stream().noneMatch(it -> it.baseHeight < needed && it.height >= needed);
-        boolean mayJump =
-                policy.mode() != SyncMode.FULL && (isEmpty() || policy.window().isPresent());
-        problem = hasGap && !mayJump ? Optional.of(advice()) : Optional.empty();
-        if (hasGap && mayJump) {
-            begin(found.orElseThrow());
+        long waited = clock.millis() - Math.max(foundMillis, neededSinceMillis);
+        boolean isOffered = (policy.window().isEmpty() || waited < CLAIM_MILLIS)
+                && sources.values().stream().anyMatch(it -> it.baseHeight < needed && it.height >= needed);
+        Optional<ProvenBase> afterGap = found.filter(_ -> waited >= GAP_MILLIS && !isOffered);
+        problem = afterGap.flatMap(this::obstacle);
+        afterGap.filter(_ -> problem.isEmpty()).ifPresent(this::begin);
+    }
+
+    /** Why the node must not give up its blocks for a checkpoint. */
+    private Optional<String> obstacle(ProvenBase base) {
+        if (policy.mode() == SyncMode.FULL || (!isEmpty() && policy.window().isEmpty())) {
+            return Optional.of(advice());
         }
+        if (!isEmpty() && base.followsUnknownRestore(chain.bestHeader().height())) {
+            return Optional.of("The ledger was restored while this node was away, so it may have lost payments. Stop"
+                    + " it, save its blocks with the command backup into a new folder, and delete its chain.");
+        }
+        long saved = chain.history().backupHeight().orElse(Long.MAX_VALUE);
+        return Optional.of("No peer has block " + needed + " any more, and the backup lacks this node's blocks above "
+                        + saved + ". The node joins again after the next backup, or after DELETE /history/backup.")
+                .filter(_ -> !isEmpty() && saved < chain.head().height());
     }
 
     private String advice() {

@@ -39,6 +39,8 @@ public final class PastDownload {
     /** No request is sent before this time, because one is under way. */
     private long busyUntilMillis;
 
+    private volatile boolean isUnfinished;
+
     private static final class Source {
         private final PeerLink link;
         private Optional<Backfill.Page> asked = Optional.empty();
@@ -62,6 +64,14 @@ public final class PastDownload {
         this.work = work;
     }
 
+    /** A warning while old blocks are missing, because the node is ready without them. From any thread. */
+    public Optional<String> warning() {
+        return Optional.of(
+                        "This node lacks old blocks, and fetches them from a peer that has them all. Until GET /history"
+                                + " shows them, delete no chain of another node.")
+                .filter(_ -> isUnfinished);
+    }
+
     public void connected(PeerLink link) {
         if (isWanted && link.info().knownRules() >= RulesVersion.REFUNDS) {
             sources.put(link.key(), new Source(link, clock.millis()));
@@ -75,10 +85,9 @@ public final class PastDownload {
     /** To be called every few seconds. */
     public void tick() {
         long now = clock.millis();
-        Optional<Backfill.Page> page = sources.isEmpty() || now < busyUntilMillis
-                ? Optional.empty()
-                : chain.backfill().next();
-        if (page.isEmpty()) {
+        Optional<Backfill.Page> page = isWanted ? chain.backfill().next() : Optional.empty();
+        isUnfinished = page.isPresent();
+        if (page.isEmpty() || now < busyUntilMillis) {
             return;
         }
         sources.values().stream()

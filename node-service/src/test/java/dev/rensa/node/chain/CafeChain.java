@@ -26,7 +26,6 @@ import dev.rensa.protocol.genesis.QuorumRules;
 import dev.rensa.protocol.genesis.Retargeting;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
@@ -199,7 +198,7 @@ public final class CafeChain {
                         .withFee(Amount.ofCoins(definitions))
                         .sign(sender, network, new byte[32]));
         HeaderTemplate template = chain.template(nowMillis);
-        BlockHeader header = new BlockHeader(
+        BlockHeader draft = new BlockHeader(
                 rules,
                 template.height(),
                 template.parent(),
@@ -208,7 +207,8 @@ public final class CafeChain {
                 template.timestampMillis(),
                 template.target(),
                 ISSUER.publicKey(),
-                new Proposal(template.height(), false).toNonce());
+                0);
+        BlockHeader header = consensus.propose(draft, template.height(), PublicKey.ZERO);
         Validators validators = consensus.state().validators();
         VoteStatement statement =
                 new VoteStatement(validators.epochId(0), template.height(), VoteKind.FINALIZE, header.hash());

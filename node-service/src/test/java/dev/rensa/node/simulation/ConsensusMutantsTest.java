@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.mempool.FairShareTest;
 import dev.rensa.node.quorum.ReturnModelTest;
+import dev.rensa.node.quorum.finality.BaseProofTest;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -38,6 +39,7 @@ class ConsensusMutantsTest {
 
     /** None of them is random, so a mutant is caught in every run or in none. */
     private static final List<Class<?>> TESTS = List.of(
+            BaseProofTest.class,
             VotingRulesTest.class,
             HostilePeerTest.class,
             VotingPermitTest.class,

@@ -2,6 +2,7 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.StoreAudit;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.maintenance.BackupSource;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +114,7 @@ class OldLedgerSimulationTest {
             SimulatedNode archive = nodes.get(2);
             validator.restartWith(SyncMode.AUTO, WINDOW);
             world.await("all have blocks", () -> pruning.height() > 20 && archive.height() > 20);
+            world.order(pruning, () -> pruning.chain().history().waitForBackup(OptionalLong.of(10)));
             pruning.kill();
             archive.kill();
             long kept = archive.height();
@@ -119,6 +122,11 @@ class OldLedgerSimulationTest {
 
             archive.restartWith(SyncMode.AUTO, FOR_EVER);
             pruning.restartWith(SyncMode.AUTO, WINDOW);
+            world.await(
+                    "it waits for the backup",
+                    () -> pruning.core().historyProblem().isPresent());
+            assertThat(pruning.chain().baseHeight()).isZero();
+            world.order(pruning, () -> pruning.chain().history().waitForBackup(OptionalLong.empty()));
             pruning.storage().failAfter(random.nextInt(80), random.nextBoolean());
             world.await("the node with a window joins", () -> isLevel(pruning, validator));
             world.await(
@@ -136,23 +144,38 @@ class OldLedgerSimulationTest {
 
     @Test
     void shouldGoOnFromASavedStateThatNoNodeCanReplay() {
-        Seeds.play(2, seed -> World.ofValidators(seed, 4, RulesVersion.REFUNDS), (world, random) -> {
+        Seeds.play(2, seed -> World.ofValidators(seed, 5, RulesVersion.ASSETS), (world, random) -> {
             world.network().mesh().start();
-            world.addNodes(6).transferEvery(500).payPointsEvery(3_000).awaitFinalBlocks(18 + random.nextInt(8));
-            List<SimulatedNode> restored = world.nodes().subList(0, 5);
-            SimulatedNode survivor = world.nodes().get(5);
+            world.addNodes(4);
+            MaliciousValidator malicious = new MaliciousValidator(world, SimulatedNode.keyOf(4), random);
+            SimulatedNode newcomer = world.addFollower();
+            world.addFollower();
+            List<SimulatedNode> restored = List.copyOf(world.nodes());
+            SimulatedNode survivor = world.addFollower();
+            world.transferEvery(500).payPointsEvery(3_000).awaitFinalBlocks(3);
+            switchRules(world, malicious);
+            world.vote(newcomer.key().key(), true);
+            world.await("the validators change", () -> world.validators().size() == 6);
+            // The change lies before the saved state or after it.
+            world.awaitFinalBlocks(6 + random.nextInt(10));
             Path backup = backUp(world, survivor);
-            world.awaitFinalBlocks(20 + random.nextInt(20));
+            world.awaitFinalBlocks(15 + random.nextInt(10));
             survivor.kill();
             restored.forEach(SimulatedNode::loseDisk);
 
             TrustedBlock point = restore(world, backup, restored.getFirst());
-            for (SimulatedNode node : world.withoutFirstStartMarks().nodes().subList(0, 5)) {
+            world.withoutFirstStartMarks();
+            for (SimulatedNode node : restored) {
                 node.restartWith(point);
-                node.restartWith(SyncMode.AUTO, FOR_EVER);
+                node.restartWith(SyncMode.AUTO, node.index() > 0 && random.nextBoolean() ? WINDOW : FOR_EVER);
             }
+            // The validators would wait for one that is silent.
+            malicious.become(List.of(Mood.values()).get(1 + random.nextInt(Mood.values().length - 1)));
             world.await("the ledger goes on", () -> restored.getFirst().height() > point.height());
             assertThat(restored).allMatch(node -> node.chain().baseHeight() > 0 || node.height() == 0);
+            world.await(
+                    "it says that old blocks are missing",
+                    () -> restored.getFirst().core().historyProblem().isPresent());
             survivor.start();
 
             world.await(
@@ -160,7 +183,14 @@ class OldLedgerSimulationTest {
                     () -> survivor.quorum().orElseThrow().role().isAbandoned());
             world.await("all follow", () -> restored.stream().allMatch(node -> node.height() > point.height() + 16));
 
-            assertThat(world.accused()).isEmpty();
+            assertThat(restored)
+                    .allMatch(node -> node.consensus()
+                            .epochs()
+                            .equals(survivor.consensus().epochs()));
+            assertThat(restored)
+                    .extracting(node -> node.chain().canonicalHash(point.height() + 16))
+                    .containsOnly(newcomer.chain().canonicalHash(point.height() + 16));
+            assertThat(world.accused()).allMatch(world.audit()::isMalicious);
             world.audit().checkVotes();
         });
     }
@@ -215,6 +245,34 @@ class OldLedgerSimulationTest {
         assertThat(released.takeHeard()).isNotEmpty().noneMatch(Message.GetBase.class::isInstance);
         assertThat(forger.points()).isEqualTo(100);
         assertThat(node.chain().lowestHeight()).isZero();
+    }
+
+    @Test
+    void shouldJoinAgainAlthoughAPeerClaimsTheNextBlock() {
+        World world = World.ofValidators(1, 1, RulesVersion.REFUNDS);
+        world.network().mesh().start();
+        List<SimulatedNode> nodes = world.addNodes(2).transferEvery(700).nodes();
+        SimulatedNode validator = nodes.get(0);
+        SimulatedNode away = nodes.get(1);
+        validator.restartWith(SyncMode.AUTO, WINDOW);
+        world.await("it has blocks", () -> away.height() > 10);
+        away.kill();
+        awaitBase(world, List.of(validator), away.height() + 2);
+        Chain chain = validator.chain();
+        Message tip =
+                new Message.AnnounceTip(chain.head().header(), chain.head().work());
+        byte[] proof =
+                chain.proveBase(chain.newestCommitted(chain.head().height()), 0).orElseThrow();
+        ScriptedValidator liar = new ScriptedValidator(world, Money.key(2));
+
+        away.restartWith(SyncMode.AUTO, WINDOW);
+        world.await("it joins", () -> {
+            liar.tell(away, tip);
+            if (liar.takeHeard().stream().anyMatch(Message.GetBase.class::isInstance)) {
+                liar.tell(away, new Message.Base(0, ByteBuffer.wrap(proof)));
+            }
+            return isLevel(away, validator);
+        });
     }
 
     private static void switchRules(World world, MaliciousValidator malicious) {

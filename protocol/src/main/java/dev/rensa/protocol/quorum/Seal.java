@@ -43,10 +43,12 @@ public final class Seal {
     /**
      * The seal of an epoch.
      *
+     * @param changes the encoded list of all changes so far, so that none can be replaced by one of a lost history
      * @param ballots the key that each validator wants to add or remove
      */
-    public static Hash of(Hash epochId, Map<PublicKey, PublicKey> ballots) {
-        ByteWriter writer = new ByteWriter(Hash.LENGTH + Integer.BYTES).writeFixed(epochId);
+    public static Hash of(Hash epochId, byte[] changes, Map<PublicKey, PublicKey> ballots) {
+        ByteWriter writer =
+                new ByteWriter(Hash.LENGTH + Integer.BYTES).writeFixed(epochId).writeBytes(changes);
         return Hash.of(
                 Sha256.taggedHash("rensa/seal", writeBallots(writer, ballots).toBytes()));
     }

@@ -129,8 +129,7 @@ public final class NodeEvents implements NodeListener {
 
     @Override
     public void baseInstalled(ChainHead base) {
-        LOG.infof(
-                "Joined at height %d from a snapshot; only the headers of earlier blocks are available", base.height());
+        LOG.infof("Joined at height %d from a snapshot; earlier blocks are missing", base.height());
     }
 
     @Override

@@ -133,7 +133,7 @@ public final class BaseProof {
                 sealed.first().hash().equals(network)
                         || (Seal.isIn(second, genesis.checkpointInterval())
                                 && second.stateRoot()
-                                        .equals(stateAfter(sealed, genesis).seal())),
+                                        .equals(epochs(genesis).sealAt(second.height(), sealed.ballots()))),
                 "block " + second.height() + " does not seal its validators and ballots");
     }
 
@@ -200,18 +200,14 @@ public final class BaseProof {
 
     /** The validators and ballots after the checkpoint. */
     EpochState state(Genesis genesis) {
-        return stateAfter(base, genesis);
-    }
-
-    private EpochState stateAfter(SealedHeaders sealed, Genesis genesis) {
-        BlockHeader first = sealed.first();
+        BlockHeader first = base.first();
         Epochs epochs = epochs(genesis);
         return new EpochState(
                 first.hash(),
                 Proposal.of(first).slot(),
                 epochs.endsBelow(first.height()).size(),
                 epochs.validatorsAt(first.height()),
-                sealed.ballots());
+                base.ballots());
     }
 
     /** Adds the parts that this node needs for receipts, and for proofs of its own. */

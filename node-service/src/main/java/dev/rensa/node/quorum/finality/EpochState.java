@@ -58,11 +58,6 @@ public record EpochState(
                 : new EpochState(block, slot, epoch, validators, changed);
     }
 
-    /** R-Q4: what the next block has in place of a ballot, if this one is a checkpoint. */
-    Hash seal() {
-        return Seal.of(epochId(), ballots);
-    }
-
     /** The epoch id used in votes. */
     public Hash epochId() {
         return validators.epochId(epoch);

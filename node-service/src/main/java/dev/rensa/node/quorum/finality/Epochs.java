@@ -2,10 +2,13 @@ package dev.rensa.node.quorum.finality;
 
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.Seal;
 import dev.rensa.protocol.quorum.Validators;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * All changes of the validators since block 0.
@@ -50,6 +53,12 @@ public record Epochs(Validators first, List<End> ends) {
             validators = validators.changedBy(end.key());
         }
         return validators;
+    }
+
+    /** R-Q4: what the block at a height has in place of a ballot, if its parent is a checkpoint. */
+    public Hash sealAt(long height, Map<PublicKey, PublicKey> ballots) {
+        Epochs before = new Epochs(first, endsBelow(height));
+        return Seal.of(validatorsAt(height).epochId(before.ends.size()), before.toBytes(), ballots);
     }
 
     byte[] toBytes() {

@@ -6,7 +6,6 @@ import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
@@ -99,10 +98,7 @@ public final class QuorumBases implements BaseRules {
 
     /** Whether a header of this chain seals these ballots. An earlier release may have stored it without them. */
     boolean hasSealOf(BlockHeader header, Map<PublicKey, PublicKey> ballots) {
-        Epochs epochs = consensus.epochs();
-        Hash epochId = epochs.validatorsAt(header.height())
-                .epochId(epochs.endsBelow(header.height()).size());
-        return isSeal(header) && header.stateRoot().equals(Seal.of(epochId, ballots));
+        return isSeal(header) && header.stateRoot().equals(consensus.epochs().sealAt(header.height(), ballots));
     }
 
     @Override
@@ -144,6 +140,13 @@ public final class QuorumBases implements BaseRules {
                 return state.tipSlot() > consensus.state().tipSlot()
                         && known.size() <= epochs.ends().size()
                         && known.equals(epochs.ends().subList(0, known.size()));
+            }
+
+            @Override
+            public boolean followsUnknownRestore(long tipHeight) {
+                return consensus.trustedHeight() < tipHeight
+                        && TrustedBlock.isRestoreBetween(
+                                consensus.state().tipSlot(), state.tipSlot(), header().height() - tipHeight);
             }
 
             @Override

@@ -218,31 +218,31 @@ public final class VotingConsensus extends FinalHeaderRules {
      */
     @Override
     public Optional<Rejection> admit(List<BlockHeader> headers, StorageBatch batch) {
-        return admit(state, headers, batch);
+        return admit(state, epochs, headers, batch);
     }
 
     @Override
     public Position position() {
-        return positionAt(state);
+        return positionAt(state, epochs);
     }
 
-    private Position positionAt(EpochState reached) {
+    private Position positionAt(EpochState reached, Epochs ends) {
         return headers -> {
-            Optional<Rejection> rejection = admit(reached, headers, new StorageBatch());
-            return new Step(positionAt(rejection.isEmpty() ? next : reached), rejection);
+            Optional<Rejection> rejection = admit(reached, ends, headers, new StorageBatch());
+            return new Step(rejection.isEmpty() ? positionAt(next, nextEpochs) : positionAt(reached, ends), rejection);
         };
     }
 
-    private Optional<Rejection> admit(EpochState from, List<BlockHeader> headers, StorageBatch batch) {
+    private Optional<Rejection> admit(EpochState from, Epochs ends, List<BlockHeader> headers, StorageBatch batch) {
         EpochState reached = from;
-        nextEpochs = epochs;
+        nextEpochs = ends;
         if (!headers.getFirst().parent().equals(reached.tip())) {
             return Optional.of(notFollowing(headers, reached));
         }
         for (int i = 0; i < headers.size(); i++) {
             BlockHeader header = headers.get(i);
             BlockHash hash = header.hash();
-            Optional<Rejection> broken = check(reached, header);
+            Optional<Rejection> broken = check(reached, nextEpochs, header);
             if (broken.isPresent()) {
                 return broken;
             }
@@ -276,10 +276,10 @@ public final class VotingConsensus extends FinalHeaderRules {
         return Optional.empty();
     }
 
-    private Optional<Rejection> check(EpochState before, BlockHeader header) {
+    private Optional<Rejection> check(EpochState before, Epochs ends, BlockHeader header) {
         long slot = Proposal.of(header).slot();
         if (slot > before.tipSlot()) {
-            return checkEpochFlag(before, header);
+            return checkEpochFlag(before, ends, header);
         }
         // After a restore the peer is not to blame. It must stay connected, to learn of the restore.
         return isRestoredAt(before.tip())
@@ -308,16 +308,17 @@ public final class VotingConsensus extends FinalHeaderRules {
     public BlockHeader propose(BlockHeader draft, long slot, PublicKey ballot) {
         BlockHeader header = draft.withNonce(new Proposal(slot, false).toNonce());
         if (!genesis.isCheckpoint(header.height())) {
-            header = header.withStateRoot(bases.isSeal(header) ? state.seal() : Hash.of(ballot.toBytes()));
+            header = header.withStateRoot(
+                    bases.isSeal(header) ? epochs.sealAt(header.height(), state.ballots()) : Hash.of(ballot.toBytes()));
         }
         return header.withNonce(new Proposal(slot, endsEpoch(state, header)).toNonce());
     }
 
     /** R-Q1 and R-Q4: the validator-change flag and the seal of a header that follows the given state. */
-    public Optional<Rejection> checkEpochFlag(EpochState before, BlockHeader header) {
+    public Optional<Rejection> checkEpochFlag(EpochState before, Epochs ends, BlockHeader header) {
         // R-V6: later rules may seal other things.
         boolean hasKnownSeal = bases.isSeal(header) && RulesVersion.isKnown(header.version());
-        if (hasKnownSeal && !header.stateRoot().equals(before.seal())) {
+        if (hasKnownSeal && !header.stateRoot().equals(ends.sealAt(header.height(), before.ballots()))) {
             return rejected("block " + header.hash() + " has a wrong seal of the validators");
         }
         return Proposal.of(header).endsEpoch() == endsEpoch(before, header)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.node.chain.BaseRules.ProvenBase;
+import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.maintenance.FinalChain;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
@@ -21,7 +22,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The founder is a quorum until block 7 adds a second validator. Checkpoints are five blocks apart. */
-class BaseProofTest {
+public class BaseProofTest {
 
     private static final PublicKey CANDIDATE = PublicKey.fromHex("55".repeat(32));
 
@@ -115,6 +116,43 @@ class BaseProofTest {
                 new BaseProof(changes, headers(real.grow(4), 10, 11), Optional.empty(), Optional.empty()).toBytes();
 
         assertThatThrownBy(() -> verify(proof)).hasMessageContaining("block 5 did not change the validators");
+    }
+
+    @Test
+    void shouldNotTakeTheSameChangeFromALostHistory() {
+        FinalChain lost = chain().grow(7).addValidator();
+        BlockHeader end = lost.chain().head().header();
+        List<Receipt.Change> changes = List.of(
+                new Receipt.Change(end, lost.consensus().certificate(end.hash()).orElseThrow()));
+        byte[] proof =
+                new BaseProof(changes, headers(real.grow(4), 10, 11), Optional.empty(), Optional.empty()).toBytes();
+
+        assertThatThrownBy(() -> verify(proof)).hasMessageContaining("block 11 does not seal");
+    }
+
+    @Test
+    void shouldFollowASealWhoseChangeLiesInAnEarlierPageThatIsNotStored() {
+        real.grow(4);
+        joiner.consensus().offer(real.source().certificates(1));
+
+        Consensus.Step first =
+                joiner.consensus().position().follow(headers(real, 1, 8).headers());
+
+        assertThat(first.position().follow(headers(real, 9, 11).headers()).rejection())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNoticeARestoreThatMayHaveGivenUpItsBlocks() {
+        FinalChain restored = chain().grow(6).addValidator();
+        TrustedBlock point = TrustedBlock.restoredAt(restored.chain().head().header(), Instant.ofEpochSecond(9));
+        restored.consensus().trust(point);
+        byte[] proof = restored.grow(13).chain().proveBase(15, 0).orElseThrow();
+        ProvenBase base = verify(proof).orElseThrow();
+
+        assertThat(base.followsUnknownRestore(8)).isTrue();
+        joiner.consensus().trust(point);
+        assertThat(base.followsUnknownRestore(7)).isFalse();
     }
 
     @Test
