@@ -105,6 +105,20 @@ maintenance_trust() {
     export RENSA_TRUSTED_BLOCK
 }
 
+# Fails unless the backup has all blocks of the node that continue it.
+maintenance_save_newer() {
+    local output
+    say "Saving the newer blocks of $1 …"
+    output=$(maintenance_run "$1" backup "$2" 2>&1) || case $output in
+        *'The node has only '* | *'another history'* | *'history that was lost'*) output="$1 adds nothing to the backup." ;;
+        *)
+            say "$output" >&2
+            fail "Nothing was restored, because $1 may have newer payments. Remove the cause, or move $home/$1/chain away to give them up."
+            ;;
+    esac
+    say "$output"
+}
+
 # The whole restore. It deletes no chain, and leaves them as they were if the backup cannot be restored.
 maintenance_restore() {
     local folder running name output aside names=
@@ -123,8 +137,7 @@ maintenance_restore() {
         network_down >/dev/null
     fi
     for name in $names; do
-        say "Saving the newer blocks of $name …"
-        (maintenance_run "$name" backup "$folder") || say "$name adds nothing to the backup."
+        maintenance_save_newer "$name" "$folder"
     done
     aside=chain.before-$(date +%Y%m%d-%H%M%S)
     [ ! -d "$home/node-1/chain" ] || mv "$home/node-1/chain" "$home/node-1/$aside"

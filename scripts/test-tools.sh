@@ -6,6 +6,7 @@ test_tools_install() {
     [ -x /usr/sbin/dnsmasq ] || missing="$missing dnsmasq-base"
     [ -n "${RENSA_CHROMIUM:-}" ] || [ -x /usr/bin/chromium ] || missing="$missing chromium"
     command -v wrk >/dev/null || missing="$missing wrk"
+    command -v rclone >/dev/null || missing="$missing rclone"
     command -v shellcheck >/dev/null || missing="$missing shellcheck"
     command -v npm >/dev/null || missing="$missing nodejs npm"
     python3 -m pip --version >/dev/null 2>&1 || missing="$missing python3-pip"

@@ -60,13 +60,13 @@ final class MaintenanceCommands {
           import FILE             import the blocks of such a file, validating each as if a peer had sent it
           backup FOLDER           quorum networks: add the final blocks that the backup in the folder lacks
           import FOLDER           quorum networks: give all blocks of a backup to a node without a chain
-              restore FOLDER [--all]  quorum networks: restore a lost ledger into a node without a chain (docs/backup.md);
-                                      with --all from the first block, and not from the newest state
+          restore FOLDER [--all]  quorum networks: restore a lost ledger into a node without a chain (docs/backup.md);
+                                  with --all from the first block, and not from the newest state
           help                    this text
 
         Without a data directory:
-          backup FOLDER --from URL[,URL] [--hold]   back up the first running node that has the blocks;
-                                      with --hold the nodes delete no block that the backup lacks
+          backup FOLDER --from URL[,URL] [--hold]   back up running nodes, each if it has further blocks;
+                                  with --hold the nodes delete no block that the backup lacks
           verify FOLDER           check a backup completely, on a temporary store in rensa.data-dir
 
           genesis --name NAME     create your own network; genesis --help lists the options

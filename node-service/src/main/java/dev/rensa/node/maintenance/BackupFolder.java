@@ -25,9 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * The files of a backup: the genesis document, {@link BackupFile}s that follow one another, and {@link StateFile}s.
- * A file gets its name
- * when it is complete and on the disk, and never changes afterwards. So a crash leaves a valid backup, and a folder can
- * be read or copied at any time.
+ * A file gets its name when it is complete and on the disk, and never changes afterwards. So a crash leaves a valid
+ * backup, and a folder can be read or copied at any time.
  */
 final class BackupFolder {
 

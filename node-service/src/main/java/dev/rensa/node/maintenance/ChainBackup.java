@@ -51,7 +51,7 @@ public final class ChainBackup {
     }
 
     /**
-     * The same with the first of several nodes that can do it.
+     * The same with the first of several nodes that can do it, and then with each later one that was further.
      *
      * @param atEnd told the height at which the backup ends, before and after it is extended
      */
@@ -63,21 +63,41 @@ public final class ChainBackup {
             ProgressBar progress) {
         BackupFolder folder = new BackupFolder(path);
         try (FileChannel _ = folder.lock()) {
-            for (BackupSource node : nodes.subList(0, nodes.size() - 1)) {
+            // The heights are taken first, because on a busy network each node is further than the one asked before it.
+            List<Long> heights =
+                    nodes.stream().skip(1).map(ChainBackup::heightOf).toList();
+            Optional<ProvenHeaders> reached = Optional.empty();
+            for (int i = 0; i < nodes.size(); i++) {
                 try {
-                    run(node, folder, trusted, atEnd, progress);
-                    return;
+                    if (reached.isEmpty()
+                            || heights.get(i - 1) > reached.get().last().height()) {
+                        reached = Optional.of(run(nodes.get(i), folder, trusted, atEnd, progress));
+                    }
                 } catch (MaintenanceException e) {
-                    progress.say(e.getMessage() + " Trying the next node.");
+                    boolean isLast = i == nodes.size() - 1;
+                    if (isLast && reached.isEmpty()) {
+                        throw e;
+                    }
+                    progress.say(e.getMessage() + (isLast ? "" : " Trying the next node."));
                 }
             }
-            run(nodes.getLast(), folder, trusted, atEnd, progress);
+            progress.say(reached.orElseThrow().end());
         } catch (IOException e) {
-            throw new MaintenanceException("The folder " + folder + " cannot be used: " + e + ".");
+            throw new MaintenanceException("The folder " + folder + " cannot be used: " + e
+                    + ". Its finished files stay valid, and the next run continues after them.");
         }
     }
 
-    private static void run(
+    private static long heightOf(BackupSource node) {
+        try {
+            return node.position().height();
+        } catch (MaintenanceException e) {
+            // It is asked again if no earlier node succeeds, and the failure is reported then.
+            return 0;
+        }
+    }
+
+    private static ProvenHeaders run(
             BackupSource node,
             BackupFolder folder,
             Optional<TrustedBlock> trusted,
@@ -86,14 +106,14 @@ public final class ChainBackup {
             throws IOException {
         boolean isNew = folder.isNew();
         Genesis genesis = isNew ? requireQuorum(node.genesis()) : folder.genesis();
+        StateBackup states = new StateBackup(node, folder, genesis, progress);
+        states.dropIfWithoutBlocks();
         ProvenHeaders headers = BackupCursor.follow(folder, genesis, trusted);
         BackupSource.Position position = node.position();
         requireFit(position, headers);
-        StateBackup states = new StateBackup(node, folder, genesis, progress);
-        if (headers.last().height() == 0
-                && position.baseHeight() > 0
-                && states.save(new TrustedBlock(position.height(), position.tip()))) {
-            progress.say("The node lacks the first blocks, so the backup begins with that state.");
+        boolean beginsAtState =
+                headers.last().height() == 0 && position.baseHeight() > 0 && states.begin(position, trusted);
+        if (beginsAtState) {
             headers = BackupCursor.follow(folder, genesis, trusted);
         }
         requireBlocks(position, headers.last().height());
@@ -101,10 +121,16 @@ public final class ChainBackup {
             folder.begin(genesis);
         }
         atEnd.accept(headers.last().height());
-        new ChainBackup(node, progress, headers, position.height()).extend(folder);
+        try {
+            new ChainBackup(node, progress, headers, position.height()).extend(folder);
+        } finally {
+            if (beginsAtState && !folder.files().isEmpty()) {
+                states.confirmBeginning();
+            }
+        }
         atEnd.accept(headers.last().height());
         states.saveIfDue(headers.last());
-        progress.say(headers.end());
+        return headers;
     }
 
     /** Refuses a network whose blocks are mined. */

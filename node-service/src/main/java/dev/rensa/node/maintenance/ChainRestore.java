@@ -8,6 +8,7 @@ import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.store.Folders;
 import dev.rensa.node.store.RocksStorage;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.state.BucketRoots;
 import java.io.IOException;
@@ -203,15 +204,26 @@ public final class ChainRestore {
                 progress.say(e.getMessage() + " The restore begins earlier.");
                 continue;
             }
-            if (trusted.isPresent() && trusted.get().height() <= state.height()) {
-                folder.headerAt(trusted.get().height())
-                        .ifPresent(
-                                header -> ProvenHeaders.requireAllowedBy(trusted.orElseThrow(), header, header.hash()));
+            if (trusted.isPresent()
+                    && trusted.get().height() > 0
+                    && trusted.get().height() <= state.height()) {
+                requireBelow(state, trusted.get());
             }
             progress.say("Beginning with the state after block " + state.height() + ".");
             state.install(chain, consensus, roots);
             return;
         }
+    }
+
+    /** Former validators can sign any state, so a folder without the trusted block shows nothing. */
+    private void requireBelow(StateFile state, TrustedBlock block) throws IOException {
+        Optional<BlockHeader> found = block.height() == state.height()
+                ? Optional.of(state.proof().checkpoint())
+                : folder.headerAt(block.height());
+        BlockHeader header = found.orElseThrow(() -> new MaintenanceException("The backup lacks the block of"
+                + " rensa.trusted-block=" + block + ", so it may belong to another history. Name a block above "
+                + state.height() + ". If you trust this folder, run without this setting."));
+        ProvenHeaders.requireAllowedBy(block, header, header.hash());
     }
 
     private static @Nullable RawBlock nextBlock(BackupFile.Reader reader, long base) {

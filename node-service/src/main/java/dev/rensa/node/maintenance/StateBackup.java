@@ -9,6 +9,7 @@ import dev.rensa.protocol.quorum.Seal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Saves the state of a checkpoint from time to time, so that a restore need not apply the blocks before it. */
@@ -60,8 +61,45 @@ final class StateBackup {
         return BackupFolder.heightOf(state) < height && bytes >= Files.size(state);
     }
 
+    /** A run that began with a state has failed, and only that node's word proves the state. */
+    void dropIfWithoutBlocks() throws IOException {
+        if (folder.files().isEmpty()) {
+            delete(folder.states());
+        }
+    }
+
+    /** Saves the first state of a backup without blocks, and returns whether the node had it. */
+    boolean begin(BackupSource.Position position, Optional<TrustedBlock> trusted) throws IOException {
+        if (!save(new TrustedBlock(position.height(), position.tip()))) {
+            return false;
+        }
+        progress.say("The node lacks the first blocks, so the backup begins with that state.");
+        trusted.filter(block -> block.height() < checkpointOf(position.height()))
+                .ifPresent(_ -> progress.say("The backup begins above rensa.trusted-block. To verify or restore it,"
+                        + " name a later block, such as the one with which it ends."));
+        return true;
+    }
+
+    /** Compares the first state with the certified blocks of the same run, and deletes both if they differ. */
+    void confirmBeginning() throws IOException {
+        try {
+            StateFile.open(folder.origin().orElseThrow(), genesis).check(folder);
+        } catch (MaintenanceException e) {
+            delete(folder.files().reversed());
+            delete(folder.states());
+            throw new MaintenanceException(
+                    "The node's blocks do not prove its state, so nothing was saved. Try again, or use another node.");
+        }
+    }
+
+    private static void delete(List<Path> files) throws IOException {
+        for (Path file : files) {
+            Files.delete(file);
+        }
+    }
+
     /** Saves the newest state that a block commits to, and returns whether the node had it. */
-    boolean save(TrustedBlock end) throws IOException {
+    private boolean save(TrustedBlock end) throws IOException {
         long height = checkpointOf(end.height());
         try {
             boolean isSaved =

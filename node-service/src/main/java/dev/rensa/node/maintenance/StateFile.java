@@ -186,6 +186,6 @@ final class StateFile {
 
     private static MaintenanceException damaged(Path file, String why) {
         return new MaintenanceException("The saved state " + file + " cannot be used: " + why
-                + ". If the backup has the" + " blocks before it, move this file out of the folder.");
+                + ". If the backup has the blocks before it, move this file out of the folder.");
     }
 }

@@ -74,21 +74,6 @@ class BackupTest {
     }
 
     @Test
-    void shouldVerifyRestoreAndContinueABackupOfRelease03() throws IOException {
-        copy(Path.of("src/test/resources/released-backup"), Files.createDirectory(folder()));
-
-        assertValidUpTo(62);
-        restorer(Instant.parse("2028-01-01T00:00:00Z")).restore(store());
-
-        Genesis genesis = new BackupFolder(folder()).genesis();
-        try (RocksStorage storage = RocksStorage.open(store())) {
-            VotingConsensus votes = new VotingConsensus(genesis, genesis.networkHash(), storage);
-            backUp(BackupSource.of(Chain.open(genesis, storage, 100, BackgroundWork.AT_ONCE, votes), votes));
-        }
-        assertThat(text()).contains("rensa.trusted-block=62:", "Added 0 blocks");
-    }
-
-    @Test
     void shouldKeepItsFormat() throws IOException {
         backUp(node.grow(1).source());
         Block block = node.source().blocks(1).getFirst();

@@ -2,6 +2,7 @@ package dev.rensa.node.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.StoreAudit;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,11 +142,7 @@ class SavedStateTest {
     @Test
     void shouldRefuseAStateThatANodeHasAltered() throws IOException {
         FinalChain other = chain().grow(1).addValidator().pay(2).grow(9);
-        BackupSource liar = (BackupSource) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {BackupSource.class},
-                (_, call, arguments) ->
-                        call.invoke(call.getName().equals("statePage") ? other.source() : node.source(), arguments));
+        BackupSource liar = mixed(node, other, "statePage");
 
         assertRefused(() -> backUp(liar), "does not match its state root");
         assertThat(states()).isEmpty();
@@ -177,6 +175,110 @@ class SavedStateTest {
 
         assertThat(text()).contains("oldest block is 21, and the backup needs the blocks from 13", "Added 20 blocks");
         assertThat(ends).containsExactly(12L, 32L);
+    }
+
+    @Test
+    void shouldLoseNothingOnAFullDisk() throws IOException {
+        Path full = Path.of("/dev/full");
+        assumeTrue(Files.exists(full), "this test needs /dev/full");
+        backUp(node.source());
+        Files.createSymbolicLink(folder().resolve("unfinished.part"), full);
+        List<Long> held = new ArrayList<>();
+
+        assertRefused(
+                () -> ChainBackup.run(List.of(node.grow(10).source()), folder(), trusted, held::add, progress),
+                "No space left on device. Its finished files stay valid");
+
+        assertThat(held).containsExactly(12L);
+        restorer().verify(directory.resolve("scratch"));
+        backUp(node.source());
+        restorer().restore(store());
+        assertStore(15);
+    }
+
+    @Test
+    void shouldRestoreAndContinueACopyByRcloneThatHasEveryFormerState() throws Exception {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(":", -1)).anyMatch(it -> Files.exists(Path.of(it, "rclone"))),
+                "this test needs rclone: apt install rclone");
+        Path remote = directory.resolve("remote");
+        for (int run = 0; run < 4; run++) {
+            backUp(node.grow(10).source());
+            rclone(folder(), remote);
+        }
+        Folders.delete(folder());
+        rclone(remote, folder());
+
+        assertThat(states()).containsExactly(15L, 25L, 35L, 45L);
+        restorer().verify(directory.resolve("scratch"));
+        restorer().restore(store());
+        assertStore(45);
+        backUp(node.grow(10).source());
+        assertThat(states()).containsExactly(45L, 55L);
+        rclone(folder(), remote);
+    }
+
+    /** The command of docs/backup.md. */
+    private void rclone(Path from, Path to) throws IOException, InterruptedException {
+        ProcessBuilder command = new ProcessBuilder(
+                "rclone", "copy", "--immutable", "--include", "*.{rensa,json}", from.toString(), to.toString());
+        command.environment()
+                .put("RCLONE_CONFIG", directory.resolve("rclone.conf").toString());
+        Process process = command.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    @Test
+    void shouldUseNoBackupThatBeginsAboveTheTrustedBlock() {
+        node.grow(140).pruneBelow(21);
+        trusted =
+                Optional.of(new TrustedBlock(30, node.chain().canonicalHash(30).orElseThrow()));
+        backUp(node.source());
+
+        assertThat(text()).contains("begins above rensa.trusted-block");
+        assertRefused(() -> restorer().verify(directory.resolve("scratch")), "Name a block above 145");
+        assertRefused(() -> restorer().restore(store()), "Name a block above 145");
+        trusted = Optional.of(
+                new TrustedBlock(145, node.chain().canonicalHash(145).orElseThrow()));
+        restorer().restore(store());
+    }
+
+    @Test
+    void shouldKeepNoFirstStateThatTheBlocksDoNotProve() throws IOException {
+        node.grow(140).pruneBelow(21);
+        FinalChain lateFork = chain().grow(1).addValidator().grow(144).pay(2).grow(5);
+        FinalChain earlyFork = chain().grow(1).addValidator().pay(2).grow(149);
+        lateFork.pruneBelow(21);
+        earlyFork.pruneBelow(21);
+
+        assertRefused(() -> backUp(mixed(lateFork, node, "blocks", "certificates")), "do not prove its state");
+        assertThat(new BackupFolder(folder()).files()).isEmpty();
+        assertRefused(() -> backUp(mixed(earlyFork, node, "blocks", "certificates")), "another history");
+
+        backUp(node.source());
+        restorer().restore(store());
+        assertStore(145);
+    }
+
+    @Test
+    void shouldGoOnWithALaterNodeThatIsFurther() {
+        FinalChain stuck = chain().grow(1).addValidator().grow(3);
+        FinalChain other = chain().pay(2).grow(20);
+
+        ChainBackup.run(List.of(stuck.source(), node.source(), other.source()), folder(), trusted, _ -> {}, progress);
+
+        assertThat(text()).contains("Added 5 blocks", "Added 7 blocks", "another history");
+        assertThat(text().lines()).last().asString().startsWith("The backup ends with block 12 ");
+    }
+
+    /** A node that takes some of its answers from another one. */
+    private BackupSource mixed(FinalChain own, FinalChain other, String... calls) {
+        return (BackupSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {BackupSource.class},
+                (_, call, arguments) ->
+                        call.invoke((List.of(calls).contains(call.getName()) ? other : own).source(), arguments));
     }
 
     /** The store has the node's ledger, and can give it to a node that joins. */
