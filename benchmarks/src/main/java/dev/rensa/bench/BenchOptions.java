@@ -1,5 +1,6 @@
 package dev.rensa.bench;
 
+import dev.rensa.bench.age.AgeBench;
 import dev.rensa.bench.soak.SoakBench;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
  * @param soak (o) duration and traffic
  * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
  * @param spacingMillis (q) least time between blocks; empty for the default of a new network
- * @param ages (r) lengths of chains
+ * @param ages (r) lengths of chains, and rounds
  * @param ceilingTime how long each measurement of the signature ceiling takes
  * @param markdown file for the table; empty for none
  */
@@ -62,11 +63,11 @@ record BenchOptions(
         SoakBench.Plan soak,
         int round,
         OptionalInt spacingMillis,
-        List<Integer> ages,
+        AgeBench.Plan ages,
         Duration ceilingTime,
         String markdown) {
 
-    /** The soak and the history take two hours each, so they run only when they are named. */
+    /** The soak takes two hours, and the history needs gigabytes. So they run only when they are named. */
     static final String ALL_PARTS = "abcdefghijklmnpq";
 
     /** The name of each part, from a on. Each has a letter after r, so none can be taken for a row of letters. */
@@ -167,7 +168,7 @@ record BenchOptions(
                 soak(values, quick),
                 number("--round", value.apply("--round")),
                 optionalNumber("--spacing", value.apply("--spacing")),
-                numbers("--ages", value.apply("--ages")),
+                new AgeBench.Plan(numbers("--ages", value.apply("--ages")), quick ? 1 : 3),
                 Duration.ofMillis(quick ? 300 : 3_000),
                 value.apply("--markdown"));
     }

@@ -22,15 +22,25 @@ public final class AgeBench {
     private static final int PAYMENTS_PER_BLOCK = 2;
 
     /** Ten minutes. */
-    private static final int BLOCKS_PER_RUN = 6_000;
+    static final int BLOCKS_PER_RUN = 6_000;
 
-    private static final int MIN_BLOCKS = 10_000;
+    /** The end of every chain, with the same payments. A window has as many blocks. */
+    private static final int RECENT_BLOCKS = 10_000;
+
     private static final int WINDOWS = 5;
     private static final int SAMPLES_PER_WINDOW = 7;
 
     private final Report report;
     private final Path work;
     private final Path run;
+
+    /**
+     * What to compare.
+     *
+     * @param lengths of chains, each compared with the first
+     * @param rounds an odd number
+     */
+    public record Plan(List<Integer> lengths, int rounds) {}
 
     /** Takes the folder where chains are kept for the next run, and one for this run. */
     public AgeBench(Report report, Path work, Path run) {
@@ -39,32 +49,47 @@ public final class AgeBench {
         this.run = run;
     }
 
-    /** Compares each length with the first. The disk is measured with a fiftieth of the last. */
-    public void run(List<Integer> lengths) {
-        if (lengths.stream().anyMatch(length -> length < MIN_BLOCKS)) {
-            throw new IllegalArgumentException("--ages takes numbers of blocks from " + MIN_BLOCKS + " on");
+    public void run(Plan plan) {
+        List<Integer> lengths = plan.lengths();
+        if (lengths.stream().anyMatch(length -> length % RECENT_BLOCKS != 0)) {
+            throw new IllegalArgumentException("--ages takes multiples of " + RECENT_BLOCKS);
         }
-        List<Path> chains = lengths.stream().map(this::chain).toList();
-        List<Times> times = chains.stream()
-                .map(chain -> new AgedNetwork(chain, run.resolve("network")).measure())
-                .toList();
+        List<Rounds<Times>> times =
+                measureInTurns(lengths.stream().map(this::chain).toList(), plan.rounds());
         compare("a new validator until it votes", lengths, times, Times::join);
         compare("a backup of ten minutes", lengths, times, Times::backup);
         compare("a restore until a payment is final", lengths, times, Times::restore);
-        int blocks = Math.max(MIN_BLOCKS, lengths.getLast() / 50);
-        measureBlocks(WINDOWS * blocks);
-        measureWindow(blocks);
+        measureBlocks();
+        measureWindow(RECENT_BLOCKS);
+        measureFinality();
     }
 
-    private void compare(String what, List<Integer> lengths, List<Times> times, ToDoubleFunction<Times> seconds) {
+    private List<Rounds<Times>> measureInTurns(List<Path> chains, int rounds) {
+        List<Rounds<Times>> times =
+                chains.stream().map(_ -> new Rounds<Times>(new ArrayList<>())).toList();
+        for (int round = 0; round < rounds; round++) {
+            for (int i = 0; i < chains.size(); i++) {
+                Times measured = new AgedNetwork(chains.get(i), run.resolve("network")).measure();
+                report.progress(chains.get(i).getFileName() + ": " + measured);
+                times.get(i).all().add(measured);
+            }
+        }
+        return times;
+    }
+
+    private void compare(
+            String what, List<Integer> lengths, List<Rounds<Times>> times, ToDoubleFunction<Times> seconds) {
         for (int i = 0; i < lengths.size(); i++) {
-            double value = seconds.applyAsDouble(times.get(i));
+            double value = times.get(i).median(seconds);
             report.add(Figure.of(
                     "r",
                     "%s, %,d blocks".formatted(what, lengths.get(i)),
                     value,
                     "s",
-                    i == 0 ? "" : "%.2f times the first".formatted(value / seconds.applyAsDouble(times.getFirst()))));
+                    i == 0
+                            ? ""
+                            : "%.2f times the first"
+                                    .formatted(value / times.getFirst().median(seconds))));
         }
     }
 
@@ -72,30 +97,53 @@ public final class AgeBench {
     private Path chain(int length) {
         return ChainFiles.kept(work.resolve("age-" + length), folder -> {
             report.progress("making a chain of %,d blocks".formatted(length));
+            Path backup = folder.resolve("backup");
+            if (length > RECENT_BLOCKS) {
+                AgedLedger.backUp(EmptyPast.write(folder, length - RECENT_BLOCKS), backup);
+            }
             try (AgedLedger ledger = new AgedLedger(folder, PAYMENTS_PER_BLOCK, Optional.empty())) {
                 for (int earlier = 2; earlier >= 0; earlier--) {
                     ledger.growTo(length - BLOCKS_PER_RUN - 1_000L * earlier);
-                    ledger.backUp(folder.resolve("backup"));
+                    AgedLedger.backUp(ledger.source(), backup);
                 }
                 ledger.growTo(length);
             }
         });
     }
 
-    private void measureBlocks(int blocks) {
-        Path node = run.resolve("all");
-        try (AgedLedger ledger = new AgedLedger(node, 0, Optional.empty())) {
-            ledger.growTo(blocks);
-        }
-        long bytes = LedgerBytes.of(node).values().stream()
-                .mapToLong(Long::longValue)
-                .sum();
+    private void measureBlocks() {
+        double empty = bytesPerBlock(0);
         report.add(Figure.of(
                 "r",
                 "disk per block of a node that keeps all",
-                (double) bytes / blocks,
+                empty,
                 "bytes",
-                "%,d blocks without payments, compacted".formatted(blocks)));
+                "compacted; %.0f more per payment"
+                        .formatted((bytesPerBlock(PAYMENTS_PER_BLOCK) - empty) / PAYMENTS_PER_BLOCK)));
+    }
+
+    /** The newest 3,000 blocks take more space, so the first size is taken after them. */
+    private double bytesPerBlock(int payments) {
+        Path node = run.resolve("all-" + payments);
+        try (AgedLedger ledger = new AgedLedger(node, payments, Optional.empty())) {
+            ledger.growTo(RECENT_BLOCKS / 2);
+            long before = compactedBytes(node);
+            ledger.growTo(RECENT_BLOCKS);
+            return (compactedBytes(node) - before) / (RECENT_BLOCKS / 2.0);
+        }
+    }
+
+    private static long compactedBytes(Path node) {
+        return LedgerBytes.of(node).values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private void measureFinality() {
+        Path chain = ChainFiles.kept(work.resolve("age-finality"), folder -> {
+            try (AgedLedger ledger = new AgedLedger(folder, PAYMENTS_PER_BLOCK, Optional.empty())) {
+                ledger.growTo(PruningFinality.CHAIN_BLOCKS);
+            }
+        });
+        PruningFinality.measure(report, chain, run);
     }
 
     private void measureWindow(int blocks) {

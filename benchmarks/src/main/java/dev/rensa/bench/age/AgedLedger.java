@@ -14,6 +14,7 @@ import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Allocation;
@@ -67,11 +68,14 @@ final class AgedLedger implements AutoCloseable {
                     .toList(),
             Optional.of(new QuorumRules(ValidatorKeys.first(VALIDATORS), 60_000, RulesVersion.NEWEST)));
 
-    private final List<FundedAccount> accounts =
-            IntStream.range(0, ACCOUNTS).mapToObj(FundedAccount::new).toList();
-    private final List<PrivateKey> signers = IntStream.range(0, VALIDATORS - 1)
+    static final BlockHash NETWORK = GENESIS.networkHash();
+
+    private static final List<PrivateKey> SIGNERS = IntStream.range(0, VALIDATORS - 1)
             .mapToObj(ValidatorKeys::privateKey)
             .toList();
+
+    private final List<FundedAccount> accounts =
+            IntStream.range(0, ACCOUNTS).mapToObj(FundedAccount::new).toList();
     private final RocksStorage storage;
     private final VotingConsensus consensus;
     private final Chain chain;
@@ -80,11 +84,11 @@ final class AgedLedger implements AutoCloseable {
     private long payments;
     private long longestStepNanos;
 
-    /** Begins an empty store in the folder {@code chain} of a directory. */
+    /** Opens the store in the folder {@code chain} of a directory. It must have no payments yet. */
     AgedLedger(Path directory, int paymentsPerBlock, Optional<Duration> window) {
         // Not synced: the store is created again if a crash damages it.
         this.storage = RocksStorage.open(directory.resolve("chain"), false);
-        this.consensus = new VotingConsensus(GENESIS, GENESIS.networkHash(), storage);
+        this.consensus = new VotingConsensus(GENESIS, NETWORK, storage);
         this.chain = Chain.open(GENESIS, storage, 10_000, BackgroundWork.AT_ONCE, consensus);
         this.paymentsPerBlock = paymentsPerBlock;
         this.window = window;
@@ -117,16 +121,20 @@ final class AgedLedger implements AutoCloseable {
                 validators.leader(slot),
                 0);
         Block block = new Block(consensus.propose(draft, slot, PublicKey.ZERO), transactions);
-        VoteStatement statement = new VoteStatement(validators.epochId(0), slot, VoteKind.FINALIZE, block.hash());
-        consensus.offer(List.of(Certificate.of(
-                signers.parallelStream()
-                        .map(key -> Vote.sign(statement, chain.networkHash(), key))
-                        .toList(),
-                validators)));
+        consensus.offer(List.of(certify(block.header())));
         BlockOutcome outcome = chain.acceptBlock(block, template.timestampMillis());
         if (!(outcome instanceof BlockOutcome.Connected)) {
             throw new IllegalStateException("could not connect a generated block: " + outcome);
         }
+    }
+
+    /** Three validators sign in the slot of the block's height. */
+    static Certificate certify(BlockHeader header) {
+        Validators validators = GENESIS.quorum().orElseThrow().validators();
+        VoteStatement statement =
+                new VoteStatement(validators.epochId(0), header.height(), VoteKind.FINALIZE, header.hash());
+        return Certificate.of(
+                SIGNERS.stream().map(key -> Vote.sign(statement, NETWORK, key)).toList(), validators);
     }
 
     private Transaction payment() {
@@ -150,13 +158,13 @@ final class AgedLedger implements AutoCloseable {
         return longestStepNanos / 1e6;
     }
 
-    void backUp(Path folder) {
+    BackupSource source() {
+        return BackupSource.of(chain, consensus);
+    }
+
+    static void backUp(BackupSource source, Path folder) {
         PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        ChainBackup.run(
-                BackupSource.of(chain, consensus),
-                folder,
-                Optional.empty(),
-                new ProgressBar(silent, false, System::nanoTime));
+        ChainBackup.run(source, folder, Optional.empty(), new ProgressBar(silent, false, System::nanoTime));
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.ValidatorKeys;
-import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.IOException;
@@ -14,15 +13,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Packaged nodes on a generated chain. Each time includes the start of the processes that it needs. */
 final class AgedNetwork {
 
-    private static final Duration BOUND = Duration.ofMinutes(20);
+    private static final Duration BOUND = Duration.ofMinutes(3);
     private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final BlockHash NETWORK = AgedLedger.GENESIS.networkHash();
+    private static final Duration FINALITY_PAUSE = Duration.ofMillis(2);
     private static final String TRUSTED_BLOCK = "rensa.trusted-block";
 
     private final Path kept;
@@ -48,30 +48,28 @@ final class AgedNetwork {
         ChainFiles.copy(kept.resolve("backup"), backup);
         double backupSeconds;
         double joinSeconds;
-        try (LocalNetwork network = validators("running")) {
+        try (LocalNetwork network = validators(directory.resolve("running"), Map.of())) {
             List<LocalNode> nodes = network.nodes();
-            nodes.subList(0, nodes.size() - 1).forEach(node -> giveChain(network, node));
+            nodes.subList(0, nodes.size() - 1).forEach(node -> giveChain(kept, network, node));
             network.start(nodes.size() - 1);
             LocalNode first = nodes.getFirst();
             backupSeconds = seconds(() -> run(
                     first, "backup", backup.toString(), "--from", first.url().toString()));
             joinSeconds = seconds(() -> join(network));
         }
-        try (LocalNetwork network = validators("restored")) {
+        try (LocalNetwork network = validators(directory.resolve("restored"), Map.of())) {
             return new Times(backupSeconds, joinSeconds, seconds(() -> restore(network)));
         }
     }
 
-    private LocalNetwork validators(String name) {
+    static LocalNetwork validators(Path directory, Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.put("rensa.discovery.interval", "1s");
         return LocalNetwork.ofValidators(
-                directory.resolve(name),
-                AgedLedger.VALIDATORS,
-                AgedLedger.VALIDATORS,
-                AgedLedger.GENESIS,
-                Map.of("rensa.discovery.interval", "1s"));
+                directory, AgedLedger.VALIDATORS, AgedLedger.VALIDATORS, AgedLedger.GENESIS, all);
     }
 
-    private void giveChain(LocalNetwork network, LocalNode node) {
+    static void giveChain(Path kept, LocalNetwork network, LocalNode node) {
         Path data = network.directory().resolve(node.name());
         ChainFiles.copy(kept.resolve("chain"), data.resolve("chain"));
         try {
@@ -103,11 +101,16 @@ final class AgedNetwork {
                 .strip();
         network.nodes().forEach(node -> node.set(TRUSTED_BLOCK, setting));
         network.start(AgedLedger.VALIDATORS);
-        String id = pay(first, new FundedAccount(AgedLedger.ACCOUNTS + 1)).id().toHex();
+        payUntilFinal(network, new FundedAccount(AgedLedger.ACCOUNTS + 1));
+    }
+
+    static void payUntilFinal(LocalNetwork network, FundedAccount payer) {
+        LocalNode first = network.nodes().getFirst();
+        String id = pay(first, payer).id().toHex();
         Await.until(
                 "the payment is final",
                 BOUND,
-                PAUSE,
+                FINALITY_PAUSE,
                 network::summary,
                 () -> first.client()
                         .transaction(id)
@@ -116,7 +119,8 @@ final class AgedNetwork {
     }
 
     private static Transaction pay(LocalNode node, FundedAccount payer) {
-        Transaction payment = payer.transfer(NETWORK, ValidatorKeys.publicKey(0), Amount.ofMon(1), Amount.ZERO);
+        Transaction payment =
+                payer.transfer(AgedLedger.NETWORK, ValidatorKeys.publicKey(0), Amount.ofMon(1), Amount.ZERO);
         node.client().submit(List.of(payment));
         return payment;
     }
@@ -135,7 +139,7 @@ final class AgedNetwork {
         }
     }
 
-    private static double seconds(Runnable task) {
+    static double seconds(Runnable task) {
         long began = System.nanoTime();
         task.run();
         return (System.nanoTime() - began) / 1e9;

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.ConfigOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.OptionsUtil;
@@ -53,11 +54,14 @@ public final class LedgerBytes {
         List<ColumnFamilyHandle> tables = new ArrayList<>();
         Map<String, Long> bytes = new TreeMap<>();
         try (ConfigOptions reading = new ConfigOptions();
-                DBOptions options = new DBOptions()) {
+                DBOptions options = new DBOptions();
+                // Otherwise a table may only be moved, with the markers of its deletions.
+                CompactRangeOptions rewriting = new CompactRangeOptions()
+                        .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)) {
             OptionsUtil.loadLatestOptions(reading, path, options, descriptors);
             try (RocksDB ledger = RocksDB.open(options, path, descriptors, tables)) {
                 for (ColumnFamilyHandle table : tables) {
-                    ledger.compactRange(table);
+                    ledger.compactRange(table, null, null, rewriting);
                     bytes.put(
                             new String(table.getName(), StandardCharsets.UTF_8),
                             ledger.getLongProperty(table, "rocksdb.live-sst-files-size")
