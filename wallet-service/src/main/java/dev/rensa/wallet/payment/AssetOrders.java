@@ -16,6 +16,7 @@ import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.wallet.transfer.Transfer;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
 import java.util.List;
@@ -89,8 +90,8 @@ public final class AssetOrders {
         return Redemption.living(refunds.lotsOf(issuer, refund, asset, List.of()), asset.dayAt(state.timeMillis()));
     }
 
-    /** What blocks have refunded of the redemption in a transaction. */
-    public long refunded(AssetId asset, TransactionId sale) {
+    /** What blocks have refunded of a final redemption. After this call its refunds need no old block. */
+    public long refunded(AssetId asset, Transfer sale) {
         preparer.requireRules(OperationKind.REFUND);
         return refunds.refunded(assets.definition(asset), sale);
     }

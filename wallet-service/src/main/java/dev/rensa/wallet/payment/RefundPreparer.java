@@ -19,7 +19,9 @@ import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -27,8 +29,8 @@ import dev.rensa.wallet.transfer.writer.RefundLimit;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Finds the redemptions that refunds undo, and chooses the lots that come back. Thread-safe. */
 @Singleton
@@ -50,16 +52,53 @@ public final class RefundPreparer {
      * @throws ProblemException if there is none
      */
     public Redemption redemption(AssetDefinition asset, TransactionId sale) {
-        CanonicalChain chain = nodes.chain().orElseThrow(() -> new NodeUnavailableException(nodes.reasons()));
-        Transaction transaction = chain.blockOf(sale).flatMap(position -> chain.block(position.height())).stream()
-                .flatMap(block -> block.transactions().stream())
-                .filter(each -> each.id().equals(sale))
-                .findFirst()
-                .orElseThrow(() -> notASale(
-                        "no block has the transaction " + sale + ": name the `transactionId` of a final redemption"));
+        return find(asset, sale).redemption();
+    }
+
+    private record MinedSale(Redemption redemption, FollowedBlock block) {}
+
+    /** A sale that this service has paid and noted needs no block, which the nodes may have deleted. */
+    private MinedSale find(AssetDefinition asset, TransactionId id) {
+        BlockHash network = nodes.requireNetwork().hash();
+        return refunds.notedSale(network, asset.id(), id)
+                .flatMap(noted -> transfers.lastFinal(network, noted.payer(), noted.nonce() + 1))
+                .flatMap(own -> inTransfer(asset, id, own))
+                .orElseGet(() -> inBlocks(asset, id));
+    }
+
+    /** The chain may have lost the block of a transfer that is still stored as final. */
+    private Optional<MinedSale> inTransfer(AssetDefinition asset, TransactionId id, Transfer own) {
+        Transaction transaction = own.transaction();
+        FollowedBlock block = own.minedIn();
+        return transaction != null && transaction.id().equals(id) && block != null && chain().has(block)
+                ? Optional.of(new MinedSale(only(asset, transaction), block))
+                : Optional.empty();
+    }
+
+    private MinedSale inBlocks(AssetDefinition asset, TransactionId id) {
+        CanonicalChain chain = chain();
+        try {
+            return chain.blockOf(id).flatMap(position -> chain.block(position.height())).stream()
+                    .flatMap(block -> block.transactions().stream()
+                            .filter(each -> each.id().equals(id))
+                            .map(each ->
+                                    new MinedSale(only(asset, each), new FollowedBlock(block.height(), block.hash()))))
+                    .findFirst()
+                    .orElseThrow(() -> notASale(
+                            "no block has the transaction " + id + ": name the `transactionId` of a final redemption"));
+        } catch (UnknownHistoryException e) {
+            throw new ProblemException(WalletProblem.HISTORY_MISSING, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private CanonicalChain chain() {
+        return nodes.chain().orElseThrow(() -> new NodeUnavailableException(nodes.reasons()));
+    }
+
+    private static Redemption only(AssetDefinition asset, Transaction transaction) {
         List<Redemption> found = Redemption.in(transaction, asset.id());
         if (found.size() != 1) {
-            throw notASale("the transaction " + sale + " redeems "
+            throw notASale("the transaction " + transaction.id() + " redeems "
                     + (found.isEmpty()
                             ? "no " + asset.symbol()
                             : asset.symbol() + " at several shops, so it is not one sale"));
@@ -87,27 +126,34 @@ public final class RefundPreparer {
 
     /** Takes the operations that come before the refund in its request. */
     List<Refund> lotsOf(PublicKey sender, Refund refund, AssetDefinition asset, List<AssetOperation> earlier) {
-        Redemption sale = redemption(asset, refund.sale());
+        MinedSale mined = find(asset, refund.sale());
+        Redemption sale = mined.redemption();
         if (!sale.shop().equals(refund.shop())) {
             throw notASale("the transaction " + sale.id() + " redeems " + asset.symbol() + " at another shop");
         }
-        BlockHash network = nodes.requireNetwork().hash();
-        refunds.noteSale(network, sale, minedRefunds(sale));
+        BlockHash network = note(mined);
         List<Transfer> open = transfers.open(network, sender);
         SaleRefunds known = refunds.refundsOf(network, sale.asset(), sale.id());
         return sale.divide(refund, Math.max(0, RefundLimit.left(known, open) - known.refundedBy(earlier)));
     }
 
-    /** What blocks have refunded of a sale, whoever asked for it. */
-    long refunded(AssetDefinition asset, TransactionId id) {
-        Redemption sale = redemption(asset, id);
+    /** What blocks have refunded of a final transfer, whoever asked for it. */
+    long refunded(AssetDefinition asset, Transfer spending) {
+        TransactionId id = Objects.requireNonNull(spending.transaction()).id();
+        MinedSale sale = inTransfer(asset, id, spending).orElseGet(() -> inBlocks(asset, id));
+        BlockHash network = note(sale);
+        return sale.redemption().amount() - RefundLimit.left(refunds.refundsOf(network, asset.id(), id), List.of());
+    }
+
+    /** Returns the network. */
+    private BlockHash note(MinedSale sale) {
         BlockHash network = nodes.requireNetwork().hash();
-        refunds.noteSale(network, sale, minedRefunds(sale));
-        return sale.amount() - RefundLimit.left(refunds.refundsOf(network, sale.asset(), id), List.of());
+        refunds.noteSale(network, sale.redemption(), sale.block(), minedRefunds(sale.redemption()));
+        return network;
     }
 
     /** The database lacks the refunds of a former issuer, and those from before it followed the chain. */
-    private Map<TransactionId, Long> minedRefunds(Redemption sale) {
+    private List<ReversalsView.ReversalView> minedRefunds(Redemption sale) {
         for (Node node : nodes.usable()) {
             try {
                 ReversalsView view =
@@ -115,9 +161,7 @@ public final class RefundPreparer {
                 if (view.complete()) {
                     return view.transactions().stream()
                             .filter(each -> each.refunded() > 0)
-                            .collect(Collectors.toMap(
-                                    each -> TransactionId.fromHex(each.transaction()),
-                                    ReversalsView.ReversalView::refunded));
+                            .toList();
                 }
             } catch (NodeRefusalException | NodeUnavailableException e) {
                 // The next one may know.

@@ -74,7 +74,7 @@ final class RefundPlanner {
         if (left == 0) {
             return 0;
         }
-        long mined = orders.refunded(sale.terms().asset(), idOf(transfer(sale.spending())));
+        long mined = orders.refunded(sale.terms().asset(), transfer(sale.spending()));
         return Math.max(0, left - (sale.terms().spent() - mined));
     }
 

@@ -31,6 +31,8 @@ final class FormerChain {
             "UPDATE received_payment SET chain = chain - 1 WHERE network = ?",
             "UPDATE payout SET chain = chain - 1 WHERE network = ?",
             "DELETE FROM unknown_transaction WHERE network = ?",
+            "DELETE FROM refunded_sale WHERE network = ?",
+            "DELETE FROM mined_refund WHERE network = ?",
             "UPDATE transfer SET former_key = idempotency_key, idempotency_key = NULL"
                     + " WHERE network = ? AND idempotency_key IS NOT NULL AND NOT " + MAY_BE_MINED,
             "UPDATE approval SET idempotency_key = NULL WHERE network = ? AND idempotency_key IS NOT NULL"

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -48,10 +49,14 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
         this.received = new ReceivedPayments(database);
     }
 
-    /** Runs in the transaction that writes the blocks. */
-    static void write(Sql sql, BlockHash network, Findings findings) throws SQLException {
+    /** Runs in the transaction that writes the blocks from a fork to a tip. */
+    static void write(Sql sql, BlockHash network, long forkHeight, long tipHeight, Findings findings)
+            throws SQLException {
         if (findings.divergences().isEmpty()) {
             return;
+        }
+        if (findings.divergences().stream().anyMatch(each -> each.type() == NoticeType.CHAIN_BEHIND)) {
+            RefundRows.forgetAbove(sql, network, forkHeight);
         }
         sql.batch(
                 Sql.insert("unknown_transaction", "id, network, sender, recipient, raw")
@@ -64,7 +69,8 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
                         Counterparties.first(transaction).toHex(),
                         TransferRows.encode(transaction)));
         for (Transaction transaction : findings.unknown()) {
-            RefundRows.insert(sql, network, transaction);
+            // A row that is deleted too early comes back from a node before the next refund of its sale.
+            RefundRows.insert(sql, network, transaction, tipHeight);
         }
         JdbcTransferFeed.append(
                 sql,
@@ -123,8 +129,13 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
-    public void noteSale(BlockHash network, Redemption sale, Map<TransactionId, Long> refunds) {
-        database.write(sql -> RefundRows.note(sql, network, sale, refunds));
+    public void noteSale(BlockHash network, Redemption sale, FollowedBlock block, List<ReversalView> refunds) {
+        database.write(sql -> RefundRows.note(sql, network, sale, block, refunds));
+    }
+
+    @Override
+    public Optional<NotedSale> notedSale(BlockHash network, AssetId asset, TransactionId sale) {
+        return RefundRows.noted(database, network, asset, sale);
     }
 
     @Override

@@ -84,7 +84,8 @@ public final class JdbcTransferStore implements TransferStore {
                 FormerChain.leave(sql, database.dialect(), network);
             }
             FormerChain.rejoin(sql, database.dialect(), network, connected);
-            JdbcReconciliationStore.write(sql, network, findings);
+            JdbcReconciliationStore.write(
+                    sql, network, forkHeight, FollowedBlockRows.tipHeight(forkHeight, connected), findings);
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -24,7 +25,12 @@ public interface ReconciliationStore {
     Map<TransactionId, Transfer.Request> requestsOf(BlockHash network, List<Transaction> transactions);
 
     /** Stores a sale that is to be refunded, and the refunds of it that a node has in its blocks. */
-    void noteSale(BlockHash network, Redemption sale, Map<TransactionId, Long> refunds);
+    void noteSale(BlockHash network, Redemption sale, FollowedBlock block, List<ReversalView> refunds);
+
+    /** Who paid a sale with which nonce, and the block that had it when it was last noted. */
+    record NotedSale(PublicKey payer, long nonce, FollowedBlock block) {}
+
+    Optional<NotedSale> notedSale(BlockHash network, AssetId asset, TransactionId sale);
 
     /** A noted sale with its refunds, also those that blocks have got since. */
     SaleRefunds refundsOf(BlockHash network, AssetId asset, TransactionId sale);

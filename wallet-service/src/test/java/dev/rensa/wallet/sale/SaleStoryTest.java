@@ -177,6 +177,19 @@ class SaleStoryTest {
     }
 
     @Test
+    void shouldUndoASaleWhoseBlockAllNodesHaveDeleted() {
+        cafe.sell("1", 20, 5);
+        cafe.shop.wallet.packAtOnce();
+        cafe.shop.wallet.round();
+        cafe.shop.node.setLacksHeaders(true);
+        cafe.shop.node.joinFromSnapshot();
+
+        cafe.undo("1", null, null, null);
+
+        assertThat(cafe.lots()).isEqualTo(Map.of(cafe.soon, 100L, Day.NEVER, 400L));
+    }
+
+    @Test
     void shouldUndoWhatTheIssuerHasNotRefundedItself() {
         cafe.sell("1", 120, 5);
         TransactionId sale = spending("1").transaction().id();

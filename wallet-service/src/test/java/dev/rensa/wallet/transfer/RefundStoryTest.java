@@ -16,12 +16,14 @@ import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.Packing;
+import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
@@ -49,7 +51,7 @@ class RefundStoryTest {
     Path directory;
 
     private final FakeChain chain = FakeChain.quorum();
-    private final List<FakeNode> nodes = List.of(new FakeNode("a", chain));
+    private final List<FakeNode> nodes = List.of(new FakeNode("a", chain), new FakeNode("b", chain));
     private final OutsideIssuer founder = new OutsideIssuer(chain);
     private final AssetId point = founder.asset();
     private final Day tomorrow = founder.day(1);
@@ -59,6 +61,7 @@ class RefundStoryTest {
     private Account cafe;
     private Account hanako;
     private Transfer sale;
+    private TransactionId otherSale;
     private long heightBeforeSale;
 
     @AfterEach
@@ -166,6 +169,105 @@ class RefundStoryTest {
     }
 
     @Test
+    @Tag("slow")
+    void shouldGiveUpALostRefundWhoseSaleCannotBePaidAgain() {
+        open();
+        Transfer refund = paid(request("part", refund(40)));
+
+        chain.restore(heightBeforeSale, Duration.ofDays(3));
+        founder.carryOut(new HandOver(point, cafe.key(), ""));
+        wallet.runUntil(() -> LostTransfer.REASON.equals(wallet.current(sale).reasonCode())
+                && !wallet.current(refund).state().isOpen());
+
+        assertThat(held()).containsExactly(60L, 40L, 500L);
+        assertThat(wallet.lost()).extracting(Transfer::id).containsExactlyInAnyOrder(sale.id(), refund.id());
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldPayALostRefundOnlyIfAnotherProgramHasPaidItsSaleAgain() {
+        open();
+        wallet.close();
+        TestClock clock = new TestClock();
+        wallet = new WalletBench(database, directory, chain, nodes, store -> store, clock);
+        wallet.round();
+        paid(request("gift", new Issue(point, THIEF.publicKey(), Day.NEVER, 10, "")));
+        long backupHeight = chain.height();
+        Redeem outside = new Redeem(point, SHOP, Day.NEVER, 10, "");
+        founder.carryOutAs(THIEF, outside);
+        TransactionId id = chain.tip().transactions().getFirst().id();
+        Transfer refund = paid(request("undo", AssetOrders.refund(point, id, SHOP, THIEF.publicKey(), 10, "")));
+
+        chain.restore(backupHeight, Duration.ZERO);
+        wallet.lookUntil(() -> !wallet.lost().isEmpty());
+        founder.carryOutAs(THIEF, outside);
+        paid(refund);
+
+        chain.restore(backupHeight, Duration.ZERO);
+        wallet.lookUntil(() -> !wallet.lost().isEmpty());
+        clock.pass(Duration.ofHours(1));
+        wallet.runUntil(() -> !wallet.current(refund).state().isOpen());
+
+        assertThat(new AssetClient(wallet, cafe).lots(THIEF.publicKey())).containsExactly(10L);
+        assertThat(wallet.current(refund).reason()).endsWith("the sale " + id + " that it refunds is lost");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldForgetTheRefundOfAFormerIssuerWhenTheLedgerHasLostIt() {
+        sell(TestDatabase.sqlite(directory));
+        long backupHeight = chain.height();
+        HandOver handOver = new HandOver(point, cafe.key(), "");
+        founder.carryOut(
+                new Refund(point, hanako.key(), SHOP, sale.transaction().id(), nextWeek, 40, ""), handOver);
+        paid(request("rest", refund(60)));
+
+        chain.restore(backupHeight, Duration.ZERO);
+        founder.carryOut(handOver);
+        wallet.round();
+        paid(request("lost part", refund(40)));
+
+        assertThat(held().stream().reduce(0L, Long::sum)).isEqualTo(600);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldNotCountTheRefundsOfAFormerChain() {
+        open();
+        Transfer former = paid(request("all", refund(100)));
+        chain.mine(10);
+        wallet.round();
+        chain.reset();
+        chain.mine(2);
+        wallet.lookUntil(() -> wallet.current(former).isOfFormerChain());
+
+        OutsideIssuer again = new OutsideIssuer(chain);
+        issueAndSell(again);
+        again.carryOut(new HandOver(point, cafe.key(), ""));
+        wallet.round();
+        paid(request("all", refund(100)));
+
+        assertThat(held()).containsExactly(60L, 40L, 500L);
+    }
+
+    @Test
+    void shouldReadASaleFromAnyNodeThatHasItsBlock() {
+        open();
+        Refund some = refund(10);
+        nodes.forEach(node -> node.setLacksHeaders(true));
+
+        nodes.getFirst().joinFromSnapshot();
+        paid(request("from the second node", some));
+
+        nodes.forEach(FakeNode::joinFromSnapshot);
+        Refund other = AssetOrders.refund(point, otherSale, SHOP, THIEF.publicKey(), 10, "");
+        assertThatThrownBy(() -> request("from none", other))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        e -> assertThat(e.problem().code()).isEqualTo("history-missing"));
+    }
+
+    @Test
     @Tag("postgres")
     void shouldRefundOnceIfTwoReplicasAcceptARefundOfOneSale() {
         sell(TestDatabase.postgresql());
@@ -218,19 +320,24 @@ class RefundStoryTest {
         wallet.round();
     }
 
-    /** Hanako keeps 500 points that never expire. Another sale leaves the ledger room for too large a refund. */
     private void sell(TestDatabase home) {
         database = home;
         wallet = new WalletBench(database, directory, chain, nodes);
         cafe = wallet.wallets().create("cafe").wallet().accounts().getFirst();
         hanako = wallet.wallets().create("hanako").wallet().accounts().getFirst();
         wallet.round();
-        founder.carryOut(
+        issueAndSell(founder);
+    }
+
+    /** Hanako keeps 500 points that never expire. Another sale leaves the ledger room for too large a refund. */
+    private void issueAndSell(OutsideIssuer issuer) {
+        issuer.carryOut(
                 new Issue(point, hanako.key(), tomorrow, 60, ""),
                 new Issue(point, hanako.key(), nextWeek, 40, ""),
                 new Issue(point, hanako.key(), Day.NEVER, 500, ""),
                 new Issue(point, THIEF.publicKey(), Day.NEVER, 1_000, ""));
-        founder.carryOutAs(THIEF, new Redeem(point, SHOP, Day.NEVER, 1_000, ""));
+        issuer.carryOutAs(THIEF, new Redeem(point, SHOP, Day.NEVER, 1_000, ""));
+        otherSale = chain.tip().transactions().getFirst().id();
         wallet.round();
         heightBeforeSale = chain.height();
         sale = paid(new AssetClient(wallet, hanako)

@@ -7,10 +7,13 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.protocol.transaction.AssetOperation.HandOver;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.wallet.asset.Placeholders;
@@ -22,6 +25,7 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
@@ -141,6 +145,25 @@ class RestoredLedgerTest {
         awaitRepaid(given, spent, frozen, taken);
 
         assertThat(new AssetClient(wallet, cafe).lots(cafe.key())).containsExactly(380L);
+    }
+
+    @Test
+    void shouldRefundAndRevokeBeforeTheGuardianTakesTheAssetAgain() {
+        paid(request(cafe, "appoint", new Appoint(points.id(), customer.key(), "")));
+        backupHeight = chain.height();
+        Transfer given = paid(give(Means.POINTS, "give"));
+        Transfer spent = paid(spend(Means.POINTS, "spend"));
+        Transfer undone = paid(request(
+                cafe,
+                "undo",
+                AssetOrders.refund(points.id(), spent.transaction().id(), cafe.key(), customer.key(), 120, ""),
+                new Revoke(points.id(), customer.key(), Revoke.NO_SALE, Day.NEVER, 450, "")));
+        Transfer taken = paid(request(customer, "take", new HandOver(points.id(), customer.key(), "")));
+
+        chain.restore(backupHeight, TWO_HOURS);
+        awaitRepaid(given, spent, undone, taken);
+
+        assertThat(held(Means.POINTS)).isEqualTo(50);
     }
 
     @Test
@@ -343,8 +366,8 @@ class RestoredLedgerTest {
         return wallet.pay(from, order, key).join().transfer();
     }
 
-    private Transfer request(Account from, String key, AssetOperation operation) {
-        return new AssetClient(wallet, from).request(key, chain.timeMillis() + HOUR.toMillis(), operation);
+    private Transfer request(Account from, String key, AssetOperation... operations) {
+        return new AssetClient(wallet, from).request(key, chain.timeMillis() + HOUR.toMillis(), operations);
     }
 
     /** It mines only what waits, so that no deadline passes on a slow machine. */

@@ -124,6 +124,7 @@ class SeededAssetFaultsTest {
     /**
      * A café and its customers make payments that depend on each other. The ledger then loses them, its clock moves on,
      * and the wallet is killed while it pays them again. Only a last day that has passed may prevent a payment.
+     * No refund is paid without its sale.
      */
     @ParameterizedTest(name = "-Dseed={0}")
     @MethodSource("seeds")
@@ -162,6 +163,9 @@ class SeededAssetFaultsTest {
                     .as("%s with -Dseed=%d", now.status(), seed)
                     .isEqualTo(listed.contains(before.id()) ? List.of() : List.of(before.paidOperations()));
             assertThat(now.state() == TransferState.FINAL).isNotEqualTo(listed.contains(before.id()));
+            assertThat(trade.salesOf(before))
+                    .as("the sales of a refund with -Dseed=%d", seed)
+                    .noneMatch(sale -> listed.contains(sale.id()) && !listed.contains(before.id()));
         }
     }
 

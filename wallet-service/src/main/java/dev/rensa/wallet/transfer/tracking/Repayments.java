@@ -12,12 +12,15 @@ import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
+import dev.rensa.wallet.transfer.writer.ProgressMonitor;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
@@ -53,6 +56,7 @@ final class Repayments {
             Set.of(RejectionReason.WRONG_TOTALS.code(), RejectionReason.SYMBOL_TAKEN.code());
 
     private final TransferStore store;
+    private final RefundedSales sales;
     private final TransferWriter writer;
     private final Assets assets;
     private final Clock clock;
@@ -61,10 +65,12 @@ final class Repayments {
     private final Map<TransferId, Long> sinceMillis = new HashMap<>();
 
     private ReplayOrder order = new ReplayOrder(List.of());
+    private final Map<TransferId, RefundedSales.Missing> missingSales = new HashMap<>();
     private boolean isComplete;
 
-    Repayments(TransferStore store, TransferWriter writer, Assets assets, Clock clock) {
+    Repayments(TransferStore store, RefundedSales sales, TransferWriter writer, Assets assets, Clock clock) {
         this.store = store;
+        this.sales = sales;
         this.writer = writer;
         this.assets = assets;
         this.clock = clock;
@@ -76,8 +82,15 @@ final class Repayments {
     }
 
     /** Reads the lost transfers. Call it before asking a node, so that its answers include what is paid again. */
-    void refresh(BlockHash network) {
-        order = new ReplayOrder(store.lost(network));
+    void refresh(BlockHash network, CanonicalChain chain, ProgressMonitor monitor) {
+        List<LostTransfer> lost = store.lost(network);
+        order = new ReplayOrder(lost);
+        missingSales.clear();
+        for (LostTransfer each : lost) {
+            monitor.report();
+            sales.missing(each.transfer(), chain)
+                    .ifPresent(sale -> missingSales.put(each.transfer().id(), sale));
+        }
         sinceMillis.keySet().retainAll(order.ids());
         order.ids().forEach(id -> sinceMillis.putIfAbsent(id, clock.millis()));
     }
@@ -114,6 +127,8 @@ final class Repayments {
             if (obstacle.isPresent()) {
                 giveUp(state, transfer, obstacle.get());
                 signed++;
+            } else if (missingSales.containsKey(transfer.id())) {
+                deferred.add(transfer.id());
             } else if (transaction.isExpiredAt(view.height() + 1, ledgerMillis)) {
                 sign(
                         state,
@@ -156,8 +171,15 @@ final class Repayments {
                                 .isBefore(
                                         it.operations().definition(each.asset()).dayAt(ledgerMillis)))
                         .findFirst()
-                        .map(each -> "its last day " + each.lastDay() + " has passed");
+                        .map(each -> "its last day " + each.lastDay() + " has passed")
+                        .or(() -> lostSale(transfer));
         };
+    }
+
+    private Optional<String> lostSale(Transfer refund) {
+        return Optional.ofNullable(missingSales.get(refund.id()))
+                .filter(missing -> missing.isGivenUp() || hasWaitedEnough(refund))
+                .map(missing -> "the sale " + missing.sale() + " that it refunds is lost");
     }
 
     private boolean hasWaitedEnough(Transfer transfer) {

@@ -102,7 +102,7 @@ final class StalledTransferCheck {
 
     private void checkEach(Network network, CanonicalChain chain, ChainFollower follower, List<PublicKey> senders) {
         if (!senders.isEmpty()) {
-            repayments.refresh(network.hash());
+            repayments.refresh(network.hash(), chain, monitor);
         }
         int unanswered = 0;
         for (PublicKey sender : senders) {

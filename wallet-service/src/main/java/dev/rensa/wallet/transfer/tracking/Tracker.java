@@ -210,7 +210,8 @@ public final class Tracker {
             // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
             // tracked on.
             writer.run(network.hash(), state -> state.loader().markAllUnchecked());
-            Repayments repayments = new Repayments(store, writer, assets, clock);
+            Repayments repayments =
+                    new Repayments(store, new RefundedSales(store, reconciliationStore), writer, assets, clock);
             OverdueTransfers overdue = new OverdueTransfers(store, network.minimumFee());
             session = new Session(
                     follower,
