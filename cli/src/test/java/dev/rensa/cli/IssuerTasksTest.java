@@ -106,7 +106,7 @@ class IssuerTasksTest {
 
         assertThat(wallet.sent)
                 .extracting(ScriptedWallet.Sent::target)
-                .containsExactly(PREVIEW, "POST /wallets/w2/cards/lost", PAYOUTS);
+                .containsExactly(PREVIEW, "POST /wallets", "POST /wallets", "POST /wallets/w2/cards/lost", PAYOUTS);
         assertThat(wallet.sent.getLast().idempotencyKey()).isEqualTo("move-in-POINT");
         assertThat(Files.readString(cards).replace("\"", "").lines().skip(1))
                 .containsExactly(
@@ -125,6 +125,15 @@ class IssuerTasksTest {
                 .contains("line 3: Line 2 has another name", "line 4: A spreadsheet has shortened");
         assertThat(run("move-in pom.xml --asset POINT --yes --cards pom.xml")).contains("is no table of cards");
         assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsOnly(PREVIEW);
+    }
+
+    @Test
+    void shouldMoveNoBalanceIntoAWalletThatAnEnrollerHasCreated() {
+        wallet.on(PREVIEW, "{'lines':[{'line':2,'recipient':'1','quantity':'5'}]}")
+                .on("POST /wallets", 409, "{'code':'reference-taken'}");
+
+        assertThat(run("move-in pom.xml --asset POINT --yes")).contains("line 2: An enroller has created");
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).doesNotContain(PAYOUTS);
     }
 
     @Test

@@ -73,6 +73,7 @@ class TillCommandsTest {
     void shouldEnrolACustomerAndWriteTheSecretOnlyToStandardOutput() {
         wallet.on("GET /wallets", 403, "{'code':'role-missing'}")
                 .on("POST /wallets", "{'id':'h','label':'hanako','address':'rns1p','accounts':[]}")
+                .on("GET /wallets/h/cards", "{'cards':[]}")
                 .on("POST /wallets/h/cards", "{'id':'c','code':'7K3M','link':'card#s3cret','qr':''}");
 
         String notes = run("card create hanako").err()
@@ -80,6 +81,20 @@ class TillCommandsTest {
 
         assertThat(written().lines()).containsExactly("7K3M", wallet.url() + "/card#s3cret");
         assertThat(notes).doesNotContain("7K3M", "s3cret");
+    }
+
+    @Test
+    void shouldNotGiveANamesakeTheWalletOfAnEarlierCustomer() {
+        wallet.on("GET /wallets", 403, "{'code':'role-missing'}")
+                .on("POST /wallets", "{'id':'first','label':'taro','address':'rns1p','accounts':[]}")
+                .on("GET /wallets/first/cards", "{'cards':[{'id':'c','revokedAtMillis':1}]}")
+                .on("POST /wallets/first/cards", "{'id':'d','code':'7K3M','link':'card#s3cret','qr':''}");
+
+        CliRun run = run("card create taro");
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.err()).contains("another name", "card create first");
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsExactly("POST /wallets");
     }
 
     private CliRun run(String line) {

@@ -40,21 +40,32 @@ public final class CardCommands {
             name = "create",
             description = {
                 "Create a card, and write only its code to standard output.",
-                "With an enroller's key, it also creates the wallet if there is none. --json has code, link and QR code."
+                "With an enroller's key, a name is a new customer, and gets a wallet too. --json has code, link and QR code."
             },
             footer = {"card create hanako", "card create taro --link"})
     static void create(
             @Parameters(paramLabel = "WALLET", description = WALLET) String name,
             @Option(names = "--link", description = LINK) boolean link,
             @Mixin WalletSession session) {
-        String wallet = walletId(
-                name,
-                session,
-                () -> session.rensa()
-                        .wallets()
-                        .create(NewWallet.labelled(name).reference(name))
-                        .id());
+        String wallet = walletId(name, session, () -> enrol(name, session));
         show(session.rensa().cards().create(wallet), "Created a card for " + name + ".", link, session);
+    }
+
+    /** A known name may be that of another customer. A wallet without cards is left from an interrupted command. */
+    private static String enrol(String name, WalletSession session) {
+        String id = session.rensa()
+                .wallets()
+                .createDistinct(NewWallet.labelled(name).reference(name))
+                .id();
+        if (!session.rensa().cards().list(id).isEmpty()) {
+            throw new CommandFailure(
+                    ExitStatus.REFUSED,
+                    "name-taken",
+                    "A customer called " + name + " has had a card already. Give a new customer another name, such as"
+                            + " a member number. For the same customer, run "
+                            + session.terminal().command("card create " + id) + ".");
+        }
+        return id;
     }
 
     @Command(

@@ -156,10 +156,35 @@ public final class MoveInCommand {
         }
         Line first = customers.putIfAbsent(reference, line);
         if (first == null) {
-            session.rensa().wallets().find(reference).ifPresent(wallet -> wallets.put(reference, wallet));
+            session.rensa().wallets().find(reference).ifPresent(wallet -> {
+                requireNotEnrolled(wallet, reference, session);
+                wallets.put(reference, wallet);
+            });
         } else if (line.json().has("name") && !nameOf(line).equals(nameOf(first))) {
             throw CommandFailure.usage(
                     "Line " + first.number() + " has another name for the customer " + reference + ".");
+        }
+    }
+
+    /**
+     * An enroller can have a card for a wallet that it has created, and could spend the balance. The service tells such
+     * a wallet by refusing to repeat its creation. That request changes nothing.
+     */
+    private static void requireNotEnrolled(RensaWallet wallet, String reference, WalletSession session) {
+        if (wallet.isWatchOnly()) {
+            return;
+        }
+        try {
+            var _ = session.rensa()
+                    .wallets()
+                    .create(NewWallet.labelled(wallet.label()).reference(reference));
+        } catch (RefusalException e) {
+            if (!e.code().equals("reference-taken")) {
+                throw e;
+            }
+            throw CommandFailure.usage("An enroller has created the wallet " + reference + " (" + wallet.label()
+                    + "), and may have a card for it. Remove the line. If it is the right customer, use "
+                    + session.terminal().command("payout --issue") + ".");
         }
     }
 
