@@ -159,7 +159,7 @@ public final class ChainIndexer {
         long keep = cursor.height();
         List<Block> page = keep < head.height() ? run.page(client, keep + 1) : List.of();
         if (page.isEmpty() || !page.getFirst().header().parent().equals(cursor.hash())) {
-            keep = commonHeight(cursor, head.height(), client);
+            keep = commonHeight(cursor, report, client);
             if (keep < store.oldestHeight()) {
                 return startAgain(report);
             }
@@ -298,20 +298,22 @@ public final class ChainIndexer {
      * Returns the height of the last block that the index and the node share. Checks the index's tip first, which
      * nearly always matches, then uses binary search on the shared prefix.
      */
-    private long commonHeight(IndexCursor cursor, long headHeight, ObservedNode client) {
-        long highest = Math.min(cursor.height(), headHeight);
+    private long commonHeight(IndexCursor cursor, Report report, ObservedNode client) {
+        long highest = Math.min(cursor.height(), report.head().height());
         if (isShared(highest, client)) {
             return highest;
         }
         long shared = 0;
         long different = highest;
         // Reorganisations are shallow: look near the tip first, in steps that double.
-        for (long back = 1; highest - back > 0; back *= 2) {
-            if (isShared(highest - back, client)) {
-                shared = highest - back;
+        for (long back = 1; different > 0; back *= 2) {
+            // The node may lack the headers below its base, so a step stops there.
+            long asked = Math.max(highest - back, different > report.baseHeight() ? report.baseHeight() : 0);
+            if (isShared(asked, client)) {
+                shared = asked;
                 break;
             }
-            different = highest - back;
+            different = asked;
         }
         while (different - shared > 1) {
             long middle = shared + (different - shared) / 2;

@@ -8,8 +8,11 @@ import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.index.IndexProgress.State;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.node.BelowBaseException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +69,29 @@ class SnapshotNodeTest {
 
         assertThat(indexer.progress().state()).isEqualTo(State.CURRENT);
         assertThat(database.queries().cursor().orElseThrow().height()).isEqualTo(300);
+    }
+
+    @Test
+    void shouldFindAForkJustAboveTheOldestHeaderOfARestoredNode() {
+        FakeNode node = new FakeNode(1, CHAIN) {
+            @Override
+            public Optional<BlockHash> hashAt(long height) {
+                if (height > 0 && height < BASE) {
+                    throw new BelowBaseException("header " + height + " is deleted");
+                }
+                return super.hashAt(height);
+            }
+        };
+        TestWatch watch = new TestWatch(node);
+        ChainIndexer indexer = indexer(watch);
+        run(indexer);
+
+        node.joinedAt(BASE).have(CHAIN.upTo(BASE + 3).withEmpty(110, TestNetwork.BOB.publicKey()));
+        watch.tick();
+        run(indexer);
+
+        assertThat(database.queries().cursor().orElseThrow().hash())
+                .isEqualTo(node.chain().tip().hash());
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Assets and lots as the best node sees them. Each method throws {@link NodeUnavailableException} without a node. Thread-safe. */
@@ -60,6 +61,18 @@ public final class Assets {
                 throw new ProblemException(e.problem());
             }
         });
+    }
+
+    /** The answer of {@link #ask}, then those of the further nodes. These are asked only when the stream needs them. */
+    public <T> Stream<T> askInTurn(Query<T> query) {
+        Stream<T> further = nodes.usable().stream().skip(1).flatMap(node -> {
+            try {
+                return Stream.of(query.ask(node));
+            } catch (NodeRefusalException | NodeUnavailableException e) {
+                return Stream.empty();
+            }
+        });
+        return Stream.concat(Stream.of(ask(query)), further);
     }
 
     /** Whether the network has assets. A switch of the rules counts at once. */

@@ -120,13 +120,12 @@ public final class CanonicalChain {
      * Whether the block is on the canonical chain. One whose header all nodes have deleted counts as such: it was final,
      * and nothing contradicts it.
      *
-     * @throws NodeUnavailableException if a node that does not answer may have the header
+     * @throws UndecidedBlockException if a node that does not answer may have the header
      */
     public boolean has(KnownBlock block) {
         Optional<BlockHash> hash = hashAt(block.height());
         if (hash.isEmpty() && isDeleted(block.height()) && !everyNodeAnswered) {
-            throw new NodeUnavailableException("block " + block.height() + " is deleted on the nodes that answer, and"
-                    + " may have been lost in a restore. Start the other nodes, or remove them from the settings");
+            throw new UndecidedBlockException(block.height());
         }
         return hash.map(block.hash()::equals).orElseGet(() -> isDeleted(block.height()));
     }

@@ -26,7 +26,7 @@ export function answerView(request, inDoubt, counter) {
   setText(parts.order, say("tillOrder", request.order));
   showStep(parts, request, { state: "sending" });
   view.run = async () => {
-    for await (const step of stepsOf(request, inDoubt)) {
+    for await (const step of stepsOf(request, inDoubt, () => parts.root.isConnected)) {
       if (!parts.root.isConnected) {
         return;
       }

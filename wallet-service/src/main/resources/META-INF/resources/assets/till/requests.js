@@ -11,6 +11,9 @@ const PAUSE_MILLIS = 1000;
 /** Later the customer may have paid in cash and left, so only the cashier may send the request again. */
 const RESEND_MILLIS = 30_000;
 
+/** The wallet works on a request for up to 30 s before it stores it. Only after that can a request be missing. */
+const ARRIVAL_MILLIS = 45_000;
+
 /** The wallet gives these refusals before it looks for an earlier attempt. */
 const SAYS_NOTHING = [401, 403, 423, 429];
 
@@ -46,19 +49,23 @@ export function unfinished(till) {
 }
 
 /**
- * Yields what is known of a request until it has ended. `state` is `unknown` or `pending`, and at the end `final`,
- * `failed`, `refused` or `missing`. A step has the `sale` and the `refund`, or a `failure`.
+ * Yields what is known of a request until it has ended. `state` is `unknown`, `missing` or `pending`, and at the end
+ * `final`, `failed` or `refused`. A step has the `sale` and the `refund`, or a `failure`.
  *
  * @param inDoubt whether the request may have been sent before
+ * @param isShown whether anyone still waits for the next step
  */
-export async function* stepsOf(request, inDoubt) {
+export async function* stepsOf(request, inDoubt, isShown) {
   for (let doubt = inDoubt; ; doubt = true) {
     const step = await ask(request, doubt);
     yield step;
-    if (step.state !== "unknown" && step.state !== "pending") {
+    if (!["unknown", "missing", "pending"].includes(step.state)) {
       return;
     }
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MILLIS));
+    if (!isShown()) {
+      return;
+    }
   }
 }
 
@@ -83,11 +90,20 @@ async function lookUp(request) {
   }
   // Only a repetition tells whether a new refund of the sale is this one.
   const mayHaveArrived = request.refund && sale?.refunds.length > request.refundsBefore;
-  const late = Math.abs(Date.now() - request.sentAt) > RESEND_MILLIS;
-  return late && !mayHaveArrived ? { state: "missing" } : undefined;
+  if (mayHaveArrived || !isOlder(request.sentAt, RESEND_MILLIS)) {
+    return undefined;
+  }
+  return { state: isOlder(request.resentAt ?? request.sentAt, ARRIVAL_MILLIS) ? "missing" : "unknown" };
+}
+
+function isOlder(time, millis) {
+  return Math.abs(Date.now() - time) > millis;
 }
 
 async function send(request, inDoubt) {
+  if (inDoubt) {
+    keep(Object.assign(request, { resentAt: Date.now() }));
+  }
   try {
     if (request.sale) {
       return stepOf(await post("/sales", request.sale, WAIT));

@@ -254,8 +254,14 @@ class TillPageTest extends PageTestBase {
         charge("40", Line.DOWN);
         assertThat(title()).hasText("No answer yet");
 
-        till.evaluate("window.later = 60_000");
+        till.evaluate("window.later = 40_000");
         line = Line.OPEN;
+        // The second answer comes after the page has shown the first.
+        for (int i = 0; i < 2; i++) {
+            till.waitForResponse(response -> response.status() == 404, () -> {});
+        }
+        assertThat(title()).hasText("No answer yet");
+        till.evaluate("window.later = 60_000");
 
         assertThat(title()).hasText("Not charged");
         button(till, "Discard").click();

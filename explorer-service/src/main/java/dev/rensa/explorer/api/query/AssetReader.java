@@ -20,6 +20,7 @@ import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.node.ShopSums;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ public class AssetReader {
     public StatementView statement(String name, @Nullable String month, @Nullable String from, @Nullable String to) {
         String checked = checked(name);
         if (month == null) {
-            return nodes.ask(node -> node.assetStatement(checked, from, to));
+            return ShopSums.fullestStatement(nodes.askInTurn(node -> node.assetStatement(checked, from, to)));
         }
         if (from != null || to != null || !month.matches(MONTH)) {
             throw ProblemException.malformed(
@@ -103,7 +104,7 @@ public class AssetReader {
         String checked = checked(name);
         String only = shop == null ? null : chain.requireAddress(shop);
         String last = after == null ? null : chain.requireAddress(after);
-        return nodes.ask(node -> node.assetShops(checked, from, to, only, last, limit));
+        return ShopSums.fullestPage(nodes.askInTurn(node -> node.assetShops(checked, from, to, only, last, limit)));
     }
 
     public AssetInfo.HoldersInfo holders(String name, int limit) {

@@ -23,6 +23,7 @@ import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -158,6 +159,18 @@ public class NodeQueries {
         });
     }
 
+    /** The answer of {@link #ask}, then those of the further nodes. These are asked only when the stream needs them. */
+    <T> Stream<T> askInTurn(Refusable<T> request) {
+        Stream<Answer<T>> further = answers(asked().stream().skip(1), client -> {
+            try {
+                return Optional.of(request.to(client));
+            } catch (NodeRefusalException e) {
+                return Optional.empty();
+            }
+        });
+        return Stream.concat(Stream.of(ask(request)), further.map(Answer::value));
+    }
+
     private <T> T require(Function<ObservedNode, T> request) {
         return firstAnswer(client -> Optional.of(request.apply(client)))
                 .map(Answer::value)
@@ -170,9 +183,24 @@ public class NodeQueries {
         return answers(request).findFirst();
     }
 
-    /** Calls each node only when the stream needs its answer. */
+    /** The best few nodes, and the one with the oldest blocks. */
+    private List<NodeView> asked() {
+        List<NodeView> all = directory.bestFirst();
+        Optional<NodeView> oldest = all.stream()
+                .min(Comparator.comparingLong(
+                        node -> node.report().orElseThrow().baseHeight()));
+        return Stream.concat(all.stream().limit(MAX_ASKED), oldest.stream())
+                .distinct()
+                .toList();
+    }
+
     private <T> Stream<Answer<T>> answers(Function<ObservedNode, Optional<T>> request) {
-        return directory.bestFirst().stream().limit(MAX_ASKED).flatMap(node -> {
+        return answers(asked().stream(), request);
+    }
+
+    /** Calls each node only when the stream needs its answer. */
+    private <T> Stream<Answer<T>> answers(Stream<NodeView> nodes, Function<ObservedNode, Optional<T>> request) {
+        return nodes.flatMap(node -> {
             try {
                 return directory.client(node).flatMap(request).map(value -> new Answer<>(node, value)).stream();
             } catch (NodeUnavailableException e) {

@@ -12,6 +12,7 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.CsvTable;
 import dev.rensa.service.books.StatementCsv;
+import dev.rensa.service.node.ShopSums;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup;
@@ -154,7 +155,7 @@ public class AssetResource {
             @QueryParam("from") @NodeParameters.FromDay @Nullable String from,
             @QueryParam("to") @NodeParameters.ToDay @Nullable String to) {
         lookup.requireAssets();
-        return assets.ask(node -> node.assetStatement(asset, from, to));
+        return ShopSums.fullestStatement(assets.askInTurn(node -> node.assetStatement(asset, from, to)));
     }
 
     @GET
@@ -190,7 +191,7 @@ public class AssetResource {
             @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(AssetApi.MAX_SHOPS) @NodeParameters.PageSize
                     int limit) {
         lookup.requireAssets();
-        return assets.ask(node -> node.assetShops(asset, from, to, shop, after, limit));
+        return ShopSums.fullestPage(assets.askInTurn(node -> node.assetShops(asset, from, to, shop, after, limit)));
     }
 
     private AssetViews.WalletAssetView view(AssetView asset) {

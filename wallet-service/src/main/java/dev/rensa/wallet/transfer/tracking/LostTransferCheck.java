@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer.tracking;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.UndecidedBlockException;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.NoticeType;
@@ -46,9 +47,14 @@ final class LostTransferCheck {
                 writer.call(network, state -> state.unchecked().senders());
         boolean isComplete = true;
         for (PublicKey sender : senders) {
-            isComplete &= lostOf(sender, chain, follower)
-                    .map(lost -> writer.call(network, state -> reopen(state, sender, lost)))
-                    .orElse(false);
+            try {
+                isComplete &= lostOf(sender, chain, follower)
+                        .map(lost -> writer.call(network, state -> reopen(state, sender, lost)))
+                        .orElse(false);
+            } catch (UndecidedBlockException e) {
+                // The transfers of all other senders must go on.
+                isComplete = false;
+            }
         }
         return isComplete;
     }

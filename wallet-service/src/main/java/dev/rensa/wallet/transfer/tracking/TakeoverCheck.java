@@ -5,6 +5,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.UndecidedBlockException;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
@@ -41,7 +42,12 @@ final class TakeoverCheck {
                 writer.call(network.hash(), state -> state.unchecked().unconfirmed());
         for (Transfer transfer : adopted.subList(0, Math.min(adopted.size(), MAX_PER_ROUND))) {
             monitor.report();
-            Optional<MinedPosition> place = place(transfer, chain);
+            Optional<MinedPosition> place;
+            try {
+                place = place(transfer, chain);
+            } catch (UndecidedBlockException e) {
+                continue;
+            }
             if (place.isPresent()
                     && !follower.isCanonical(
                             place.get().position().height(),

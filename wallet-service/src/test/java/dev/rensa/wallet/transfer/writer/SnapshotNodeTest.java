@@ -140,6 +140,30 @@ public class SnapshotNodeTest {
     }
 
     @Test
+    void shouldSubmitAgainWhileOnlyAnAbsentNodeHasTheSendersLastBlock() {
+        Transfer old = submitted("old");
+        bench.runUntil(() -> bench.isIn(old, TransferState.FINAL));
+        chain.mine(60);
+        joined.setLacksHeaders(true);
+        joined.joinFromSnapshot();
+        bench.lookUntil(() -> bench.engine().tracker().height() == chain.height());
+        // The wallet forgets a block after 10,000 further ones.
+        bench.database()
+                .update(
+                        "DELETE FROM followed_block WHERE height = ?",
+                        bench.current(old).height());
+        bench.close();
+        full.setDown(true);
+        bench = new WalletBench(database, directory, chain, List.of(joined, full));
+        bench.round();
+
+        Transfer dropped = submitted("new");
+        chain.loseMempool();
+
+        bench.runUntil(() -> bench.isIn(dropped, TransferState.FINAL));
+    }
+
+    @Test
     void shouldFindWhatCameInOnceANodeHasTheBlocks() {
         WalletId till = bench.wallets().watch("till", List.of(WATCHED)).id();
         bench.pay(faucet, WATCHED, 1, "missing").join();
