@@ -53,8 +53,8 @@ final class RefundPlanner {
         if (refunded > spentLeft || owed > sale.earnedLeft() || (refunded == 0 && owed == 0)) {
             throw new ProblemException(
                     WalletProblem.REFUND_ABOVE_SALE,
-                    "of order " + terms.order() + ", " + asset.format(spentLeft) + " are left to return, and "
-                            + asset.format(sale.earnedLeft()) + " to take back");
+                    "the refund is too large: order " + terms.order() + " has " + asset.format(spentLeft)
+                            + " left to return, and " + asset.format(sale.earnedLeft()) + " to take back");
         }
         List<Refund> refunds = refunded == 0
                 ? List.of()

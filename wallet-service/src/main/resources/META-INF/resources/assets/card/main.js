@@ -62,6 +62,7 @@ function showCard({ label, code, qr, balances, sales }) {
   parts.nothing.hidden = balances.length > 0;
   fillList(parts.balances, balances, (balance) => balance.asset, () => copy("card-balance"), (item, balance) => {
     setText(item.name, balance.name);
+    item.name.hidden = balance.name === balance.symbol;
     show(item.sum, exact(balance.quantity), balance.symbol);
     setOptional(item.expiry, balance.frozen ? say("cardFrozen") : expiryText(balance));
   });
