@@ -70,9 +70,23 @@ public final class RefundPreparer {
     private Optional<MinedSale> inTransfer(AssetDefinition asset, TransactionId id, Transfer own) {
         Transaction transaction = own.transaction();
         FollowedBlock block = own.minedIn();
-        return transaction != null && transaction.id().equals(id) && block != null && chain().has(block)
-                ? Optional.of(new MinedSale(only(asset, transaction), block))
-                : Optional.empty();
+        if (transaction == null || !transaction.id().equals(id) || block == null) {
+            return Optional.empty();
+        }
+        // Another replica may have seen the block on a node that is ahead of the best one.
+        if (!chain().has(block) && nodes.usable().stream().noneMatch(node -> has(node, block))) {
+            throw new ProblemException(
+                    WalletProblem.SALE_PENDING, "no node has the block of this sale now: wait, and try again");
+        }
+        return Optional.of(new MinedSale(only(asset, transaction), block));
+    }
+
+    private static boolean has(Node node, FollowedBlock block) {
+        try {
+            return node.hashAt(block.height()).equals(Optional.of(block.hash()));
+        } catch (NodeUnavailableException e) {
+            return false;
+        }
     }
 
     private MinedSale inBlocks(AssetDefinition asset, TransactionId id) {

@@ -190,6 +190,16 @@ class SaleStoryTest {
     }
 
     @Test
+    void shouldLetATillWaitWhileTheNodesLackTheBlockOfItsSale() {
+        long before = cafe.chain.height();
+        cafe.sell("1", 20, 0);
+
+        cafe.chain.goBackTo(before);
+
+        assertRefused("sale-pending", () -> cafe.refund("1", null, null, null));
+    }
+
+    @Test
     void shouldUndoWhatTheIssuerHasNotRefundedItself() {
         cafe.sell("1", 120, 5);
         TransactionId sale = spending("1").transaction().id();
