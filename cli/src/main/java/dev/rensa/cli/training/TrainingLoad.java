@@ -47,8 +47,6 @@ public final class TrainingLoad {
     private final List<NodeClient> nodes;
     private final Rensa wallet;
     private final ExplorerClient explorer;
-    private final List<Sender> senders =
-            IntStream.range(0, SENDERS).mapToObj(Sender::new).toList();
     private final Sender recipient = new Sender(SENDERS);
 
     /** The nodes must be connected, and mine only on request. */
@@ -70,6 +68,17 @@ public final class TrainingLoad {
 
     /** Sends the load, and fails unless every transfer arrives. */
     public void run() {
+        run(ROUNDS, SENDERS);
+    }
+
+    /** Sends only as much as loads the classes, which is enough for a fast start. */
+    public void runBriefly() {
+        run(1, 1);
+    }
+
+    private void run(int rounds, int senderCount) {
+        List<Sender> senders =
+                IntStream.range(0, senderCount).mapToObj(Sender::new).toList();
         RensaWallet payer = wallet.wallets().create(NewWallet.labelled("training"));
         long coin = Amount.ofCoins(1).mon();
         senders.forEach(
@@ -77,14 +86,14 @@ public final class TrainingLoad {
         wallet.faucet(Coins.ofMon(coin), payer.address()).send();
         // The faucet pays in the order of its requests, so the senders have their coins by then.
         mineUntil(0, payer.address(), coin);
-        for (int round = 1; round <= ROUNDS; round++) {
-            try (ExecutorService threads = Executors.newFixedThreadPool(SENDERS)) {
+        for (int round = 1; round <= rounds; round++) {
+            try (ExecutorService threads = Executors.newFixedThreadPool(senderCount)) {
                 senders.stream()
                         .map(sender -> CompletableFuture.runAsync(() -> send(sender, payer), threads))
                         .toList()
                         .forEach(CompletableFuture::join);
             }
-            long paid = (long) round * SENDERS * (SINGLES_PER_SENDER + PAYMENTS_PER_SENDER + 2 * BATCH);
+            long paid = (long) round * senderCount * (SINGLES_PER_SENDER + PAYMENTS_PER_SENDER + 2 * BATCH);
             mineUntil(round % 2, recipient.address(), paid);
             List.of("/", "/blocks", "/mempool", "/tree", "/address/" + payer.address())
                     .forEach(explorer::page);

@@ -60,7 +60,7 @@ final class AotCaches {
             List<LocalService> services = List.of(node, wallet, explorer);
             services.forEach(service -> processes.add(service.start(Packaging.RECORDING)));
             services.forEach(LocalService::awaitReady);
-            new TrainingLoad(List.of(node.client(), peer.client()), wallet.client(), explorer.client()).run();
+            new TrainingLoad(List.of(node.client(), peer.client()), wallet.client(), explorer.client()).runBriefly();
             processes.parallelStream().forEach(process -> process.terminate(STOP_BOUND));
         }
     }
