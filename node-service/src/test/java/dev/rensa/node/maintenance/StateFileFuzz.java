@@ -3,6 +3,7 @@ package dev.rensa.node.maintenance;
 import dev.rensa.node.chain.Backfill;
 import dev.rensa.node.fuzz.FuzzCheck;
 import dev.rensa.node.quorum.finality.BaseProof;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
@@ -49,13 +50,18 @@ public final class StateFileFuzz {
         }
     }
 
+    private static void requireKnown(BlockHeader header) {
+        if (NODE.chain().find(header.hash()).isEmpty()) {
+            throw new AssertionError("a page has a header of another chain: " + header);
+        }
+    }
+
     private static void readOldHeaders(byte[] input) {
         try {
             NODE.consensus()
                     .bases()
                     .verifyOldHeaders(input, NODE.chain().head().hash())
-                    .ifPresent(page -> page.headers()
-                            .forEach(header -> NODE.chain().find(header.hash()).orElseThrow()));
+                    .ifPresent(page -> page.headers().forEach(StateFileFuzz::requireKnown));
         } catch (MalformedException refused) {
             // The expected end of most inputs.
         }
