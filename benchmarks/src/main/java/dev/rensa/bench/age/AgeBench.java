@@ -1,5 +1,6 @@
 package dev.rensa.bench.age;
 
+import dev.rensa.bench.age.AgedNetwork.Cost;
 import dev.rensa.bench.age.AgedNetwork.Times;
 import dev.rensa.bench.disk.LedgerBytes;
 import dev.rensa.bench.report.Figure;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -59,9 +61,9 @@ public final class AgeBench {
         compare("a new validator until it votes", lengths, times, Times::join);
         compare("a backup of ten minutes", lengths, times, Times::backup);
         compare("a restore until a payment is final", lengths, times, Times::restore);
+        measureFinality();
         measureBlocks();
         measureWindow(RECENT_BLOCKS);
-        measureFinality();
     }
 
     private List<Rounds<Times>> measureInTurns(List<Path> chains, int rounds) {
@@ -77,19 +79,21 @@ public final class AgeBench {
         return times;
     }
 
-    private void compare(
-            String what, List<Integer> lengths, List<Rounds<Times>> times, ToDoubleFunction<Times> seconds) {
+    private void compare(String what, List<Integer> lengths, List<Rounds<Times>> times, Function<Times, Cost> task) {
+        ToDoubleFunction<Times> seconds = round -> task.apply(round).seconds();
+        ToDoubleFunction<Times> processor = round -> task.apply(round).processorSeconds();
         for (int i = 0; i < lengths.size(); i++) {
-            double value = times.get(i).median(seconds);
+            Rounds<Times> rounds = times.get(i);
             report.add(Figure.of(
                     "r",
                     "%s, %,d blocks".formatted(what, lengths.get(i)),
-                    value,
+                    rounds.median(seconds),
                     "s",
-                    i == 0
-                            ? ""
-                            : "%.2f times the first"
-                                    .formatted(value / times.getFirst().median(seconds))));
+                    "%.2f times the first; CPU %.1f s, %.2f times"
+                            .formatted(
+                                    rounds.median(seconds) / times.getFirst().median(seconds),
+                                    rounds.median(processor),
+                                    rounds.median(processor) / times.getFirst().median(processor))));
         }
     }
 

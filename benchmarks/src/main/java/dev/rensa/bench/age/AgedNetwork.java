@@ -5,7 +5,9 @@ import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.ServiceProcess;
 import dev.rensa.network.cluster.ValidatorKeys;
+import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.IOException;
@@ -16,21 +18,29 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Supplier;
 
 /** Packaged nodes on a generated chain. Each time includes the start of the processes that it needs. */
 final class AgedNetwork {
 
-    private static final Duration BOUND = Duration.ofMinutes(3);
+    private static final Duration BOUND = Duration.ofMinutes(20);
     private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final Duration FINALITY_PAUSE = Duration.ofMillis(2);
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(5);
     private static final String TRUSTED_BLOCK = "rensa.trusted-block";
 
     private final Path kept;
     private final Path directory;
     private final Path backup;
 
-    /** The seconds that each task has taken. */
-    record Times(double backup, double join, double restore) {}
+    /**
+     * What a task has taken.
+     *
+     * @param processorSeconds of the processes that it has started. Other programs on the machine hardly change it
+     */
+    record Cost(double seconds, double processorSeconds) {}
+
+    record Times(Cost backup, Cost join, Cost restore) {}
 
     /**
      * Takes the folders.
@@ -46,19 +56,34 @@ final class AgedNetwork {
     Times measure() {
         ChainFiles.delete(directory);
         ChainFiles.copy(kept.resolve("backup"), backup);
-        double backupSeconds;
-        double joinSeconds;
+        Cost backingUp;
+        Cost joining;
         try (LocalNetwork network = validators(directory.resolve("running"), Map.of())) {
-            List<LocalNode> nodes = network.nodes();
-            nodes.subList(0, nodes.size() - 1).forEach(node -> giveChain(kept, network, node));
-            network.start(nodes.size() - 1);
-            LocalNode first = nodes.getFirst();
-            backupSeconds = seconds(() -> run(
+            List<LocalNode> running = network.nodes().subList(0, AgedLedger.VALIDATORS - 1);
+            running.forEach(node -> giveChain(kept, network, node));
+            start(running);
+            LocalNode first = running.getFirst();
+            backingUp = cost(() -> run(
                     first, "backup", backup.toString(), "--from", first.url().toString()));
-            joinSeconds = seconds(() -> join(network));
+            joining = cost(() -> join(network));
         }
         try (LocalNetwork network = validators(directory.resolve("restored"), Map.of())) {
-            return new Times(backupSeconds, joinSeconds, seconds(() -> restore(network)));
+            return new Times(backingUp, joining, cost(() -> restore(network)));
+        }
+    }
+
+    /** Returns when each node has blocks and the others as its peers. A slow join is a result here, not a failure. */
+    static void start(List<LocalNode> nodes) {
+        nodes.forEach(LocalNode::start);
+        for (LocalNode node : nodes) {
+            Await.until(node.name() + " has blocks and peers", BOUND, PAUSE, () -> "see " + node.log(), () -> {
+                try {
+                    StatusView status = node.client().status();
+                    return status.height() > 0 && status.peers() >= nodes.size() - 1;
+                } catch (RuntimeException notListening) {
+                    return false;
+                }
+            });
         }
     }
 
@@ -81,7 +106,7 @@ final class AgedNetwork {
     }
 
     /** The last validator has no chain. Slots pass only while there are payments. */
-    private static void join(LocalNetwork network) {
+    private static Duration join(LocalNetwork network) {
         LocalNode first = network.nodes().getFirst();
         String key = ValidatorKeys.publicKey(AgedLedger.VALIDATORS - 1).toHex();
         FundedAccount payer = new FundedAccount(AgedLedger.ACCOUNTS);
@@ -92,16 +117,16 @@ final class AgedNetwork {
             return first.client().validators().validators().stream()
                     .anyMatch(it -> it.nodeKey().equals(key) && it.voted() > 0);
         });
+        return network.nodes().getLast().cpuTime();
     }
 
-    private void restore(LocalNetwork network) {
-        LocalNode first = network.nodes().getFirst();
-        String setting = run(first, "restore", backup.toString())
-                .split(TRUSTED_BLOCK + "=", -1)[1]
-                .strip();
+    private Duration restore(LocalNetwork network) {
+        Duration command = run(network.nodes().getFirst(), "restore", backup.toString());
+        String setting = outputOf("restore").split(TRUSTED_BLOCK + "=", -1)[1].strip();
         network.nodes().forEach(node -> node.set(TRUSTED_BLOCK, setting));
-        network.start(AgedLedger.VALIDATORS);
+        start(network.nodes());
         payUntilFinal(network, new FundedAccount(AgedLedger.ACCOUNTS + 1));
+        return network.nodes().stream().map(LocalNode::cpuTime).reduce(command, Duration::plus);
     }
 
     static void payUntilFinal(LocalNetwork network, FundedAccount payer) {
@@ -110,7 +135,7 @@ final class AgedNetwork {
         Await.until(
                 "the payment is final",
                 BOUND,
-                FINALITY_PAUSE,
+                SHORT_PAUSE,
                 network::summary,
                 () -> first.client()
                         .transaction(id)
@@ -125,18 +150,32 @@ final class AgedNetwork {
         return payment;
     }
 
-    private String run(LocalNode node, String... arguments) {
-        Path output = directory.resolve(arguments[0] + ".log");
-        int status = node.command(output, arguments).awaitEnd(BOUND);
+    /** Returns the processor time of the command. Only a running process tells it. */
+    private Duration run(LocalNode node, String... arguments) {
+        ServiceProcess command = node.command(directory.resolve(arguments[0] + ".log"), arguments);
+        LongAccumulator nanos = new LongAccumulator(Math::max, 0);
+        Await.until("the command ends", BOUND, SHORT_PAUSE, () -> outputOf(arguments[0]), () -> {
+            nanos.accumulate(command.cpuTime().toNanos());
+            return ProcessHandle.of(command.id()).isEmpty();
+        });
+        if (command.awaitEnd(BOUND) != 0) {
+            throw new IllegalStateException(arguments[0] + " has failed: " + outputOf(arguments[0]));
+        }
+        return Duration.ofNanos(nanos.get());
+    }
+
+    private String outputOf(String command) {
         try {
-            String text = Files.readString(output);
-            if (status != 0) {
-                throw new IllegalStateException(arguments[0] + " has failed: " + text);
-            }
-            return text;
+            return Files.readString(directory.resolve(command + ".log"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static Cost cost(Supplier<Duration> task) {
+        long began = System.nanoTime();
+        Duration processor = task.get();
+        return new Cost((System.nanoTime() - began) / 1e9, processor.toNanos() / 1e9);
     }
 
     static double seconds(Runnable task) {

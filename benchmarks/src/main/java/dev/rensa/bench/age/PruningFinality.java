@@ -48,7 +48,7 @@ final class PruningFinality {
             this.network = network;
             this.node = network.nodes().getFirst();
             network.nodes().forEach(it -> AgedNetwork.giveChain(kept, network, it));
-            network.start(AgedLedger.VALIDATORS);
+            AgedNetwork.start(network.nodes());
         }
 
         /** Payments with a negative number warm up. */
