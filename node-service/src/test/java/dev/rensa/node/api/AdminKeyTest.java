@@ -2,17 +2,23 @@ package dev.rensa.node.api;
 
 import static dev.rensa.node.api.ApiClient.expectProblem;
 import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.nullValue;
 
+import dev.rensa.node.peer.PeerNode;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.specification.RequestSpecification;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
+import org.jboss.logmanager.formatters.PatternFormatter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +61,36 @@ class AdminKeyTest {
                 .post("/mine")
                 .then()
                 .statusCode(200);
+    }
+
+    @Test
+    void shouldLogTheChangesOfAnAdministratorWithoutTheKey() {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Logger audit = Logger.getLogger("dev.rensa.audit");
+        audit.setFilter(record -> lines.add(new PatternFormatter("%p %s").format(record)));
+        try {
+            given().header("X-Rensa-Admin-Key", "open sesam")
+                    .put("/history/backup/41")
+                    .then()
+                    .statusCode(403);
+            lab().put("/history/backup/42?key=sesame").then().statusCode(400);
+            lab().delete("/history/backup").then().statusCode(200);
+
+            PeerNode.await(
+                    "both calls are logged",
+                    () -> lines.stream()
+                                    .filter(line -> line.contains("/history/backup"))
+                                    .count()
+                            >= 2);
+            assertThat(lines)
+                    .map(line -> line.replaceFirst("127\\.0\\.0\\.1:\\d+", "CALLER"))
+                    .contains(
+                            "INFO PUT /history/backup/42 from CALLER: 400",
+                            "INFO DELETE /history/backup from CALLER: 200")
+                    .noneMatch(line -> line.contains("sesam") || line.contains("backup/41"));
+        } finally {
+            audit.setFilter(null);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rensa.service.setting;
 
+import dev.rensa.service.output.JsonLog;
 import dev.rensa.service.output.Printable;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -8,16 +9,26 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
+import java.util.Set;
+import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
-/** Reports the typos that {@link BooleanSettings} has found. */
+/** Reports the typos that {@link BooleanSettings} has found, and an unknown format of the log. */
 @Singleton
 class MistypedSettings {
 
     private static final Logger LOG = Logger.getLogger(MistypedSettings.class);
 
     /** Runs before the service's own start, which may fail because of the typo. */
-    void report(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent start, MeterRegistry meters) {
+    void report(
+            @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent start,
+            MeterRegistry meters,
+            Config config) {
+        config.getOptionalValue(JsonLog.SETTING, String.class)
+                .filter(format -> !Set.of(JsonLog.TEXT, JsonLog.JSON).contains(format))
+                .ifPresent(format -> LOG.warnf(
+                        "%s is %s, which counts as text. Set it to text or json.",
+                        JsonLog.SETTING, Printable.quoted(format)));
         BooleanSettings.mistyped()
                 .forEach((name, value) -> LOG.warnf(
                         "%s is %s, which counts as false. Set it to true or false.", name, Printable.quoted(value)));

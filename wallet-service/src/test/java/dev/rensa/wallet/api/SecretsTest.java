@@ -82,7 +82,7 @@ class SecretsTest {
         Handler log = new Handler() {
             @Override
             public void publish(LogRecord line) {
-                kept.add(line.getMessage() + Arrays.toString(line.getParameters()));
+                kept.add(line.getLoggerName() + ": " + line.getMessage() + Arrays.toString(line.getParameters()));
                 for (Throwable cause = line.getThrown(); cause != null; cause = cause.getCause()) {
                     kept.add(cause.toString());
                 }
@@ -119,6 +119,9 @@ class SecretsTest {
 
         assertThat(places).hasSizeGreaterThan(1);
         assertThat(String.join("\n", kept)).as("what the service logs is heard").contains(CANARY);
+        assertThat(kept)
+                .as("the audit log is in the log")
+                .anyMatch(line -> line.matches("dev\\.rensa\\.audit: .*key-created.*"));
         // Metrics of the JVM: those of the wallet itself belong to the first application that this JVM has run.
         assertThat(String.join("\n", kept))
                 .contains("jvm_threads", "wallet-made", "credentials-refused", "malformed-request");

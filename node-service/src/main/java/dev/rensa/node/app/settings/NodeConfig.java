@@ -59,6 +59,11 @@ public interface NodeConfig {
      */
     Optional<String> confirmedDate();
 
+    /** {@code text} or {@code json}. All services read it before they start to log; here it only becomes a known name. */
+    @WithName("log.format")
+    @WithDefault("text")
+    String logFormat();
+
     /** Whether the node runs in production. It then refuses the development network, whose faucet key is public. */
     @WithDefault("false")
     boolean production();
