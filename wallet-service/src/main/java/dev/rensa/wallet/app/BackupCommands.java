@@ -1,9 +1,10 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.backup.Archive;
-import dev.rensa.wallet.backup.BackupFolder;
+import dev.rensa.wallet.backup.BackupSeries;
 import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.store.JdbcArchive;
@@ -16,8 +17,11 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.sql.DataSource;
 
 /** Backs the wallet's database up into a folder, and restores it. */
 @Singleton
@@ -27,6 +31,8 @@ class BackupCommands {
     private static final String BACKUP_STARTED = "backup-started";
     private static final long ROWS_PER_REPORT = 1_000_000;
 
+    private final WalletConfig config;
+    private final DataSource sqlite;
     private final WalletDatabase database;
     private final VaultOpener opener;
     private final JdbcAuditStore entries;
@@ -35,12 +41,16 @@ class BackupCommands {
     private final Clock clock;
 
     BackupCommands(
+            WalletConfig config,
+            DataSource sqlite,
             WalletDatabase database,
             VaultOpener opener,
             JdbcAuditStore entries,
             AuditLog audit,
             SecureRandom random,
             Clock clock) {
+        this.config = config;
+        this.sqlite = sqlite;
         this.database = database;
         this.opener = opener;
         this.entries = entries;
@@ -63,14 +73,16 @@ class BackupCommands {
     }
 
     private void backUp(WalletCommand command, String passphrase, PrintStream out) throws IOException {
-        BackupFolder.Register register = new BackupFolder.Register() {
+        BackupSeries.Register register = new BackupSeries.Register() {
             @Override
-            public void add(String name) {
+            public boolean add(String name) {
                 try {
                     audit.add(ACTOR, BACKUP_STARTED, name);
+                    return true;
                 } catch (DatabaseException e) {
                     // A full or read-only database needs its backup most.
-                    out.println("Warning: " + e.getMessage() + ". Later backups will need another folder.");
+                    out.println("Warning: " + e.getMessage() + ". The backup is written anyway.");
+                    return false;
                 }
             }
 
@@ -80,13 +92,13 @@ class BackupCommands {
             }
         };
         Path file =
-                new BackupFolder(command.place()).add(backups(), passphrase, register, clock.instant(), command.keep());
+                new BackupSeries(command.place()).add(backups(), passphrase, register, clock.instant(), command.keep());
         out.println("Wrote and verified " + file + " (" + Files.size(file) + " bytes).");
     }
 
     private static Path chosenFile(Path place) throws IOException {
         return Files.isDirectory(place)
-                ? new BackupFolder(place)
+                ? new BackupSeries(place)
                         .newest()
                         .orElseThrow(() -> new IOException(place + " has no backup of a wallet"))
                 : place;
@@ -95,6 +107,7 @@ class BackupCommands {
     private void restore(Path file, String passphrase, PrintStream out) throws IOException {
         try (InputStream content = Files.newInputStream(file)) {
             out.println("Restoring " + file + ".");
+            sortInDataDirectory();
             AtomicLong rows = new AtomicLong();
             try (Backups.Opened backup = backups().open(content, passphrase)) {
                 Archive.Restored restored = backup.restore(() -> {
@@ -105,6 +118,19 @@ class BackupCommands {
                 audit.add(ACTOR, "backup-restored", restored.summary());
                 out.println("Restored " + restored.summary() + ".");
                 out.println(Backups.AFTER_RESTORE + ".");
+            }
+        }
+    }
+
+    /** SQLite sorts each index in a temporary file, and a container's temporary directory is small. */
+    private void sortInDataDirectory() {
+        if (!database.isShared()) {
+            String folder = config.dataDir().toAbsolutePath().toString();
+            // The setting applies to all connections, and is refused within a transaction.
+            try (Connection connection = sqlite.getConnection()) {
+                new Sql(connection).execute("PRAGMA temp_store_directory = '" + folder.replace("'", "''") + "'");
+            } catch (SQLException e) {
+                throw database.writeFailed(e);
             }
         }
     }

@@ -23,6 +23,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
@@ -72,8 +73,8 @@ public final class Backups {
     public void write(OutputStream file, String passphrase) throws IOException {
         DataKey dataKey = DataKey.of(vault);
         try (OutputStream chunks = new SealedOutput(new BufferedOutputStream(file), passphrase, random);
-                Writer lines = new BufferedWriter(new OutputStreamWriter(
-                        new GZIPOutputStream(chunks, BackupCipher.CHUNK), StandardCharsets.UTF_8))) {
+                Writer lines =
+                        new BufferedWriter(new OutputStreamWriter(new FastGzip(chunks), StandardCharsets.UTF_8))) {
             ObjectNode begin = json.createObjectNode();
             begin.put(VERSION, archive.version());
             begin.put(MADE_AT, clock.millis());
@@ -234,6 +235,14 @@ public final class Backups {
         }
         lines.write(line);
         lines.write('\n');
+    }
+
+    /** Most of a long history is packed already, so a higher level would cost much time for little space. */
+    private static final class FastGzip extends GZIPOutputStream {
+        private FastGzip(OutputStream chunks) throws IOException {
+            super(chunks, BackupCipher.CHUNK);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
     }
 
     private final class Lines implements Archive.Reader {

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.Database;
+import dev.rensa.service.database.DeferredIndexes;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.backup.Archive;
@@ -143,9 +144,11 @@ public final class JdbcArchive implements Archive {
                     lockTables(sql);
                     requireEmpty(sql);
                     clear(sql);
+                    DeferredIndexes indexes = DeferredIndexes.drop(sql, database.dialect());
                     Writer writer = new Writer(database, sql, secrets);
                     source.giveTo(writer);
                     writer.end();
+                    indexes.build();
                     if (!PackingSwitch.protectRestored(sql)) {
                         throw new BackupException(
                                 WalletProblem.WALLET_NOT_EMPTY,

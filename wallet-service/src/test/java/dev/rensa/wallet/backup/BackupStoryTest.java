@@ -135,9 +135,11 @@ class BackupStoryTest {
     void shouldBringEverythingOver() throws IOException {
         live();
         Map<String, List<String>> before = Rows.of(former.database());
+        List<String> indexes = indexes();
 
         Archive.Restored restored = next.restore(former.backup(PASSPHRASE), PASSPHRASE);
 
+        assertThat(indexes()).isNotEmpty().containsExactlyInAnyOrderElementsOf(indexes);
         assertThat(restored).isEqualTo(new Archive.Restored(2, 4, 0, 0));
         assertThat(Rows.of(next.database())).isEqualTo(before);
         assertThat(approval(former).restored()).isFalse();
@@ -339,6 +341,13 @@ class BackupStoryTest {
     /** The former wallet's. */
     byte[] backup() throws IOException {
         return former.backup(PASSPHRASE);
+    }
+
+    private List<String> indexes() {
+        String query = next.database().isShared()
+                ? "SELECT indexdef FROM pg_indexes WHERE schemaname = current_schema()"
+                : "SELECT COALESCE(sql, name) FROM sqlite_schema WHERE type = 'index'";
+        return next.database().query(query, row -> row.getString(1));
     }
 
     private Restoration.Released release() {

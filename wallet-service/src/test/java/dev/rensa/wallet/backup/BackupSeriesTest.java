@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class BackupFolderTest implements BackupFolder.Register {
+class BackupSeriesTest implements BackupSeries.Register {
 
     @TempDir
     Path directory;
@@ -31,8 +31,9 @@ class BackupFolderTest implements BackupFolder.Register {
     private final Set<String> names = new HashSet<>();
     private WalletDatabase database;
     private Backups backups;
-    private BackupFolder folder;
+    private BackupSeries folder;
     private Path first;
+    private boolean isWritable = true;
 
     @BeforeEach
     void makeOneBackup() throws IOException {
@@ -42,7 +43,7 @@ class BackupFolderTest implements BackupFolder.Register {
         MasterSecret.generate(secret, random);
         Vault vault = Vault.open(new JdbcVaultStore(database), MasterSecret.ofFile(secret), random);
         backups = new Backups(new JdbcArchive(database, () -> null), vault, random, Clock.systemUTC());
-        folder = new BackupFolder(directory.resolve("backups"));
+        folder = new BackupSeries(directory.resolve("backups"));
         first = backUp(10, 1);
     }
 
@@ -75,13 +76,30 @@ class BackupFolderTest implements BackupFolder.Register {
         assertThat(first.getParent()).isDirectoryNotContaining("glob:**.part");
     }
 
+    @Test
+    void shouldGoOnAfterABackupThatTheDatabaseCouldNotRegister() throws IOException {
+        isWritable = false;
+        Path unlisted = backUp(20, 1);
+        isWritable = true;
+        assertThat(folder.newest()).contains(unlisted);
+
+        Set<String> own = Set.copyOf(names);
+        names.clear();
+        assertThatIOException().isThrownBy(() -> backUp(30, 1)).withMessageContaining("another wallet");
+
+        names.addAll(own);
+        assertThat(backUp(30, 1)).exists();
+        assertThat(first).doesNotExist();
+        assertThat(unlisted).doesNotExist();
+    }
+
     private Path backUp(long second, int keep) throws IOException {
         return folder.add(backups, "a passphrase", this, Instant.ofEpochSecond(second), keep);
     }
 
     @Override
-    public void add(String name) {
-        names.add(name);
+    public boolean add(String name) {
+        return isWritable && names.add(name);
     }
 
     @Override

@@ -20,24 +20,28 @@ import java.util.stream.Stream;
  * The backups of one wallet, each in a file that is named after its time. A file gets its name only after it has been
  * read back, and never changes afterwards.
  */
-public final class BackupFolder {
+public final class BackupSeries {
 
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
                     "'wallet-'uuuuMMdd'T'HHmmss.SSS'Z.backup'")
             .withZone(ZoneOffset.UTC);
-    private static final Pattern FINISHED = Pattern.compile("wallet-\\d{8}T\\d{6}\\.\\d{3}Z\\.backup");
+    private static final Pattern FINISHED = Pattern.compile("wallet-\\d{8}T\\d{6}\\.\\d{3}Z(\\.unlisted)?\\.backup");
     private static final String UNFINISHED = "wallet.part";
+
+    /** Ends the name of a backup that its database could not register. */
+    private static final String UNLISTED = ".unlisted.backup";
 
     /** The database's record of the files that were made from it. A backup contains its own name. */
     public interface Register {
-        void add(String name);
+        /** Returns false if the database cannot be written. */
+        boolean add(String name);
 
         boolean has(String name);
     }
 
     private final Path folder;
 
-    public BackupFolder(Path folder) {
+    public BackupSeries(Path folder) {
         this.folder = folder;
     }
 
@@ -48,7 +52,7 @@ public final class BackupFolder {
     /**
      * Writes a new backup, and returns its file.
      *
-     * @param keep the number of files that remain
+     * @param keep the number of files that remain, beside the newest one that is registered
      */
     public Path add(Backups backups, String passphrase, Register register, Instant now, int keep) throws IOException {
         Files.createDirectories(folder);
@@ -58,8 +62,7 @@ public final class BackupFolder {
             }
             String name = NAME.format(now);
             requireSuccessor(name, register);
-            register.add(name);
-            Path file = folder.resolve(name);
+            Path file = folder.resolve(register.add(name) ? name : name.replace(".backup", UNLISTED));
             // A lower number must also help when the disk is too full for the new file.
             trim(keep);
             write(file, backups, passphrase);
@@ -70,9 +73,19 @@ public final class BackupFolder {
 
     private void trim(int keep) throws IOException {
         List<Path> all = finished();
+        Path listed = newestListed().orElse(null);
         for (Path old : all.subList(0, Math.max(0, all.size() - keep))) {
-            Files.delete(old);
+            if (!old.equals(listed)) {
+                Files.delete(old);
+            }
         }
+    }
+
+    /** This file tells whose folder it is. */
+    private Optional<Path> newestListed() throws IOException {
+        return finished().reversed().stream()
+                .filter(file -> !file.toString().endsWith(UNLISTED))
+                .findFirst();
     }
 
     /** After a disaster, the schedule would otherwise replace the good backups with those of a new, empty wallet. */
@@ -81,10 +94,12 @@ public final class BackupFolder {
         if (newest == null) {
             return;
         }
-        if (!register.has(newest)) {
-            throw new IOException(
-                    folder.resolve(newest) + " is of another wallet, or newer than this wallet's database."
-                            + " Restore it. If this database is the right one, move the newer backups out of the folder");
+        String listed =
+                newestListed().map(file -> file.getFileName().toString()).orElse(newest);
+        if (!register.has(listed)) {
+            throw new IOException("this wallet's database has no record of " + folder.resolve(listed)
+                    + ", which may be of another wallet, or newer than the database. If the wallet has its data, move"
+                    + " such backups out of the folder. Restore one only if the wallet has lost its data");
         }
         if (newest.compareTo(name) >= 0) {
             throw new IOException(folder.resolve(newest) + " is dated in the future. Check this machine's clock");
