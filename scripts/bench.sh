@@ -6,7 +6,7 @@ bench_help() {
 Usage: ./rensa bench [PART…] [options]
        ./rensa bench jmh [options of JMH]      single steps, such as decoding a block
 
-Measures the named parts, by default all but soak and history. docs/benchmarks.md has the figures.
+Measures the named parts, by default all but soak, history and backup. docs/benchmarks.md has the figures.
 "bench wallet books", "bench wallet,books" and "bench ik" are the same.
 
   a  throughput    transfers that a network confirms per second
@@ -27,6 +27,7 @@ Measures the named parts, by default all but soak and history. docs/benchmarks.m
   p  disk          disk space per payment
   q  finality      rate and time to finality of four validators
   r  history       joining, backing up and restoring on a young and an old chain
+  s  backup        the wallet's backup and restore with a long history
 
 Options, with the parts that they apply to:
   --quick               small sizes, some minutes for everything
@@ -45,6 +46,7 @@ Options, with the parts that they apply to:
   --spacing N           o, q: least ms between blocks (default as in genesis)
   --rate N              o: steady transfers per second (default 50)
   --ages N,N            r: lengths of chains (default 10000,10000000)
+  --payments N          s: payments in the wallet (default 10000000, which need 25 GB)
   --markdown FILE       also write the figures as a table; it replaces only such a table
 TEXT
 }
@@ -67,7 +69,7 @@ bench_check() {
                 ;;
             *)
                 for part in ${1//,/ }; do
-                    [[ $part =~ ^[a-r]+$ || $text =~ $'\n'\ \ [a-r]\ \ "$part"\  ]] || bench_refuse "bench has no part '$part'."
+                    [[ $part =~ ^[a-s]+$ || $text =~ $'\n'\ \ [a-s]\ \ "$part"\  ]] || bench_refuse "bench has no part '$part'."
                 done
                 ;;
         esac

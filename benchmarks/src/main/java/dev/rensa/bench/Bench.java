@@ -2,6 +2,7 @@ package dev.rensa.bench;
 
 import dev.rensa.bench.age.AgeBench;
 import dev.rensa.bench.asset.AssetBench;
+import dev.rensa.bench.backup.BackupBench;
 import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.comparison.Comparison;
 import dev.rensa.bench.comparison.ConsensusComparison;
@@ -116,6 +117,7 @@ public final class Bench {
             case 'p' -> DiskBench.run(report, run, options.round());
             case 'q' -> finality(report, run, options);
             case 'r' -> new AgeBench(report, work, run).run(options.ages());
+            case 's' -> new BackupBench(report, run, options.payments()).run();
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
  * @param spacingMillis (q) least time between blocks; empty for the default of a new network
  * @param ages (r) lengths of chains, and rounds
+ * @param payments (s) payments in the wallet
  * @param ceilingTime how long each measurement of the signature ceiling takes
  * @param markdown file for the table; empty for none
  */
@@ -64,13 +65,14 @@ record BenchOptions(
         int round,
         OptionalInt spacingMillis,
         AgeBench.Plan ages,
+        int payments,
         Duration ceilingTime,
         String markdown) {
 
-    /** The soak takes two hours, and the history needs gigabytes. So they run only when they are named. */
+    /** The soak takes two hours, and the history and the backup need gigabytes. So they run only when they are named. */
     static final String ALL_PARTS = "abcdefghijklmnpq";
 
-    /** The name of each part, from a on. Each has a letter after r, so none can be taken for a row of letters. */
+    /** The name of each part, from a on. A name is never taken for a row of letters. */
     static final List<String> NAMES = List.of(
             "throughput",
             "catch-up",
@@ -89,7 +91,8 @@ record BenchOptions(
             "soak",
             "disk",
             "finality",
-            "history");
+            "history",
+            "backup");
 
     private static final String SEE_HELP = " ./rensa bench --help lists parts and options.";
 
@@ -109,6 +112,7 @@ record BenchOptions(
             Map.entry("--rate", "50"),
             Map.entry("--round", "20000"),
             Map.entry("--ages", "10000,10000000"),
+            Map.entry("--payments", "10000000"),
             Map.entry("--markdown", ""));
 
     /** Small enough to see in some minutes that everything works. */
@@ -123,6 +127,7 @@ record BenchOptions(
             Map.entry("--store-accounts", "10000"),
             Map.entry("--holders", "10000"),
             Map.entry("--wallets", "10000"),
+            Map.entry("--payments", "100000"),
             Map.entry("--ages", "10000,30000"));
 
     /** Parts with their options. */
@@ -169,6 +174,7 @@ record BenchOptions(
                 number("--round", value.apply("--round")),
                 optionalNumber("--spacing", value.apply("--spacing")),
                 new AgeBench.Plan(numbers("--ages", value.apply("--ages")), quick ? 1 : 3),
+                number("--payments", value.apply("--payments")),
                 Duration.ofMillis(quick ? 300 : 3_000),
                 value.apply("--markdown"));
     }
@@ -206,7 +212,7 @@ record BenchOptions(
         if (NAMES.contains(word)) {
             return Character.toString('a' + NAMES.indexOf(word));
         }
-        if (!word.matches("[a-r]+")) {
+        if (!word.matches("[a-s]+")) {
             throw new IllegalArgumentException("bench has no part '" + word + "'." + SEE_HELP);
         }
         return word;

@@ -30,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -43,6 +44,35 @@ public final class ChargeBench {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private record Customer(String wallet, String card) {}
+
+    /** The requests of one kind. */
+    private static final class Sample {
+        private final List<Long> nanos = new ArrayList<>();
+        private Duration cpu = Duration.ZERO;
+
+        double medianMillis() {
+            return nanos.stream().sorted().toList().get(nanos.size() / 2) / 1e6;
+        }
+
+        double cpuMillis() {
+            return cpu.toNanos() / 1e6 / nanos.size();
+        }
+    }
+
+    private record Comparison(Sample charges, Sample redemptions) {
+        Figure figure(String what, int cards, ToDoubleFunction<Sample> millis) {
+            double charge = millis.applyAsDouble(charges);
+            double redemption = millis.applyAsDouble(redemptions);
+            String note = String.format(
+                    Locale.ROOT,
+                    "%.2f against %.2f ms; %,d of each; %,d cards",
+                    charge,
+                    redemption,
+                    charges.nanos.size(),
+                    cards);
+            return Figure.of("l", "charge against redemption, " + what, charge / redemption, "×", note);
+        }
+    }
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -77,17 +107,14 @@ public final class ChargeBench {
             addCards(directory.resolve("wallet/wallet.db"), cards);
             bench.wallet.start();
             bench.wallet.awaitReady();
-            bench.compare(false, measured.dividedBy(2));
-            for (boolean waits : List.of(true, false)) {
-                double[] medians = bench.compare(waits, measured.dividedBy(2));
-                report.add(Figure.of(
-                        "l",
-                        "charge of a card against a redemption, until " + (waits ? "final" : "accepted"),
-                        medians[0] / medians[1],
-                        "×",
-                        String.format(
-                                Locale.ROOT, "%,d cards; p50 %.2f ms against %.2f ms", cards, medians[0], medians[1])));
-            }
+            // Accepted requests leave work behind, so they are measured last.
+            bench.compare(false, measured);
+            bench.compare(true, measured.dividedBy(4));
+            Comparison untilFinal = bench.compare(true, measured);
+            Comparison untilAccepted = bench.compare(false, measured.dividedBy(2));
+            report.add(untilFinal.figure("p50 until final", cards, Sample::medianMillis));
+            report.add(untilFinal.figure("the wallet's CPU time", cards, Sample::cpuMillis));
+            report.add(untilAccepted.figure("p50 until accepted", cards, Sample::medianMillis));
         }
     }
 
@@ -114,28 +141,31 @@ public final class ChargeBench {
         }
     }
 
-    /** The median times of charges and of redemptions. They take turns, so both meet the same machine. */
-    private double[] compare(boolean waits, Duration duration) {
-        List<Long> charges = new ArrayList<>();
-        List<Long> redemptions = new ArrayList<>();
-        String redeem = "{'memo':'%s','operations':[{'kind':'redeem','asset':'POINT','recipient':'%s','amount':1}]}";
+    /** Charges and redemptions take turns in rounds of one request per customer, so both meet the same machine. */
+    private Comparison compare(boolean waits, Duration duration) {
+        Comparison both = new Comparison(new Sample(), new Sample());
         for (long end = System.nanoTime() + duration.toNanos(); System.nanoTime() - end < 0; ) {
-            charges.addAll(timeAll(
-                    waits,
-                    customer -> post(
-                            till,
-                            "/sales",
-                            "{'order':'%s','card':'%s','amount':1}".formatted(UUID.randomUUID(), customer.card()),
-                            waits)));
-            redemptions.addAll(timeAll(
-                    waits,
-                    customer -> post(
-                            ADMIN,
-                            "/wallets/" + customer.wallet() + "/operations",
-                            redeem.formatted(UUID.randomUUID(), shop),
-                            waits)));
+            // In this order each kind follows itself as often as the other.
+            for (boolean charges : List.of(true, false, false, true)) {
+                Sample sample = charges ? both.charges() : both.redemptions();
+                Duration before = wallet.cpuTime();
+                sample.nanos.addAll(
+                        timeAll(waits, customer -> charges ? charge(customer, waits) : redeem(customer, waits)));
+                sample.cpu = sample.cpu.plus(wallet.cpuTime().minus(before));
+            }
         }
-        return new double[] {medianMillis(charges), medianMillis(redemptions)};
+        return both;
+    }
+
+    private JsonNode charge(Customer customer, boolean waits) {
+        String body = "{'order':'%s','card':'%s','amount':1}".formatted(UUID.randomUUID(), customer.card());
+        return post(till, "/sales", body, waits);
+    }
+
+    private JsonNode redeem(Customer customer, boolean waits) {
+        String body = "{'memo':'%s','operations':[{'kind':'redeem','asset':'POINT','recipient':'%s','amount':1}]}"
+                .formatted(UUID.randomUUID(), shop);
+        return post(ADMIN, "/wallets/" + customer.wallet() + "/operations", body, waits);
     }
 
     private List<Long> timeAll(boolean waits, Function<Customer, JsonNode> request) {
@@ -149,10 +179,6 @@ public final class ChargeBench {
                     return System.nanoTime() - start;
                 }))
                 .toList();
-    }
-
-    private static double medianMillis(List<Long> nanos) {
-        return nanos.stream().sorted().toList().get(nanos.size() / 2) / 1e6;
     }
 
     /** In the body a single quote stands for a double one. */

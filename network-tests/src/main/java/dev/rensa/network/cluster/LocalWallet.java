@@ -66,8 +66,12 @@ public final class LocalWallet implements LocalService, AutoCloseable {
 
     /** Runs a command of the wallet's program with this wallet's settings. Its output is added to a file. */
     public ServiceProcess command(Path output, String... arguments) {
-        List<String> command = new ArrayList<>(
-                Packaging.selected().command("wallet-service", List.of("-XX:TieredStopAtLevel=1"), settings));
+        return command(List.of("-XX:TieredStopAtLevel=1"), output, arguments);
+    }
+
+    /** The same with other options for the JVM. */
+    public ServiceProcess command(List<String> jvmOptions, Path output, String... arguments) {
+        List<String> command = new ArrayList<>(Packaging.selected().command("wallet-service", jvmOptions, settings));
         command.addAll(List.of(arguments));
         return ServiceProcess.start(name + " " + arguments[0], output, command);
     }
