@@ -85,6 +85,8 @@ class BackupStoryTest {
             "transfer_operation",
             "received_operation",
             "asset_validity",
+            "refunded_sale",
+            "mined_refund",
             "card",
             "sale",
             "sale_refund",
