@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,7 @@ class ReleasedAssetsIT {
     @TempDir
     Path home;
 
+    private final SoftAssertions softly = new SoftAssertions();
     private LocalNetwork network;
     private LocalWallet wallet;
     private LocalExplorer explorer;
@@ -89,8 +91,11 @@ class ReleasedAssetsIT {
                 .isInstanceOf(RefusalException.class)
                 .hasMessageContaining("rules 3");
 
-        switchWhileIssuing(cafe, wallet("hanako"));
-        Payment refund = cafe.perform(Operation.refund("POINT", SALE)).sendAndWait(BOUND);
+        // The payer has lost her card since the sale. Her first account is frozen.
+        RensaWallet customer = wallet("hanako-2");
+        switchWhileIssuing(cafe, customer);
+        Payment refund = cafe.perform(Operation.refund("POINT", SALE).recipient(customer.address()))
+                .sendAndWait(BOUND);
 
         network.awaitAgreement();
         assertRefunded(refund);
@@ -147,21 +152,24 @@ class ReleasedAssetsIT {
             assertKept(path, "", call.path("answer"), answer);
         }
         for (String service : List.of("node", "wallet", "explorer")) {
-            assertThat(RELEASED.apiBreaks(service, urlOf(service))).as(service).isEmpty();
+            softly.assertThat(RELEASED.apiBreaks(service, urlOf(service)))
+                    .as(service)
+                    .isEmpty();
         }
+        softly.assertAll();
     }
 
-    private static void assertKept(String call, String place, JsonNode was, JsonNode is) {
+    private void assertKept(String call, String place, JsonNode was, JsonNode is) {
         if (was.isObject()) {
             was.forEachEntry((name, value) -> assertKept(call, place + "/" + name, value, is.path(name)));
         } else if (was.isArray()) {
             int newer = place.equals("/transfers") || place.equals("/received") ? is.size() - was.size() : 0;
-            assertThat(is.size()).as("%s %s", call, place).isEqualTo(was.size() + newer);
+            softly.assertThat(is.size()).as("%s %s", call, place).isEqualTo(was.size() + newer);
             for (int i = 0; i < was.size(); i++) {
                 assertKept(call, place + "/" + i, was.get(i), is.path(newer + i));
             }
         } else if (!OF_THE_MOMENT.contains(place)) {
-            assertThat(is).as("%s %s", call, place).isEqualTo(was);
+            softly.assertThat(is).as("%s %s", call, place).isEqualTo(was);
         }
     }
 
@@ -169,7 +177,7 @@ class ReleasedAssetsIT {
         URLConnection connection = urlOf(service).resolve(path).toURL().openConnection();
         connection.setRequestProperty("Accept", "*/*");
         if (service.equals("wallet")) {
-            connection.setRequestProperty("Authorization", "Bearer " + adminKey);
+            connection.setRequestProperty("X-Rensa-Api-Key", adminKey);
         }
         try (var body = connection.getInputStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
