@@ -159,7 +159,7 @@ class ProductionIT {
 
     @Test
     void shouldLogAdministrativeActions() {
-        network.client(GuardedNetwork.ADMIN_KEY).keys().create("logged", AccessKey.Role.READER, List.of());
+        network.client(GuardedNetwork.ADMIN_KEY).keys().create("logged", AccessKey.Role.READER, List.of(cafe.id()));
 
         assertThat(directory.resolve("wallet.log")).content().containsPattern("audit: key-created by .*logged");
     }
