@@ -153,7 +153,10 @@ maintenance_restore() {
         [ "$name" = node-1 ] || mv "$home/$name/chain" "$home/$name/$aside"
     done
     say "$output"
-    [ -z "$names" ] || say "The former chains are in $home/node-*/$aside. Delete them when the network runs."
+    [ -z "$names" ] || say "The former chains are in $home/node-*/$aside. Delete them when you no longer need them."
+    case $output in
+        *'Beginning with the state'*) say "The restored chain lacks older blocks, so their sales have no receipts and no refunds. --all restores every block of the backup." ;;
+    esac
     say "./rensa up gives this setting to the nodes of $home."
     unset RENSA_LAB_ENABLED
     [ -z "$running" ] || network_up

@@ -9,6 +9,7 @@ import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.FailureLog;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
@@ -22,6 +23,8 @@ import java.util.Optional;
  * before it noticed the loss. Not thread-safe.
  */
 final class LostTransferCheck {
+
+    private static final FailureLog FAILURES = new FailureLog(LostTransferCheck.class);
 
     private final TransferStore store;
     private final TransferWriter writer;
@@ -54,6 +57,7 @@ final class LostTransferCheck {
             } catch (UndecidedBlockException e) {
                 // The transfers of all other senders must go on.
                 isComplete = false;
+                FAILURES.log("lost transfers of assets wait: " + e.getMessage());
             }
         }
         return isComplete;
