@@ -156,7 +156,7 @@ final class AgedNetwork {
         LongAccumulator nanos = new LongAccumulator(Math::max, 0);
         Await.until("the command ends", BOUND, SHORT_PAUSE, () -> outputOf(arguments[0]), () -> {
             nanos.accumulate(command.cpuTime().toNanos());
-            return ProcessHandle.of(command.id()).isEmpty();
+            return !command.isAlive();
         });
         if (command.awaitEnd(BOUND) != 0) {
             throw new IllegalStateException(arguments[0] + " has failed: " + outputOf(arguments[0]));

@@ -18,7 +18,7 @@ record Visit(int till, int number, boolean showsCard) {
     /** With a card, spending earns a point too. */
     long earned() {
         if (spent() == 0) {
-            return 20 + number % 7;
+            return 20L + number % 7;
         }
         return showsCard ? 1 : 0;
     }
