@@ -92,10 +92,9 @@ public final class ChargeBench {
             JsonNode card = post(ADMIN, "/wallets/" + customer.id() + "/cards", "", false);
             customers.add(new Customer(customer.id(), card.path("code").asText()));
         }
-        String key = "{'name':'till','role':'till','shop':'%s','assets':[{'asset':'POINT','maxCharge':'1000000000'}]}";
-        till = post(ADMIN, "/keys", key.formatted(cafe.id()), false)
-                .path("secret")
-                .asText();
+        String key = "{'name':'till','role':'till','shop':'%s','assets':[{'asset':'POINT','maxCharge':'1000000000'}]}"
+                .formatted(cafe.id());
+        till = post(ADMIN, "/keys", key, false).path("secret").asText();
     }
 
     /** One validator leaves the processor to the wallet, where the two requests differ. */
