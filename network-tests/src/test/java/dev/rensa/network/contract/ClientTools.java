@@ -70,7 +70,9 @@ final class ClientTools {
         /** The output of a call that must have succeeded. */
         String orFail() {
             if (exitCode != 0) {
-                throw new AssertionError("It ended with " + exitCode + ":\n" + output);
+                // The report of a test run shows the first lines, and the contract test begins with its settings.
+                String cause = output.replaceFirst("(?s)^.*?\n=+ (ERRORS|FAILURES) =+\n", "");
+                throw new AssertionError("It ended with " + exitCode + ":\n" + cause.replace("\n\n", "\n"));
             }
             return output;
         }
