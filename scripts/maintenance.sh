@@ -113,7 +113,9 @@ maintenance_save_newer() {
         *'The node has only '* | *'another history'* | *'history that was lost'*) output="$1 adds nothing to the backup." ;;
         *)
             say "$output" >&2
-            fail "Nothing was restored, because $1 may have newer payments. Remove the cause, or move $home/$1/chain away to give them up."
+            say "Nothing was restored, because $1 may have newer payments that could not be added to the backup." >&2
+            say "If the backup is damaged or of another network, keep all chains and use another backup." >&2
+            fail "If the chain of $1 is damaged, move $home/$1/chain away. Payments that only this node has are then lost."
             ;;
     esac
     say "$output"
@@ -125,6 +127,7 @@ maintenance_restore() {
     [ $# -eq 1 ] || { [ $# -eq 2 ] && [ "$2" = --all ]; } || fail "Usage: ./rensa restore FOLDER [--all]"
     [ -n "$(genesis_file)" ] || fail "$home holds no quorum network. Create it with ./rensa up --genesis FILE, then see docs/backup.md."
     folder=$(maintenance_path "$1")
+    [ -d "$folder" ] || fail "There is no folder $1."
     [ -r "$folder/genesis.json" ] || fail "$1 is not a backup: it has no genesis.json."
     settings_load
     running=$(process_running)
@@ -135,6 +138,7 @@ maintenance_restore() {
         confirm "Stop the network, and replace its ledger by the backup? Later payments that no node has are lost." \
             || fail "Nothing was restored."
         network_down >/dev/null
+        [ -z "$running" ] || say "The network is stopped. If the restore fails, ./rensa up starts it again."
     fi
     for name in $names; do
         maintenance_save_newer "$name" "$folder"
