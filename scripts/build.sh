@@ -1,5 +1,10 @@
 # Builds what runs, when the sources are newer than it.
 
+# Only an unpacked archive has this file.
+build_has_sources() {
+    [ ! -e "$root/VERSION" ]
+}
+
 build_artifact() {
     case $1 in
         cli) printf '%s' "$root/cli/target/rensa-cli/lib/rensa-cli.jar" ;;
@@ -28,6 +33,7 @@ build_sources() {
 # With the argument benchmarks that module counts too, and network-tests, which it uses.
 build_is_stale() {
     local module artifact stamp=$home/built${1:+-$1}
+    build_has_sources || return 1
     for module in node-service wallet-service explorer-service cli ${1:+network-tests "$1"}; do
         artifact=$(build_artifact "$module")
         [ -e "$artifact" ] || return 0

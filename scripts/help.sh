@@ -21,8 +21,12 @@ help_command() {
         kind) help_short kind "Creates a cluster with kind, installs the chart and makes a test payment." ;;
         publish) help_short "publish REGISTRY $PUBLISH_OPTIONS" "Pushes the images, and the chart with their digests." \
             "--plain-http is for a registry without TLS. ./rensa images --help explains the other options." ;;
+        archive) help_short "$ARCHIVE_USAGE" "Writes rensa-VERSION.tar.gz to FOLDER (default .rensa/archive), and publishes nothing." \
+            "It contains the three services and the command line. Unpacked, it needs only a JDK." \
+            "--no-build packs the existing build, even if the sources are newer." ;;
         release) help_short "release VERSION REGISTRY $PUBLISH_OPTIONS" \
-            "Sets the version, commits, publishes and tags it, and starts the next one. It asks first, and takes the options of publish." ;;
+            "Sets the version, commits, publishes and tags it, and starts the next one. It asks first, and takes the options of publish." \
+            "It also writes the archive of ./rensa archive." ;;
         fuzz) help_short 'fuzz [TARGET] [--minutes N]' "Tests the decoders with random input (Jazzer), by default for 10 minutes each." ;;
         chart) help_short 'chart [--to FOLDER]' "Generates the chart's README and k8s/base from helm/rensa, in the checkout or below FOLDER." ;;
         jdk) help_short jdk "Shows which JDK is used, and where it was found." ;;

@@ -27,11 +27,14 @@ release() {
     git checkout --quiet "$last^"
     # Publishing takes minutes. Files that are edited meanwhile must survive a failure.
     trap release_abandon EXIT
+    # A relative RENSA_HOME would mean another folder here.
+    RENSA_HOME=$home "$root/rensa" archive
     "$root/rensa" publish "$@"
     git tag --annotate --message "Rensa $version" "v$version" "$last^"
     trap - EXIT
     git checkout --quiet "$release_branch" && git merge --quiet --ff-only "$last" \
         || fail "$version is published and tagged. Finish on branch $release_branch with: git merge $last"
+    say "Put $home/archive/rensa-$version.tar.gz where your users can download it."
     say "Released $version. To share its commits and tag: git push origin $release_branch v$version"
 }
 

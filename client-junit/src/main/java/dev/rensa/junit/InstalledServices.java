@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Where node, wallet and a JDK for them are. {@code ./rensa install} copies the services in the layout of a checkout, so
- * that a built checkout serves as well.
+ * that a built checkout and an unpacked archive serve as well.
  */
 record InstalledServices(Path folder, Path java) {
 
@@ -32,7 +32,7 @@ record InstalledServices(Path folder, Path java) {
             if (!Files.isRegularFile(jar(folder, service))) {
                 throw new IllegalStateException("Rensa's " + service + " is not installed in " + folder
                         + ". Run ./rensa install in a checkout of Rensa " + version()
-                        + ", or name a built checkout in the system property rensa.services.");
+                        + ", or name its unpacked archive in the system property rensa.services.");
             }
         }
         List<Path> candidates = chosenJdk
@@ -46,7 +46,7 @@ record InstalledServices(Path folder, Path java) {
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("Rensa's services need Java " + JDK_RELEASE
                         + " or newer, which is not in " + candidates
-                        + ". Run ./rensa install again, or name such a JDK in the system property rensa.jdk."));
+                        + ". Name such a JDK in the system property rensa.jdk, or run ./rensa install again."));
         return new InstalledServices(
                 folder.toAbsolutePath(), jdk.toAbsolutePath().resolve("bin/java"));
     }

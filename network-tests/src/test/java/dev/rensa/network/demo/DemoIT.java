@@ -3,13 +3,15 @@ package dev.rensa.network.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.cli.local.RensaScript;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the README promises: {@code ./rensa up}, {@code ./rensa demo}, {@code ./rensa down}. */
+/** What the README promises: {@code ./rensa up}, {@code ./rensa demo}, {@code ./rensa down}, here from the archive. */
 class DemoIT {
     /** Beside the ports of a network that may run at the same time, and of the other tests. */
     private static final String PORT_OFFSET = "21000";
@@ -17,16 +19,31 @@ class DemoIT {
     @TempDir
     Path home;
 
+    @TempDir
+    Path download;
+
     private RensaScript rensa;
 
     @BeforeEach
-    void startTheNetwork() {
-        rensa = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
+    void startTheNetwork() throws IOException {
+        rensa = RensaScript.at(unpackTheArchive().resolve("rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home);
-        var up = rensa.run("up", "--no-build", "--port-offset", PORT_OFFSET);
+        var up = rensa.run("up", "--port-offset", PORT_OFFSET);
         System.out.println(up.output());
         assertThat(up.exitCode()).isZero();
+    }
+
+    private Path unpackTheArchive() throws IOException {
+        Path folder = Files.createDirectory(download.resolve("with spaces"));
+        String lines = """
+                "$1/rensa" archive --no-build "$2" && tar -xzf "$2"/rensa-*.tar.gz -C "$2" --strip-components 1
+                """;
+        var unpacked = RensaScript.at(Path.of("/bin/sh"))
+                .with("RENSA_HOME", home)
+                .run("-c", lines, "sh", System.getProperty("rensa.root"), folder.toString());
+        assertThat(unpacked.succeeded()).as(unpacked.output()).isTrue();
+        return folder;
     }
 
     @AfterEach

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Releases a small repository. Its publish command only prints what it would publish. */
+/** Releases a small repository. Its other commands only print what they would work on. */
 class ReleaseTest {
 
     private static final String RELEASE = "release 7.10.0 registry.example/team --own-base";
@@ -35,7 +35,9 @@ class ReleaseTest {
 
     @Test
     void shouldPublishTheVersionAndStartTheNext() throws IOException {
-        assertThat(succeed(RELEASE)).contains("publish registry.example/team --own-base with own 7.10.0.");
+        assertThat(succeed(RELEASE))
+                .containsSubsequence(
+                        "archive with own 7.10.0.", "publish registry.example/team --own-base with own 7.10.0.");
 
         assertThat(succeed("git show v7.10.0:pom.xml")).isEqualTo("own 7.10.0\nlibrary 7.10.0\n");
         assertThat(succeed("git show HEAD:pom.xml")).isEqualTo("own 7.11.0-SNAPSHOT\nlibrary 7.10.0\n");

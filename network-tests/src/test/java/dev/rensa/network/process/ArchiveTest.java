@@ -1,0 +1,95 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.cli.local.RensaScript;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Archives a checkout whose programs are empty files. {@code DemoIT} runs a real archive. */
+class ArchiveTest {
+
+    private static final String UNPACK = """
+            ./rensa archive --no-build ../out >/dev/null
+            cd ../out && tar -xzf rensa-7.1.0.tar.gz && cd rensa-7.1.0
+            """;
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void createCheckout() throws IOException {
+        var created = run("""
+                cp -R "$root/rensa" "$root/scripts" .
+                mkdir -p docs examples/cafe/src helm/rensa cli/target/rensa-cli/lib network
+                touch LICENSE README{,.ja}.md CHANGELOG.md SECURITY.md examples/cafe/pom.xml network/secrets.yaml
+                touch cli/target/rensa-cli/{rensa,classes.jsa,lib/rensa-cli.jar}
+                for app in {node,wallet,explorer}-service/target/quarkus-app; do
+                    mkdir -p "$app" && (umask 077 && touch "$app/quarkus-run.jar")
+                done
+                echo 'appVersion: 7.1.0' >helm/rensa/Chart.yaml
+                """);
+        assertThat(created.succeeded()).as(created.output()).isTrue();
+    }
+
+    @Test
+    void shouldPackProgramsForEveryUserAndNothingOfThisMachine() throws IOException {
+        var outcome =
+                run("RENSA_TAG=other ./rensa archive --no-build out; ls -A out; tar -tvzf out/rensa-7.1.0.tar.gz");
+
+        assertThat(outcome.output())
+                .containsPattern("-rw-r--r-- .* rensa-7.1.0/node-service/target/quarkus-app/quarkus-run.jar")
+                .doesNotContain("secrets.yaml", "classes.jsa", "partial");
+    }
+
+    @Test
+    void shouldLeaveNothingAfterAFailure() throws IOException {
+        var outcome = run("rm LICENSE; ./rensa archive --no-build out");
+
+        assertThat(outcome.output()).contains("could not be written");
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(home.resolve("checkout/out")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ./rensa archive one two                               | Usage: ./rensa archive
+        ./rensa archive --fast                                | Usage: ./rensa archive
+        ./rensa archive LICENSE                               | cannot be written to LICENSE
+        rm -r wallet-service; ./rensa archive --no-build      | wallet-service is not built
+        """)
+    void shouldSayWhyItWritesNoArchive(String lines, String sentence) throws IOException {
+        var outcome = run(lines);
+
+        assertThat(outcome.output()).contains(sentence);
+        assertThat(outcome.exitCode()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ./rensa test                          | test needs Rensa's sources
+        ./rensa install                       | Run it in a checkout of version 7.1.0
+        rm -r cli; ./rensa balance hanako     | Unpack the archive again
+        OSTYPE=darwin25 ./rensa status        | runs only on Linux
+        """)
+    void shouldSayWhatAnUnpackedArchiveCannotDo(String lines, String sentence) throws IOException {
+        // Every case but the last is about a system that the archive supports.
+        var outcome = run("export OSTYPE=linux-gnu\n" + UNPACK + lines);
+
+        assertThat(outcome.output()).contains(sentence);
+        assertThat(outcome.exitCode()).isEqualTo(1);
+    }
+
+    private RensaScript.Outcome run(String lines) throws IOException {
+        return ScriptParts.run(home, "console", """
+                unset RENSA_HOME
+                mkdir -p "$home/checkout"
+                cd "$home/checkout"
+                """ + lines);
+    }
+}

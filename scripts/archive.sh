@@ -1,0 +1,84 @@
+# One archive that needs only a JDK. It has the scripts and the layout of a built checkout, but no sources.
+
+ARCHIVE_USAGE='archive [FOLDER] [--no-build]'
+# The commands that an unpacked archive refuses.
+ARCHIVE_SOURCE_COMMANDS='install images native kind publish test fuzz bench chart archive release'
+# Each path is named, because a checkout also holds keys and what the examples generate.
+ARCHIVE_CONTENT=(rensa scripts LICENSE README.md README.ja.md CHANGELOG.md SECURITY.md docs
+    examples/cafe/{pom.xml,src} {node,wallet,explorer}-service/target/quarkus-app cli/target/rensa-cli/{rensa,lib})
+
+archive_command() {
+    local folder='' build=yes argument missing name partial
+    for argument in "$@"; do
+        case $argument in
+            --no-build) build=no ;;
+            '' | -*) fail "Usage: ./rensa $ARCHIVE_USAGE" ;;
+            *) [ -z "$folder" ] && folder=$argument || fail "Usage: ./rensa $ARCHIVE_USAGE" ;;
+        esac
+    done
+    folder=${folder:-$home/archive}
+    mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ] || fail "The archive cannot be written to $folder. Name another folder."
+    if [ "$build" = yes ]; then
+        jdk_use
+        build_if_needed
+    fi
+    missing=$(archive_missing)
+    [ -z "$missing" ] || fail "$missing is not built. Leave --no-build out, or run ./mvnw package -DskipTests."
+    name=rensa-$(RENSA_TAG='' images_tag)
+    partial=$(mktemp -d "$folder/.partial.XXXXXX")
+    # Nobody sees half an archive, because it is renamed at the end.
+    (
+        trap 'rm -rf "$partial"' EXIT
+        trap 'exit 130' INT TERM
+        archive_collect "$partial/$name" "${name#rensa-}" && archive_pack "$partial" "$name" \
+            && mv "$partial/$name.tar.gz" "$folder/"
+    ) || fail "The archive could not be written to $folder. The reason is above."
+    say "The archive is $folder/$name.tar.gz."
+}
+
+# Takes the folder to fill and the version.
+archive_collect() {
+    local path
+    for path in "${ARCHIVE_CONTENT[@]}"; do
+        mkdir -p "$1/$(dirname "$path")" && cp -R "$root/$path" "$1/$path" || return 1
+    done
+    printf '%s\n' "$2" >"$1/VERSION" && chmod -R u+w,go-w,a+rX "$1" \
+        && archive_share "$1/node-service" "$1/wallet-service" && archive_share "$1/wallet-service" "$1/explorer-service"
+}
+
+# Links the second service's libraries to equal ones of the first, so that tar stores them once.
+archive_share() {
+    local copy original
+    for copy in "$2"/target/quarkus-app/lib/*/*.jar; do
+        original=$1${copy#"$2"}
+        ! cmp -s "$original" "$copy" || ln -f "$original" "$copy" || return 1
+    done
+}
+
+# Takes a folder and the name in it. Root would unpack the files for whoever has the number of their owner here.
+archive_pack() {
+    local owner=(--uid 0 --gid 0)
+    case $(tar --version) in *GNU*) owner=(--owner 0 --group 0) ;; esac
+    # Without the variable, macOS adds a file of metadata beside each file.
+    COPYFILE_DISABLE=1 tar -c -z -f - --numeric-owner "${owner[@]}" -C "$1" "$2" >"$1/$2.tar.gz"
+}
+
+# The first program that is missing; nothing if all are there.
+archive_missing() {
+    local module
+    for module in node-service wallet-service explorer-service cli; do
+        [ -e "$(build_artifact "$module")" ] || { printf '%s' "$module" && return; }
+    done
+}
+
+# Ends the script if an unpacked archive cannot carry out the given command.
+archive_check() {
+    ! build_has_sources || return 0
+    case " $ARCHIVE_SOURCE_COMMANDS " in
+        *" $1 "*) fail "$1 needs Rensa's sources, which this archive does not contain. Run it in a checkout of version $(cat "$root/VERSION")." ;;
+    esac
+    [ -z "$(archive_missing)" ] || fail "$root lacks the program of $(archive_missing). Unpack the archive again."
+    # A build has the library for signatures only for Linux and for its own system.
+    [[ $OSTYPE != darwin* ]] || [ -e "$root/cli/target/rensa-cli/lib/secp256k1-kmp-jni-jvm-darwin.jar" ] \
+        || fail "This archive runs only on Linux. Use a checkout, or an archive that ./rensa archive has written on macOS."
+}
