@@ -74,6 +74,7 @@
         <clean-plugin.version>3.5.0</clean-plugin.version>
         <compiler-plugin.version>3.14.1</compiler-plugin.version>
         <dependency-plugin.version>3.9.0</dependency-plugin.version>
+        <deploy-plugin.version>3.1.4</deploy-plugin.version>
         <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
         <install-plugin.version>3.1.2</install-plugin.version>
         <jar-plugin.version>3.4.2</jar-plugin.version>
@@ -577,6 +578,11 @@
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-install-plugin</artifactId>
                         <version>${install-plugin.version}</version>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-deploy-plugin</artifactId>
+                        <version>${deploy-plugin.version}</version>
                     </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>

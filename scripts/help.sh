@@ -16,7 +16,8 @@ help_command() {
             "./rensa verify FOLDER [--genesis FILE] checks a backup completely, without a node. See docs/backup.md." ;;
         restore) help_short 'restore FOLDER [--all]' "Restores a lost ledger from a backup. It asks before it stops nodes or puts a chain aside." \
             "It begins with the newest saved state, and with --all with the first block. See docs/backup.md." ;;
-        install) help_short install "Installs the Java library and its JUnit extension for your own Maven projects. See docs/client.md." ;;
+        install) help_short "install $INSTALL_OPTIONS" "Installs the Java library and its JUnit extension for your own Maven projects. See docs/client.md." \
+            "--maven-repository deploys them to that repository instead. ID names its server in ~/.m2/settings.xml." ;;
         native) help_short 'native [node] [wallet] [explorer]' "Builds native programs, with GRAALVM_HOME or in a container." ;;
         kind) help_short kind "Creates a cluster with kind, installs the chart and makes a test payment." ;;
         publish) help_short "publish REGISTRY $PUBLISH_OPTIONS" "Pushes the images, and the chart with their digests." \
@@ -24,9 +25,9 @@ help_command() {
         archive) help_short "$ARCHIVE_USAGE" "Writes rensa-VERSION.tar.gz to FOLDER (default .rensa/archive), and publishes nothing." \
             "It contains the three services and the command line. Unpacked, it needs only a JDK." \
             "--no-build packs the existing build, even if the sources are newer." ;;
-        release) help_short "release VERSION REGISTRY $PUBLISH_OPTIONS" \
+        release) help_short "release VERSION REGISTRY $PUBLISH_OPTIONS $INSTALL_OPTIONS" \
             "Sets the version, commits, publishes and tags it, and starts the next one. It asks first, and takes the options of publish." \
-            "It also writes the archive of ./rensa archive." ;;
+            "It also writes the archive of ./rensa archive. --maven-repository also deploys the Java library and its extension." ;;
         fuzz) help_short 'fuzz [TARGET] [--minutes N]' "Tests the decoders with random input (Jazzer), by default for 10 minutes each." ;;
         chart) help_short 'chart [--to FOLDER]' "Generates the chart's README and k8s/base from helm/rensa, in the checkout or below FOLDER." ;;
         jdk) help_short jdk "Shows which JDK is used, and where it was found." ;;

@@ -1,6 +1,14 @@
 # Makes the Java library and its JUnit extension available to projects outside this checkout.
 
+INSTALL_OPTIONS='[--maven-repository ID::URL]'
+
 install_command() {
+    if [ "${1:-}" = --maven-repository ]; then
+        install_check_repository "${2:-}"
+        [ $# -eq 2 ] || fail "install has no argument '$3'."
+        install_deploy "$2"
+        return
+    fi
     [ $# -eq 0 ] || fail "install has no argument '$1'."
     jdk_use
     build_if_needed
@@ -15,6 +23,23 @@ install_command() {
     say "dev.rensa:rensa-client and dev.rensa:rensa-client-junit $version are in your local Maven repository."
     say "The node and the wallet for tests are in $folder. They run with $JAVA_HOME."
     say "Try them with: cd examples/cafe && mvn test"
+}
+
+# The URL may have no password, because logs and the list of processes show it.
+install_check_repository() {
+    local form='^[A-Za-z0-9._-]+::(https?://[^/@[:space:]]+(/[^[:space:]]*)?|file:/.+)$'
+    [[ $1 =~ $form ]] || fail "--maven-repository takes ID::URL, such as team::https://maven.example.com/releases or team::file:///srv/maven. The credentials belong to the server with that ID in ~/.m2/settings.xml."
+}
+
+# Uploads the two artifacts, their sources and their parent, after all of them are built.
+install_deploy() {
+    jdk_use
+    say "Deploying …"
+    build_maven -Dmaven.test.skip -Dunchecked -Pinstall -pl client,client-junit -am deploy \
+        -Dmaven.install.skip -DdeployAtEnd "-DaltDeploymentRepository=$1" \
+        || fail "The library could not be deployed. A repository usually needs credentials for the server '${1%%::*}' in ~/.m2/settings.xml."
+    say "dev.rensa:rensa-client and dev.rensa:rensa-client-junit $(RENSA_TAG='' images_tag) are in ${1#*::}."
+    say "The extension also needs the archive of this version. See docs/client.md."
 }
 
 # The extension expects the layout of a checkout. It never sees half a copy, because the folder is renamed at the end.

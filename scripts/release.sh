@@ -1,11 +1,23 @@
 # Makes a release: commits and tags its version, publishes it, and starts the next version.
 
 release() {
-    local version=${1:-} number='(0|[1-9][0-9]*)' registry own_base plain form last
-    local usage="Usage: ./rensa release VERSION REGISTRY $PUBLISH_OPTIONS, for example 1.2.0 registry.example.com/team"
+    local version=${1:-} number='(0|[1-9][0-9]*)' registry own_base plain form last repository='' options=()
+    local usage="Usage: ./rensa release VERSION REGISTRY $PUBLISH_OPTIONS $INSTALL_OPTIONS, for example 1.2.0 registry.example.com/team"
     [[ $version =~ ^$number\.$number\.$number$ ]] || fail "$usage"
     local next=${BASH_REMATCH[1]}.$((BASH_REMATCH[2] + 1)).0-SNAPSHOT
     shift
+    while [ $# -gt 0 ]; do
+        if [ "$1" = --maven-repository ]; then
+            install_check_repository "${2:-}"
+            [ -z "$repository" ] || fail "$usage"
+            repository=$2
+            shift
+        else
+            options+=("$1")
+        fi
+        shift
+    done
+    set -- ${options[@]+"${options[@]}"}
     publish_options "$usage" "$@"
     [ -z "${RENSA_TAG:-}" ] || fail "Unset RENSA_TAG, because the images of a release have its version as their tag."
     cd "$root" || exit
@@ -15,7 +27,7 @@ release() {
     release_check_version "$version"
     jdk_use
     build_check_nothing_runs
-    confirm "Release $version and publish it to $registry?" || fail "Nothing was changed."
+    confirm "Release $version and publish it to $registry${repository:+ and ${repository#*::}}?" || fail "Nothing was changed."
 
     # The branch moves only after publishing, so a failed attempt leaves nothing to undo.
     git checkout --quiet --detach
@@ -30,6 +42,8 @@ release() {
     # A relative RENSA_HOME would mean another folder here.
     RENSA_HOME=$home "$root/rensa" archive
     "$root/rensa" publish "$@"
+    # This comes last, because a Maven repository usually takes a version only once.
+    [ -z "$repository" ] || RENSA_HOME=$home "$root/rensa" install --maven-repository "$repository"
     git tag --annotate --message "Rensa $version" "v$version" "$last^"
     trap - EXIT
     git checkout --quiet "$release_branch" && git merge --quiet --ff-only "$last" \

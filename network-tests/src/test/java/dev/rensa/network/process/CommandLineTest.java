@@ -124,6 +124,10 @@ class CommandLineTest {
         chart --from here           | Usage: ./rensa chart [--to FOLDER]
         chart --to                  | Usage: ./rensa chart [--to FOLDER]
         images now                  | Usage: ./rensa images
+        install now                 | install has no argument 'now'
+        install --maven-repository  | --maven-repository takes ID::URL
+        install --maven-repository a::file:here               | --maven-repository takes ID::URL
+        install --maven-repository a::https://me:pw@a.example | The credentials belong to the server
         kind of                     | Usage: ./rensa kind
         """)
     void shouldSayWhatIsWrongAndWhatToDo(String arguments, String sentence) {

@@ -37,7 +37,8 @@ class ReleaseTest {
     void shouldPublishTheVersionAndStartTheNext() throws IOException {
         assertThat(succeed(RELEASE))
                 .containsSubsequence(
-                        "archive with own 7.10.0.", "publish registry.example/team --own-base with own 7.10.0.");
+                        "archive with own 7.10.0.", "publish registry.example/team --own-base with own 7.10.0.")
+                .doesNotContain("install");
 
         assertThat(succeed("git show v7.10.0:pom.xml")).isEqualTo("own 7.10.0\nlibrary 7.10.0\n");
         assertThat(succeed("git show HEAD:pom.xml")).isEqualTo("own 7.11.0-SNAPSHOT\nlibrary 7.10.0\n");
@@ -46,11 +47,21 @@ class ReleaseTest {
         assertThat(run("release 7.11.0 registry.example").output()).contains("lists nothing");
     }
 
+    @Test
+    void shouldDeployTheLibraryLast() throws IOException {
+        assertThat(succeed(RELEASE + " --maven-repository team::file:///srv/maven"))
+                .containsSubsequence(
+                        "publish registry.example/team --own-base with own 7.10.0.",
+                        "install --maven-repository team::file:///srv/maven with own 7.10.0.");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "release v8.0.0 registry.example, Usage",
         "release 8.0.0, Usage",
         "release 8.0.0 team, Usage",
+        "release 8.0.0 registry.example --maven-repository, takes ID::URL",
+        "release 8.0.0 registry.example --maven-repository https://maven.example, takes ID::URL",
         "release 7.9.0 registry.example, 7.9.0 is already released",
         "release 7.8.1 registry.example, 7.9.0 is already released",
         "git tag v8.0.0; release 8.0.0 registry.example, 8.0.0 is already released",
@@ -101,7 +112,7 @@ class ReleaseTest {
     }
 
     private RensaScript.Outcome run(String lines) throws IOException {
-        return ScriptParts.run(home, "console images publish release", """
+        return ScriptParts.run(home, "console images install publish release", """
                 unset "${!GIT_@}" RENSA_TAG
                 export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
                 root=$home/repository assume_yes=yes
