@@ -28,11 +28,12 @@ Measures the named parts, by default all but soak, history and backup. docs/benc
   q  finality      rate and time to finality of four validators
   r  history       joining, backing up and restoring on a young and an old chain
   s  backup        the wallet's backup and restore with a long history
+  t  sales         many tills that spend points through the wallet
 
 Options, with the parts that they apply to:
   --quick               small sizes, some minutes for everything
   --networks N,N        a: numbers of nodes; 4q is a quorum network of 4 validators (default 3,1,4q)
-  --seconds N           a, d, g, h, l: duration of the measurement, after a warm-up (default 60); o: 7200
+  --seconds N           a, d, g, h, l, t: duration of the measurement, after a warm-up (default 60); o: 7200
   --transfers N         b, g: transfers of the chain (default 1000000)
   --accounts N          b, g: accounts of the chain (default 100000)
   --peers N             b: catch up from 1 to N peers (default 3)
@@ -42,7 +43,7 @@ Options, with the parts that they apply to:
   --store-accounts N,N  d: numbers of accounts (default 10000,100000,1000000)
   --holders N           j: accounts with three lots each (default 1000000)
   --wallets N           k: wallets, each with one payment; l: cards (default 1000000)
-  --round N             m, q: coin transfers of a round at full load (default 20000); p: N/4 payments per step
+  --round N             m, q, t: coin transfers of a round at full load (default 20000); p: N/4 payments per step
   --spacing N           o, q: least ms between blocks (default as in genesis)
   --rate N              o: steady transfers per second (default 50)
   --ages N,N            r: lengths of chains (default 10000,10000000)
@@ -69,7 +70,7 @@ bench_check() {
                 ;;
             *)
                 for part in ${1//,/ }; do
-                    [[ $part =~ ^[a-s]+$ || $text =~ $'\n'\ \ [a-s]\ \ "$part"\  ]] || bench_refuse "bench has no part '$part'."
+                    [[ $part =~ ^[a-t]+$ || $text =~ $'\n'\ \ [a-t]\ \ "$part"\  ]] || bench_refuse "bench has no part '$part'."
                 done
                 ;;
         esac

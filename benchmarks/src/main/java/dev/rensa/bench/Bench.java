@@ -16,6 +16,7 @@ import dev.rensa.bench.finality.OperationsBench;
 import dev.rensa.bench.load.Wrk;
 import dev.rensa.bench.propagation.PropagationBench;
 import dev.rensa.bench.report.Report;
+import dev.rensa.bench.sales.SalesBench;
 import dev.rensa.bench.soak.SoakBench;
 import dev.rensa.bench.start.StartBench;
 import dev.rensa.bench.store.ChainFiles;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -118,6 +120,7 @@ public final class Bench {
             case 'q' -> finality(report, run, options);
             case 'r' -> new AgeBench(report, work, run).run(options.ages());
             case 's' -> new BackupBench(report, run, options.payments()).run();
+            case 't' -> sales(report, run, options);
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);
@@ -127,6 +130,13 @@ public final class Bench {
         Duration measured = Duration.ofSeconds(options.seconds());
         ChargeBench.run(report, directory.resolve("cards"), options.wallets(), measured);
         TillBench.run(report, directory, measured);
+    }
+
+    private static void sales(Report report, Path directory, BenchOptions options) {
+        double presigned = new FinalityBench(report, directory.resolve("presigned"), options.round(), OptionalInt.empty())
+                .measureRensa()
+                .perSecond();
+        new SalesBench(report, options.sales(), presigned).run(directory);
     }
 
     private static void singleRequests(Report report, Path directory, BenchOptions options) {

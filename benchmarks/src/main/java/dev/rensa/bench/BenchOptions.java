@@ -1,6 +1,7 @@
 package dev.rensa.bench;
 
 import dev.rensa.bench.age.AgeBench;
+import dev.rensa.bench.sales.SalesBench;
 import dev.rensa.bench.soak.SoakBench;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,10 +37,11 @@ import java.util.stream.Stream;
  * @param wallets (k) wallets, each with one payment; (l) cards
  * @param payoutLines (n) lines of a payout
  * @param soak (o) duration and traffic
- * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
+ * @param round (m, q, t) coin transfers of a round; (p) four times the payments of a step
  * @param spacingMillis (q) least time between blocks; empty for the default of a new network
  * @param ages (r) lengths of chains, and rounds
  * @param payments (s) payments in the wallet
+ * @param sales (t) customers and durations
  * @param ceilingTime how long each measurement of the signature ceiling takes
  * @param markdown file for the table; empty for none
  */
@@ -66,11 +68,12 @@ record BenchOptions(
         OptionalInt spacingMillis,
         AgeBench.Plan ages,
         int payments,
+        SalesBench.Plan sales,
         Duration ceilingTime,
         String markdown) {
 
     /** The soak takes two hours, and the history and the backup need gigabytes. So they run only when they are named. */
-    static final String ALL_PARTS = "abcdefghijklmnpq";
+    static final String ALL_PARTS = "abcdefghijklmnpqt";
 
     /** The name of each part, from a on. A name is never taken for a row of letters. */
     static final List<String> NAMES = List.of(
@@ -92,7 +95,8 @@ record BenchOptions(
             "disk",
             "finality",
             "history",
-            "backup");
+            "backup",
+            "sales");
 
     private static final String SEE_HELP = " ./rensa bench --help lists parts and options.";
 
@@ -175,6 +179,7 @@ record BenchOptions(
                 optionalNumber("--spacing", value.apply("--spacing")),
                 new AgeBench.Plan(numbers("--ages", value.apply("--ages")), quick ? 1 : 3),
                 number("--payments", value.apply("--payments")),
+                new SalesBench.Plan(quick ? 300 : 2_000, Duration.ofSeconds(number("--seconds", value.apply("--seconds")))),
                 Duration.ofMillis(quick ? 300 : 3_000),
                 value.apply("--markdown"));
     }
@@ -212,7 +217,7 @@ record BenchOptions(
         if (NAMES.contains(word)) {
             return Character.toString('a' + NAMES.indexOf(word));
         }
-        if (!word.matches("[a-s]+")) {
+        if (!word.matches("[a-t]+")) {
             throw new IllegalArgumentException("bench has no part '" + word + "'." + SEE_HELP);
         }
         return word;

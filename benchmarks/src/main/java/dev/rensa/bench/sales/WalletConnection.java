@@ -1,0 +1,91 @@
+package dev.rensa.bench.sales;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.URI;
+import java.util.UUID;
+
+/**
+ * One till's connection to a wallet. The JDK's HTTP client would take nearly as much of the shared cores as the wallet
+ * does. One thread uses it.
+ */
+final class WalletConnection implements AutoCloseable {
+
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final String LENGTH = "content-length:";
+
+    private final Socket socket;
+    private final InputStream answers;
+    private final String host;
+
+    WalletConnection(URI wallet) {
+        try {
+            socket = new Socket(wallet.getHost(), wallet.getPort());
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            answers = new BufferedInputStream(socket.getInputStream());
+            host = wallet.getAuthority();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the body of a successful answer. A payment is answered when it has ended. */
+    String send(Post post) {
+        String body = post.body().replace('\'', '"');
+        String request = "POST " + post.path() + " HTTP/1.1\r\nHost: " + host + "\r\nX-Rensa-Api-Key: " + post.key()
+                + "\r\nIdempotency-Key: " + UUID.randomUUID()
+                + "\r\nPrefer: wait=50\r\nContent-Type: application/json\r\nContent-Length: "
+                + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
+        try {
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            String status = line();
+            String answer = new String(answers.readNBytes(bodyLength()), UTF_8);
+            if (!status.startsWith("HTTP/1.1 2")) {
+                throw new IllegalStateException(post.path() + " was refused: " + status + " " + answer);
+            }
+            return answer;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private int bodyLength() throws IOException {
+        int length = -1;
+        for (String header = line(); !header.isEmpty(); header = line()) {
+            if (header.regionMatches(true, 0, LENGTH, 0, LENGTH.length())) {
+                length = Integer.parseInt(header.substring(LENGTH.length()).strip());
+            }
+        }
+        if (length < 0) {
+            throw new IOException("an answer of the wallet has no length");
+        }
+        return length;
+    }
+
+    private String line() throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int next = answers.read(); next != '\n'; next = answers.read()) {
+            if (next < 0) {
+                throw new EOFException("the wallet has closed the connection");
+            }
+            line.append((char) next);
+        }
+        return line.toString().strip();
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
