@@ -133,7 +133,8 @@ public final class Bench {
     }
 
     private static void sales(Report report, Path directory, BenchOptions options) {
-        double presigned = new FinalityBench(report, directory.resolve("presigned"), options.round(), OptionalInt.empty())
+        double presigned = new FinalityBench(
+                        report, directory.resolve("presigned"), options.round(), OptionalInt.empty())
                 .measureRensa()
                 .perSecond();
         new SalesBench(report, options.sales(), presigned).run(directory);

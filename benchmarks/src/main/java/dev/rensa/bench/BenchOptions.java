@@ -179,7 +179,8 @@ record BenchOptions(
                 optionalNumber("--spacing", value.apply("--spacing")),
                 new AgeBench.Plan(numbers("--ages", value.apply("--ages")), quick ? 1 : 3),
                 number("--payments", value.apply("--payments")),
-                new SalesBench.Plan(quick ? 300 : 2_000, Duration.ofSeconds(number("--seconds", value.apply("--seconds")))),
+                new SalesBench.Plan(
+                        quick ? 300 : 2_000, Duration.ofSeconds(number("--seconds", value.apply("--seconds")))),
                 Duration.ofMillis(quick ? 300 : 3_000),
                 value.apply("--markdown"));
     }

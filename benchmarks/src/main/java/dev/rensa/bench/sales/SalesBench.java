@@ -82,7 +82,11 @@ public final class SalesBench {
     }
 
     private void warmUp(Tills tills, List<LocalWallet> wallets, Shops shops) {
-        tills.sell(wallets, number -> number % 2 == 0 ? shops.charge(number) : shops.redemption(number), FULL_LOAD, plan.warmUp());
+        tills.sell(
+                wallets,
+                number -> number % 2 == 0 ? shops.charge(number) : shops.redemption(number),
+                FULL_LOAD,
+                plan.warmUp());
     }
 
     private Rounds<Round> atFullLoad(String kind, Tills tills, List<LocalWallet> wallets, IntFunction<Post> sale) {
@@ -95,12 +99,18 @@ public final class SalesBench {
                 rounds.median(Round::walletMicros),
                 rounds.median(Round::nodesMicros));
         report.add(Figure.of(
-                "t", FULL_LOAD + " tills " + kind, rounds.median(Round::perSecond), "sales/s", presignedPerSecond, note));
+                "t",
+                FULL_LOAD + " tills " + kind,
+                rounds.median(Round::perSecond),
+                "sales/s",
+                presignedPerSecond,
+                note));
         return rounds;
     }
 
     private void inBusyShop(String kind, Tills tills, List<LocalWallet> wallets, IntFunction<Post> sale) {
-        Rounds<Round> rounds = rounds(tills, wallets, sale, BUSY_SHOP, plan.round().dividedBy(2));
+        Rounds<Round> rounds =
+                rounds(tills, wallets, sale, BUSY_SHOP, plan.round().dividedBy(2));
         String note = String.format(
                 Locale.ROOT, "%s; %,.0f sales/s", rounds.text(Round::p50Millis), rounds.median(Round::perSecond));
         report.add(Figure.of("t", BUSY_SHOP + " tills " + kind + ", p50", rounds.median(Round::p50Millis), "ms", note));

@@ -38,7 +38,8 @@ final class Shops {
                     .toList();
         }
         issuer.payout(customers.stream()
-                        .map(customer -> PayoutEntry.of(POINTS_EACH, customer.wallet().address()))
+                        .map(customer ->
+                                PayoutEntry.of(POINTS_EACH, customer.wallet().address()))
                         .toList())
                 .issuing()
                 .sendAndWait();

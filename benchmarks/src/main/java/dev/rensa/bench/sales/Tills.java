@@ -36,7 +36,8 @@ final class Tills {
         long start = System.nanoTime();
         long[] nanos = IntStream.range(0, tills)
                 .boxed()
-                .gather(Gatherers.mapConcurrent(tills, till -> sellUntil(start + duration.toNanos(), till, wallets, sale)))
+                .gather(Gatherers.mapConcurrent(
+                        tills, till -> sellUntil(start + duration.toNanos(), till, wallets, sale)))
                 .flatMapToLong(LongStream::of)
                 .sorted()
                 .toArray();
@@ -73,7 +74,8 @@ final class Tills {
         LocalNode node = nodes.stream()
                 .max(Comparator.comparingLong(each -> each.client().status().height()))
                 .orElseThrow();
-        Map<String, Long> counts = LongStream.rangeClosed(1, node.client().status().height())
+        Map<String, Long> counts = LongStream.rangeClosed(
+                        1, node.client().status().height())
                 .mapToObj(height -> node.client().rawBlock(Long.toString(height)))
                 .flatMap(block -> block.transactions().stream())
                 .filter(AssetTransaction.class::isInstance)
@@ -85,8 +87,9 @@ final class Tills {
                 .filter(number -> counts.getOrDefault(Integer.toString(number), 0L) == 1)
                 .count();
         if (once != sold.get() || counts.size() != once) {
-            throw new IllegalStateException("of %,d sales, %,d are on the ledger exactly once; it has %,d different ones"
-                    .formatted(sold.get(), once, counts.size()));
+            throw new IllegalStateException(
+                    "of %,d sales, %,d are on the ledger exactly once; it has %,d different ones"
+                            .formatted(sold.get(), once, counts.size()));
         }
     }
 
