@@ -29,7 +29,7 @@ final class Shops {
 
     Shops(LocalWallet wallet, RensaWallet issuer, int customerCount) {
         issuer.define(NewAsset.of(ASSET, "Points")).sendAndWait();
-        try (WalletConnection admin = new WalletConnection(wallet.url())) {
+        try (TillConnection admin = new TillConnection(wallet.url())) {
             shops = created(wallet, "shop", SHOPS).stream()
                     .map(shop -> new Party(shop, field(admin.send(tillKey(shop)), "secret")))
                     .toList();

@@ -49,8 +49,8 @@ final class Tills {
     }
 
     private long[] sellUntil(long endNanos, int till, List<LocalWallet> wallets, IntFunction<Post> sale) {
-        List<WalletConnection> connections = wallets.stream()
-                .map(wallet -> new WalletConnection(wallet.url()))
+        List<TillConnection> connections = wallets.stream()
+                .map(wallet -> new TillConnection(wallet.url()))
                 .toList();
         LongStream.Builder nanos = LongStream.builder();
         try {
@@ -64,7 +64,7 @@ final class Tills {
                 nanos.add(System.nanoTime() - start);
             } while (System.nanoTime() - endNanos < 0);
         } finally {
-            connections.forEach(WalletConnection::close);
+            connections.forEach(TillConnection::close);
         }
         return nanos.build().toArray();
     }

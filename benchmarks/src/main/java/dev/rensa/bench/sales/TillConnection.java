@@ -15,7 +15,7 @@ import java.util.UUID;
  * One till's connection to a wallet. The JDK's HTTP client would take nearly as much of the shared cores as the wallet
  * does. One thread uses it.
  */
-final class WalletConnection implements AutoCloseable {
+final class TillConnection implements AutoCloseable {
 
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final String LENGTH = "content-length:";
@@ -24,7 +24,7 @@ final class WalletConnection implements AutoCloseable {
     private final InputStream answers;
     private final String host;
 
-    WalletConnection(URI wallet) {
+    TillConnection(URI wallet) {
         try {
             socket = new Socket(wallet.getHost(), wallet.getPort());
             socket.setTcpNoDelay(true);
