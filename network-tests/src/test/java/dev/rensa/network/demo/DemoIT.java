@@ -26,10 +26,15 @@ class DemoIT {
 
     @BeforeEach
     void startTheNetwork() throws IOException {
-        rensa = RensaScript.at(unpackTheArchive().resolve("rensa"))
+        // The archive has no native programs.
+        boolean isNative = "native".equals(System.getenv("RENSA_PACKAGING"));
+        Path root = isNative ? Path.of(System.getProperty("rensa.root")) : unpackTheArchive();
+        rensa = RensaScript.at(root.resolve("rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home);
-        var up = rensa.run("up", "--port-offset", PORT_OFFSET);
+        var up = isNative
+                ? rensa.run("up", "--no-build", "--port-offset", PORT_OFFSET)
+                : rensa.run("up", "--port-offset", PORT_OFFSET);
         System.out.println(up.output());
         assertThat(up.exitCode()).isZero();
     }
