@@ -5,6 +5,8 @@ MAVEN_JVM='-XX:TieredStopAtLevel=1 -Xmn400m -XX:MetaspaceSize=1g'
 MAVEN_ATTEMPTS=3
 # What Maven and its wrapper write when another attempt may succeed.
 MAVEN_BROKEN_DOWNLOAD='^(\[(ERROR|FATAL)\].*(Could not transfer|failed to transfer|Could not acquire lock)|(wget|curl): Failed to fetch)'
+# A failed upload has the same words, but another attempt would be refused too.
+MAVEN_FAILED_UPLOAD='^\[ERROR\].*Failed to (deploy|retrieve remote metadata|update metadata)'
 # How long the terminal stays silent while files arrive or tests pass.
 MAVEN_SILENT_SECONDS=20
 
@@ -17,7 +19,8 @@ build_maven() {
     local attempt=1
     mkdir -p "$home"
     until maven_run "$@"; do
-        if [ "$attempt" = "$MAVEN_ATTEMPTS" ] || ! grep -qE "$MAVEN_BROKEN_DOWNLOAD" "$(maven_log)"; then
+        if [ "$attempt" = "$MAVEN_ATTEMPTS" ] || grep -qE "$MAVEN_FAILED_UPLOAD" "$(maven_log)" \
+            || ! grep -qE "$MAVEN_BROKEN_DOWNLOAD" "$(maven_log)"; then
             maven_explain >&2
             return 1
         fi
@@ -100,6 +103,10 @@ maven_explain() {
         say "The disk is full. Free 2 GB for this folder and ~/.m2, then repeat the command."
     elif grep -qE '^\[(ERROR|FATAL)\].*(PKIX|SSLHandshake)' "$log"; then
         say "The JDK does not trust the certificate of the Maven repository. Add your proxy's certificate to its cacerts with keytool."
+    elif grep -qE "$MAVEN_FAILED_UPLOAD" "$log"; then
+        say "The upload failed. Check the repository's address, and the status above:"
+        say "  401 or 403: the credentials in ~/.m2/settings.xml are missing or wrong, or do not permit uploads."
+        say "  400 or 409: the repository already has this version, or it takes only releases and this is a snapshot."
     elif grep -qE "$MAVEN_BROKEN_DOWNLOAD" "$log"; then
         say "A download failed $MAVEN_ATTEMPTS times. Check the connection; a proxy or a mirror belongs in ~/.m2/settings.xml."
         say "Then repeat the command. It keeps what has arrived."

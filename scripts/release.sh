@@ -1,7 +1,7 @@
 # Makes a release: commits and tags its version, publishes it, and starts the next version.
 
 release() {
-    local version=${1:-} number='(0|[1-9][0-9]*)' registry own_base plain form last repository='' options=()
+    local version=${1:-} number='(0|[1-9][0-9]*)' registry own_base plain form last repository='' deployed=yes options=()
     local usage="Usage: ./rensa release VERSION REGISTRY $PUBLISH_OPTIONS $INSTALL_OPTIONS, for example 1.2.0 registry.example.com/team"
     [[ $version =~ ^$number\.$number\.$number$ ]] || fail "$usage"
     local next=${BASH_REMATCH[1]}.$((BASH_REMATCH[2] + 1)).0-SNAPSHOT
@@ -43,13 +43,22 @@ release() {
     RENSA_HOME=$home "$root/rensa" archive
     "$root/rensa" publish "$@"
     # This comes last, because a Maven repository usually takes a version only once.
-    [ -z "$repository" ] || RENSA_HOME=$home "$root/rensa" install --maven-repository "$repository"
+    # Images and chart are public now, so the release is tagged even if it fails.
+    [ -z "$repository" ] || RENSA_HOME=$home "$root/rensa" install --maven-repository "$repository" || deployed=no
     git tag --annotate --message "Rensa $version" "v$version" "$last^"
     trap - EXIT
+    [ "$deployed" = yes ] || release_explain_deployment "$version" "$repository" >&2
     git checkout --quiet "$release_branch" && git merge --quiet --ff-only "$last" \
         || fail "$version is published and tagged. Finish on branch $release_branch with: git merge $last"
     say "Put $home/archive/rensa-$version.tar.gz where your users can download it."
     say "Released $version. To share its commits and tag: git push origin $release_branch v$version"
+    [ "$deployed" = yes ] || fail "The library is not deployed yet. The command for it is above."
+}
+
+# Takes the version and the Maven repository.
+release_explain_deployment() {
+    say "Images and chart of $1 are published, so do not repeat the release. Remove the cause, and deploy only the library:"
+    printf '  git checkout v%s && ./rensa install --maven-repository %q && git checkout %q\n' "$1" "$2" "$release_branch"
 }
 
 release_abandon() {

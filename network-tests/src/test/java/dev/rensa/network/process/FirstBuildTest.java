@@ -62,6 +62,16 @@ class FirstBuildTest {
         assertThat(calls()).hasSize(3);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"deploy artifacts", "retrieve remote metadata", "update metadata"})
+    void shouldNotTakeARefusedUploadForABrokenDownload(String step) throws IOException {
+        var outcome = build("echo '[ERROR] Failed to %s: Could not transfer: 401'; exit 1".formatted(step));
+
+        assertThat(outcome.output()).contains("401", "credentials", "snapshot").doesNotContain("download");
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(calls()).hasSize(1);
+    }
+
     @Test
     void shouldNotRepeatABuildWhoseSourcesAreWrong() throws IOException {
         var outcome = build("""

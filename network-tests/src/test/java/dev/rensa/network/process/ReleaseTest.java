@@ -55,6 +55,23 @@ class ReleaseTest {
                         "install --maven-repository team::file:///srv/maven with own 7.10.0.");
     }
 
+    @Test
+    void shouldKeepAPublishedReleaseAndSayHowToDeployItsRefusedLibrary() throws IOException {
+        succeed("""
+                printf '%s\\n' '#!/bin/sh' '[ "$1" != install ]' >rensa
+                git commit --quiet --all --message Second && git branch --move trunk
+                """);
+
+        RensaScript.Outcome outcome = run(RELEASE + " --maven-repository team::file:///srv/maven");
+
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(outcome.output())
+                .contains("git checkout v7.10.0 && ./rensa install --maven-repository team::file:///srv/maven")
+                .doesNotContain("repeat this command");
+        assertThat(succeed("git tag; git branch --show-current; git log -1 --format=%s"))
+                .isEqualTo("v7.10.0\ntrunk\nStart version 7.11.0-SNAPSHOT\n");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "release v8.0.0 registry.example, Usage",
