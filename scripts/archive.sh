@@ -77,6 +77,8 @@ archive_check() {
     case " $ARCHIVE_SOURCE_COMMANDS " in
         *" $1 "*) fail "$1 needs Rensa's sources, which this archive does not contain. Run it in a checkout of version $(cat "$root/VERSION")." ;;
     esac
+    # A network can be stopped and inspected without its programs.
+    case $1 in down | kill | logs | reset) return 0 ;; esac
     [ -z "$(archive_missing)" ] || fail "$root lacks the program of $(archive_missing). Unpack the archive again."
     # A build has the library for signatures only for Linux and for its own system.
     [[ $OSTYPE != darwin* ]] || [ -e "$root/cli/target/rensa-cli/lib/secp256k1-kmp-jni-jvm-darwin.jar" ] \

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Archives a checkout whose programs are empty files. {@code DemoIT} runs a real archive. */
 class ArchiveTest {
@@ -83,6 +84,14 @@ class ArchiveTest {
 
         assertThat(outcome.output()).contains(sentence);
         assertThat(outcome.exitCode()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"down", "kill wallet", "logs", "reset --yes"})
+    void shouldNeedNoProgramToStopAndInspectANetwork(String command) throws IOException {
+        String lines = "export OSTYPE=linux-gnu\n" + UNPACK + "rm -r wallet-service; echo Unpacked; ./rensa " + command;
+
+        assertThat(run(lines).output()).contains("Unpacked").doesNotContain("Unpack the archive again");
     }
 
     private RensaScript.Outcome run(String lines) throws IOException {
