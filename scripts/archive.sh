@@ -5,7 +5,10 @@ ARCHIVE_USAGE='archive [FOLDER] [--no-build]'
 ARCHIVE_SOURCE_COMMANDS='install images native kind publish test fuzz bench chart archive release'
 # Each path is named, because a checkout also holds keys and what the examples generate.
 ARCHIVE_CONTENT=(rensa scripts LICENSE README.md README.ja.md CHANGELOG.md SECURITY.md docs
-    examples/cafe/{pom.xml,src} {node,wallet,explorer}-service/target/quarkus-app cli/target/rensa-cli/{rensa,lib})
+    compose.yaml helm/rensa k8s/{base,overlays/{kind,minikube},maintenance.yaml}
+    examples/{README.md,cafe/{pom.xml,src},python/{pay.py,python-client.yaml,verify_receipt.py}}
+    examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json}
+    {node,wallet,explorer}-service/target/quarkus-app cli/target/rensa-cli/{rensa,lib})
 
 archive_command() {
     local folder='' build=yes argument missing name partial

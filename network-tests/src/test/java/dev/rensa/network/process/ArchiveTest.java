@@ -29,6 +29,10 @@ class ArchiveTest {
                 cp -R "$root/rensa" "$root/scripts" .
                 mkdir -p docs examples/cafe/src helm/rensa cli/target/rensa-cli/lib network
                 touch LICENSE README{,.ja}.md CHANGELOG.md SECURITY.md examples/cafe/pom.xml network/secrets.yaml
+                mkdir -p k8s/{base,overlays/{kind,minikube}} examples/{python,typescript}
+                touch compose.yaml k8s/maintenance.yaml examples/README.md
+                touch examples/python/{pay.py,python-client.yaml,verify_receipt.py}
+                touch examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json}
                 touch cli/target/rensa-cli/{rensa,classes.jsa,lib/rensa-cli.jar}
                 for app in {node,wallet,explorer}-service/target/quarkus-app; do
                     mkdir -p "$app" && (umask 077 && touch "$app/quarkus-run.jar")
@@ -46,6 +50,24 @@ class ArchiveTest {
         assertThat(outcome.output())
                 .containsPattern("-rw-r--r-- .* rensa-7.1.0/node-service/target/quarkus-app/quarkus-run.jar")
                 .doesNotContain("secrets.yaml", "classes.jsa", "partial");
+    }
+
+    @Test
+    void shouldPackWhatItsDocumentsLinkToExceptThePagesForContributors() throws IOException {
+        var deadLinks = ScriptParts.run(home, "archive", """
+                for path in "${ARCHIVE_CONTENT[@]}"; do
+                    [[ $path != */target/* ]] || continue
+                    mkdir -p "$home/packed/$(dirname "$path")" && cp -R "$root/$path" "$home/packed/$path"
+                done
+                cd "$home/packed"
+                grep -roE --include '*.md' '[]][(][^():#]+[)#]' . | while IFS=':()#' read -r page _ link _; do
+                    [ -e "${page%/*}/$link" ] || echo "${link#../}"
+                done
+                """);
+
+        assertThat(deadLinks.output().lines())
+                .containsOnly(
+                        "CONTRIBUTING.md", "benchmarks/README.md", "protocol/src/test/resources/vectors/README.md");
     }
 
     @Test
