@@ -4,6 +4,12 @@ import static java.util.stream.Collectors.joining;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.lang.annotation.Annotation;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
@@ -12,7 +18,10 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -44,6 +53,9 @@ final class LibrarySignatures {
         if (isExtensible(type)) {
             // A new abstract method breaks every implementation, so all of them share one line.
             facts.add("can be implemented with " + abstractMethods(type));
+        }
+        if (type.isAnnotation()) {
+            addUse(type, facts);
         }
         if (type.isRecord()) {
             facts.add("has components " + list(type.getRecordComponents(), RecordComponent::getName));
@@ -84,6 +96,24 @@ final class LibrarySignatures {
         }
     }
 
+    private static void addUse(Class<?> annotation, List<String> facts) {
+        Target target = annotation.getAnnotation(Target.class);
+        Stream<ElementType> places = target == null
+                ? Stream.of(ElementType.values()).filter(place -> place != ElementType.TYPE_USE)
+                : Stream.of(target.value());
+        places.forEach(place -> facts.add("can annotate " + place));
+        Retention retention = annotation.getAnnotation(Retention.class);
+        facts.add("has retention " + (retention == null ? RetentionPolicy.CLASS : retention.value()));
+        facts.add(annotation.isAnnotationPresent(Inherited.class) ? "is inherited" : "is not inherited");
+        for (Method element : annotation.getDeclaredMethods()) {
+            if (element.getDefaultValue() != null) {
+                // The value may be an array of any type.
+                String wrapped = Arrays.deepToString(new Object[] {element.getDefaultValue()});
+                facts.add(element.getName() + "() defaults to " + wrapped.substring(1, wrapped.length() - 1));
+            }
+        }
+    }
+
     private static String kind(Class<?> type) {
         if (type.isInterface()) {
             return type.isAnnotation() ? "annotation" : "interface";
@@ -101,9 +131,18 @@ final class LibrarySignatures {
                         || Stream.of(type.getDeclaredConstructors()).anyMatch(one -> isVisible(one.getModifiers())));
     }
 
+    /** Includes those that the type inherits from the JDK. */
     private static List<String> abstractMethods(Class<?> type) {
-        return members(type.getMethods(), type.getDeclaredMethods())
+        // getMethods() lacks the protected ones. The nearest declaration of a method counts.
+        Stream<Method> declared = Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(owner -> Stream.of(owner.getDeclaredMethods()));
+        Map<String, Method> nearest = new HashMap<>();
+        Stream.concat(declared, Stream.of(type.getMethods()))
+                .forEach(method -> nearest.putIfAbsent(
+                        method.getName() + list(method.getParameterTypes(), Class::getName), method));
+        return nearest.values().stream()
                 .filter(method -> Modifier.isAbstract(method.getModifiers()) && method.getDefaultValue() == null)
+                .filter(method -> method.getDeclaringClass() != Annotation.class && !isOfObject(method))
                 .map(method -> signature(method, method.getName()))
                 .sorted()
                 .toList();

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.client.Rensa;
 import java.io.IOException;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
 import java.net.URISyntaxException;
@@ -14,6 +19,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A program that was written for a released library or extension still compiles and links. */
 class ReleasedLibraryTest {
@@ -62,6 +69,22 @@ class ReleasedLibraryTest {
                 .isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(classes = {GainsAMethodOfTheJdk.class, GainsAProtectedMethod.class})
+    void shouldSeeAnInheritedAbstractMethod(Class<?> changed) {
+        assertThat(LibrarySignatures.of(changed).containsAll(LibrarySignatures.of(Base.class)))
+                .isFalse();
+    }
+
+    @Test
+    void shouldListHowAnAnnotationCanBeUsed() {
+        assertThat(LibrarySignatures.of(Marker.class))
+                .contains("can annotate TYPE", "has retention RUNTIME", "is inherited", "sizes() defaults to [1, 2]")
+                .doesNotContain("can annotate FIELD");
+        assertThat(LibrarySignatures.of(PlainMarker.class))
+                .contains("can annotate TYPE", "can annotate FIELD", "has retention CLASS", "is not inherited");
+    }
+
     private static List<String> released() throws IOException {
         List<String> lines = new ArrayList<>();
         try (Stream<Path> releases = Files.list(MODULE.resolve("src/test/resources/released"))) {
@@ -74,6 +97,21 @@ class ReleasedLibraryTest {
         assertThat(lines).isNotEmpty();
         return lines;
     }
+
+    @Target(ElementType.TYPE)
+    @Retention(RetentionPolicy.RUNTIME)
+    @Inherited
+    @interface Marker {
+        int[] sizes() default {1, 2};
+    }
+
+    @interface PlainMarker {}
+
+    public abstract static class Base {}
+
+    public abstract static class GainsAMethodOfTheJdk implements Runnable {}
+
+    public abstract static class GainsAProtectedMethod extends ClassValue<String> {}
 
     interface Before {
         List<String> names();
