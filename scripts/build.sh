@@ -44,8 +44,16 @@ build_is_stale() {
 }
 
 build_if_needed() {
+    build_wait
     build_is_stale "$@" || return 0
-    build_prepare
+    build_alone build_if_still_needed "$@" || exit
+}
+
+# Another command may have built meanwhile.
+build_if_still_needed() {
+    build_is_stale "$@" || return 0
+    build_check_nothing_runs
+    build_forget_deleted
     local began=$SECONDS
     say "Building …"
     mkdir -p "$home"
@@ -55,12 +63,51 @@ build_if_needed() {
     say "Built in $((SECONDS - began)) s."
 }
 
+# A link that names the process that builds. It belongs to the checkout, because several networks may share one.
+build_lock() {
+    printf '%s' "$root/target/build.lock"
+}
+
+# Runs a command while it holds the lock. The shell of its own outlives a killed ./rensa, as Maven does.
+build_alone() (
+    lock=$(build_lock)
+    # bash 3.2 has no BASHPID.
+    id=$(exec sh -c 'echo $PPID')
+    owner=$(build_owner "$id")
+    mkdir -p "$root/target" 2>/dev/null
+    until ln -s "$owner" "$lock" 2>/dev/null; do
+        # In a folder that cannot be written, Maven names the cause.
+        [ -L "$lock" ] || break
+        if build_is_running; then build_wait; else rm -f "$lock" || break; fi
+    done
+    trap 'rm -f "$lock"' EXIT
+    "$@"
+)
+
+# Identifies a process. Its number alone does not, because the system reuses numbers.
+build_owner() {
+    printf '%s ' "$1"
+    { process_command "$1" && cut -d ' ' -f 22 "/proc/$1/stat" || LC_ALL=C TZ=UTC ps -o lstart= -p "$1"; } 2>/dev/null | cksum
+}
+
+build_is_running() {
+    local owner
+    owner=$(readlink "$(build_lock)") && [ "$owner" = "$(build_owner "${owner%% *}")" ]
+}
+
+build_wait() {
+    build_is_running || return 0
+    say "Waiting for the build that another ./rensa command has started …" >&2
+    while build_is_running; do sleep 1; done
+}
+
 # Packages only what runs. Tests and static checks are neither run nor downloaded.
 build_product() {
     build_maven --threads 1C -Dmaven.test.skip -Dunchecked "$@" package
 }
 
 build_prepare() {
+    build_wait
     build_check_nothing_runs
     build_forget_deleted
 }

@@ -21,15 +21,20 @@ cli_run() {
     archive_check cli
     home_check_readable
     jdk_use >&2
-    if [ ! -e "$(build_artifact cli)" ]; then
-        say "Building the command line …" >&2
-        build_product --projects cli --also-make >&2 || fail "The build failed."
-    fi
+    build_wait
+    [ -e "$(build_artifact cli)" ] || build_alone cli_build >&2 || exit
     export RENSA_HOME=$home RENSA_SCRIPT=$root/rensa RENSA_SCRIPT_COMMANDS=$CLI_OTHER_COMMANDS
     exec sh "$root/cli/target/rensa-cli/rensa" "$@"
 }
 
-# The same in a shell of its own.
+# Another command may have built it meanwhile.
+cli_build() {
+    [ ! -e "$(build_artifact cli)" ] || return 0
+    say "Building the command line …"
+    build_product --projects cli --also-make || fail "The build failed."
+}
+
+# cli_run in a shell of its own.
 cli_run_here() {
     (cli_run "$@")
 }

@@ -18,6 +18,7 @@ network_up() {
         # Before a build that may take minutes.
         genesis_check
         network_check_ports
+        network_check_not_starting
         [ "$build" = no ] || build_if_needed
     fi
     for name in cli node-service wallet-service explorer-service; do
@@ -64,6 +65,14 @@ network_extend() {
     if [ "$build" = yes ] && build_is_stale; then
         say "The sources are newer than the running network. ./rensa down and ./rensa up build them."
     fi
+}
+
+# After waiting for its build, both commands would start the same network at once.
+network_check_not_starting() {
+    [ -e "$home/built.new" ] && build_is_running || return 0
+    case $(process_command "$(readlink "$(build_lock)" | cut -d ' ' -f 1)") in
+        *' up '*) fail "Another ./rensa up is building, and then starts this network. Wait until it has ended." ;;
+    esac
 }
 
 network_check_ports() {

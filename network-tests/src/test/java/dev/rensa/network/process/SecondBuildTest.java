@@ -1,0 +1,88 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A command that arrives during a build of the same checkout, with a stand-in for Maven. */
+class SecondBuildTest {
+
+    @TempDir
+    Path checkout;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"build_if_needed", "cli_run_here balance", "build_prepare"})
+    void shouldWaitForTheRunningBuildAndUseItsResult(String second) throws IOException {
+        String output = run("""
+                # The first build ends when the second command pauses.
+                sleep() { touch finish; command sleep 0.05; }
+                home=$root/another-network
+                %s
+                echo "The second command goes on with $(ls cli/target/rensa-cli/lib)"
+                touch finish
+                wait
+                """.formatted(second));
+
+        assertThat(output).containsOnlyOnce("Waiting for").contains("goes on with rensa-cli.jar");
+        assertThat(checkout.resolve("builds")).hasContent("build");
+    }
+
+    @Test
+    void shouldBuildAfterAKilledBuild() throws IOException {
+        String output = run("""
+                kill -KILL -- "-$!"
+                wait
+                build_if_needed
+                """);
+
+        assertThat(output).contains("Built in");
+        assertThat(checkout.resolve("builds")).hasContent("build\nbuild");
+    }
+
+    @Test
+    void shouldRefuseASecondUpOfTheSameNetwork() throws IOException {
+        String output = run("process_command() { echo './rensa up '; }", """
+                (home=$root/another-network network_check_not_starting) && echo "Another network may wait."
+                (network_check_not_starting) || echo "Refused."
+                touch finish
+                wait
+                """);
+
+        assertThat(output).contains("Another network may wait.", "then starts this network", "Refused.");
+    }
+
+    private String run(String lines) throws IOException {
+        return run("", lines);
+    }
+
+    /** Runs the lines while a first build runs in a process group of its own. */
+    private String run(String preparation, String lines) throws IOException {
+        var outcome = ScriptParts.run(checkout, "console home process build cli network", preparation + """
+
+                root=$home
+                cd "$root"
+                archive_check() { :; }
+                jdk_use() { :; }
+                build_sources() { :; }
+                build_maven() {
+                    echo build >>builds
+                    ! mkdir began 2>/dev/null || until [ -e finish ] || [ ! -e began ]; do sleep 0.05; done
+                    for module in {node,wallet,explorer}-service cli; do
+                        mkdir -p "$(dirname "$(build_artifact "$module")")" && touch "$(build_artifact "$module")"
+                    done
+                    touch cli/target/rensa-cli/rensa
+                }
+                set -m
+                build_if_needed >/dev/null 2>&1 &
+                set +m
+                until [ -e began ]; do sleep 0.05; done
+                """ + lines);
+        assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
+        return outcome.output();
+    }
+}
