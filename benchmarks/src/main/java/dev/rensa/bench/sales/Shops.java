@@ -74,8 +74,9 @@ final class Shops {
     }
 
     private static Post tillKey(RensaWallet shop) {
-        String body = "{'name':'%s','role':'till','shop':'%s','assets':[{'asset':'%s','maxCharge':'1000000000'}]}";
-        return new Post(ADMIN, "/keys", body.formatted(shop.label(), shop.id(), ASSET));
+        String body = "{'name':'%s','role':'till','shop':'%s','assets':[{'asset':'%s','maxCharge':'1000000000'}]}"
+                .formatted(shop.label(), shop.id(), ASSET);
+        return new Post(ADMIN, "/keys", body);
     }
 
     private static Post card(RensaWallet customer) {

@@ -49,9 +49,8 @@ final class Tills {
     }
 
     private long[] sellUntil(long endNanos, int till, List<LocalWallet> wallets, IntFunction<Post> sale) {
-        List<TillConnection> connections = wallets.stream()
-                .map(wallet -> new TillConnection(wallet.url()))
-                .toList();
+        List<TillConnection> connections =
+                wallets.stream().map(wallet -> new TillConnection(wallet.url())).toList();
         LongStream.Builder nanos = LongStream.builder();
         try {
             int turn = till;
