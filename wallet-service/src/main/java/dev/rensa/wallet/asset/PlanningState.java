@@ -26,7 +26,8 @@ import java.util.NavigableMap;
  * @param timeMillis the ledger time
  * @param known whether the sender may send
  * @param maxBytes of one transaction on this network
- * @param assets those that exist, with totals from which refunds and revocations are subtracted
+ * @param assets those that exist, with totals from which refunds and revocations are subtracted. For sends and
+ *     redemptions, only the definitions are reliable
  * @param details their guardians, and their sums of reversals. What has expired counts as revoked there, so a cap needs no
  *     calendar
  * @param lots of the sender, and of the holders from whom it reclaims or revokes

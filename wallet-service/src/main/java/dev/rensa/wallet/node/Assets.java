@@ -19,6 +19,7 @@ import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.PlanningState;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,12 @@ public final class Assets {
     private final Nodes nodes;
     private final Map<AssetId, AssetDefinition> definitions = new ConcurrentHashMap<>();
 
+    /** A symbol can name another asset after a restore of the ledger, so it is not kept as long as an id. */
+    private final RecentAnswers<Optional<AssetDefinition>> named;
+
     public Assets(Nodes nodes) {
         this.nodes = nodes;
+        this.named = new RecentAnswers<>(nodes.trackedBlocks(), Clock.systemUTC(), this::readDefinition);
     }
 
     /** A call that a node may refuse. */
@@ -94,9 +99,23 @@ public final class Assets {
         return rulesOf(ledger) >= RulesVersion.ASSETS;
     }
 
-    /** The definition of the asset with a symbol or an id. */
+    /** The definition of the asset with a symbol or an id. A new asset is found at once. */
     public Optional<AssetDefinition> definition(String name) {
-        return nodes.ask(node -> node.asset(name).map(view -> verified(view, name, prefix())));
+        return named.get(name).or(() -> readDefinition(name));
+    }
+
+    private Optional<AssetDefinition> readDefinition(String name) {
+        Optional<AssetDefinition> found =
+                nodes.ask(node -> node.asset(name).map(view -> verified(view, name, prefix())));
+        found.ifPresent(definition -> remember(definition.id(), definition));
+        return found;
+    }
+
+    private void remember(AssetId id, AssetDefinition definition) {
+        if (definitions.size() >= MAX_DEFINITIONS) {
+            definitions.clear();
+        }
+        definitions.putIfAbsent(id, definition);
     }
 
     /** The definition of an asset that a block names. */
@@ -107,14 +126,7 @@ public final class Assets {
 
     /** The definition of an asset that may not exist. */
     public Optional<AssetDefinition> find(AssetId id) {
-        return Optional.ofNullable(definitions.get(id)).or(() -> {
-            Optional<AssetDefinition> found = definition(id.toHex());
-            if (definitions.size() >= MAX_DEFINITIONS) {
-                definitions.clear();
-            }
-            found.ifPresent(definition -> definitions.put(id, definition));
-            return found;
-        });
+        return Optional.ofNullable(definitions.get(id)).or(() -> readDefinition(id.toHex()));
     }
 
     /** The present issuer of an asset that may not exist. */
@@ -151,7 +163,11 @@ public final class Assets {
      */
     public PlanningState planningState(PublicKey sender, List<AssetOperation> requested, boolean withRecipients) {
         Network network = nodes.requireNetwork();
-        return nodes.ask(node -> new PlanningStateReader(node, network).read(sender, requested, withRecipients));
+        PlanningState state = nodes.ask(node -> new PlanningStateReader(node, network)
+                .readForHolder(sender, requested, withRecipients, definitions)
+                .orElseGet(() -> new PlanningStateReader(node, network).read(sender, requested, withRecipients)));
+        state.assets().values().forEach(asset -> remember(asset.id(), asset.definition()));
+        return state;
     }
 
     private String prefix() {

@@ -26,6 +26,8 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.PlanningState;
@@ -38,6 +40,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +77,45 @@ final class PlanningStateReader {
                         : each.asset().toHex())
                 .distinct()
                 .forEach(this::readAsset);
+        return readAccounts(sender, requested, withRecipients);
+    }
+
+    /**
+     * The same for sends and redemptions, without reading their assets. Their rules use neither the issuer nor the
+     * totals, and a lot shows that its asset exists.
+     *
+     * @return empty if the sender has no lot of one of the assets, which this node may then lack
+     */
+    Optional<PlanningState> readForHolder(
+            PublicKey sender,
+            List<AssetOperation> requested,
+            boolean withRecipients,
+            Map<AssetId, AssetDefinition> definitions) {
+        for (AssetOperation operation : requested) {
+            AssetId id = operation.asset();
+            AssetDefinition definition =
+                    operation instanceof Send || operation instanceof Redeem ? definitions.get(id) : null;
+            if (definition == null) {
+                return Optional.empty();
+            }
+            assets.put(id, new AssetState(id, definition, definition.creator(), 0, 0));
+        }
+        try {
+            PlanningState state = readAccounts(sender, requested, withRecipients);
+            Set<AssetId> held = lots.keySet().stream()
+                    .filter(lot -> lot.holder().equals(sender))
+                    .map(LotKey::asset)
+                    .collect(Collectors.toSet());
+            return held.containsAll(assets.keySet()) ? Optional.of(state) : Optional.empty();
+        } catch (NodeUnavailableException e) {
+            if (e.getCause() instanceof NodeRefusalException) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private PlanningState readAccounts(PublicKey sender, List<AssetOperation> requested, boolean withRecipients) {
         readOthers(sender, requested, withRecipients);
 
         LotsView own = page(sender, null, null);

@@ -68,7 +68,11 @@ public final class AssetOrders {
             String idempotencyKey,
             String actor,
             Companion companion) {
-        PreparedTransfer prepared = prepare(from, operations, memo, idempotencyKey, actor);
+        return order(prepare(from, operations, memo, idempotencyKey, actor), companion);
+    }
+
+    /** The same for an order that is prepared already. */
+    public Acceptance order(PreparedTransfer prepared, Companion companion) {
         return submitter.accept(new PreparedTransfer(prepared.request().with(companion), prepared.sender()));
     }
 
@@ -103,6 +107,14 @@ public final class AssetOrders {
                         .flatMap(wallet -> wallet.accounts().stream())
                         .filter(account -> account.key().equals(key))
                         .findFirst());
+    }
+
+    /** Reads the ledger for one operation, and accepts nothing yet. The ledger need not have its asset. */
+    public PreparedTransfer prepare(
+            Account from, AssetDefinition asset, AssetOperation operation, String memo, String key, String actor) {
+        AssetDraft draft =
+                new AssetDraft(List.of(operation), Map.of(operation.asset(), asset), Map.of(), memo, null, null);
+        return preparer.transfer(from, draft, key, actor);
     }
 
     private PreparedTransfer prepare(

@@ -2,6 +2,7 @@ package dev.rensa.wallet.sale;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.service.http.ProblemException;
@@ -14,6 +15,7 @@ import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.AssetOrders;
+import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
@@ -71,7 +73,7 @@ public final class Sales {
                 id,
                 () -> earlier(id, charge).orElseGet(() -> {
                     try {
-                        return accept(network, charge);
+                        return accept(network, id, charge);
                     } catch (TransferRefusedException | ProblemException e) {
                         // Another replica may have accepted the same request meanwhile, which took the points or the
                         // limit.
@@ -94,10 +96,16 @@ public final class Sales {
         });
     }
 
-    private Charged accept(BlockHash network, Charge charge) {
+    private Charged accept(BlockHash network, String id, Charge charge) {
         Seller seller = charge.seller();
         Account holder = account(cards.presented(charge.card(), seller.guesser()));
-        Sale.Terms terms = terms(network, charge, holder);
+        // The lots come with the day. A sale that earns has other calls to make first, and its lots would age
+        // meanwhile.
+        Optional<PreparedTransfer> spending =
+                charge.earned() == 0 ? Optional.of(prepareSpending(holder, id, charge)) : Optional.empty();
+        AssetId asset = charge.asset().id();
+        Day day = spending.flatMap(it -> it.dayOf(asset)).orElseGet(() -> assets.today(asset));
+        Sale.Terms terms = terms(network, charge, holder, day);
         DailyLimits limits =
                 new DailyLimits(store, seller, charge.asset(), terms.day()).ofSale(terms.spent(), terms.earned());
         boolean hasTwoParts = terms.spent() > 0 && terms.earned() > 0;
@@ -111,8 +119,9 @@ public final class Sales {
             }
             limits.count();
         };
-        Acceptance acceptance =
-                terms.spent() > 0 ? spend(holder, terms, seller, row) : earnings.order(terms, seller.actor(), row);
+        Acceptance acceptance = terms.spent() > 0
+                ? orders.order(spending.orElseGet(() -> prepareSpending(holder, id, charge)), row)
+                : earnings.order(terms, seller.actor(), row);
         TransferId first = acceptance.transfer().id();
         if (acceptance.replayed()) {
             // The backup of an earlier version has the transfer without its sale.
@@ -125,8 +134,7 @@ public final class Sales {
                 false);
     }
 
-    private Sale.Terms terms(BlockHash network, Charge charge, Account holder) {
-        AssetId asset = charge.asset().id();
+    private Sale.Terms terms(BlockHash network, Charge charge, Account holder, Day day) {
         return new Sale.Terms(
                 network,
                 charge.seller().shop(),
@@ -134,16 +142,18 @@ public final class Sales {
                 charge.order(),
                 holder.wallet(),
                 holder.key(),
-                asset,
-                assets.today(asset),
+                charge.asset().id(),
+                day,
                 clock.millis(),
                 charge.spent(),
                 charge.earned());
     }
 
-    private Acceptance spend(Account holder, Sale.Terms terms, Seller seller, Companion row) {
-        Redeem redeem = new Redeem(terms.asset(), terms.shop(), Placeholders.NO_LOT, terms.spent(), terms.order());
-        return orders.order(holder, List.of(redeem), terms.order(), "sale " + terms.id(), seller.actor(), row);
+    private PreparedTransfer prepareSpending(Account holder, String id, Charge charge) {
+        Seller seller = charge.seller();
+        Redeem redeem =
+                new Redeem(charge.asset().id(), seller.shop(), Placeholders.NO_LOT, charge.spent(), charge.order());
+        return orders.prepare(holder, charge.asset(), redeem, charge.order(), "sale " + id, seller.actor());
     }
 
     /** The account from which a card spends. */

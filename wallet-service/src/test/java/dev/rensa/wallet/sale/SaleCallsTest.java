@@ -1,0 +1,88 @@
+package dev.rensa.wallet.sale;
+
+import static dev.rensa.wallet.sale.Cafe.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.OutsideIssuer;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.NodesPolicy;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Calls to nodes limit the rate of sales. These tests count them, and check what the wallet keeps instead. */
+class SaleCallsTest {
+
+    @TempDir
+    Path directory;
+
+    private Cafe cafe;
+
+    @BeforeEach
+    void open() {
+        cafe = new Cafe(TestDatabase.sqlite(directory), directory);
+        cafe.sell("first", 1, 0);
+    }
+
+    @AfterEach
+    void close() {
+        cafe.close();
+    }
+
+    @Test
+    void shouldReadOnlyTheAccountAndTheLotsOfCustomerAndShop() {
+        FakeNode node = cafe.shop.node;
+        int accounts = node.accountReads();
+        int lots = node.lotReads();
+        int assets = node.assetReads();
+
+        cafe.charge("1", 5, 0);
+
+        assertThat(node.accountReads() - accounts).isEqualTo(1);
+        assertThat(node.lotReads() - lots)
+                .as("the shop's show whether it is frozen")
+                .isEqualTo(2);
+        assertThat(node.assetReads() - assets).isZero();
+    }
+
+    @Test
+    void shouldDateASaleByTheLedgerTime() {
+        cafe.passDays(3);
+
+        assertThat(cafe.charge("1", 5, 0).sale().terms().day()).isEqualTo(cafe.today());
+    }
+
+    @Test
+    void shouldRefuseAKnownAssetThatTheLedgerHasLost() {
+        cafe.chain.goBackTo(0);
+
+        assertRefused("unknown-asset", () -> cafe.charge("1", 5, 0));
+        cafe.shop.node.refuseUnknownAssets();
+        assertRefused("unknown-asset", () -> cafe.charge("1", 5, 0));
+        assertRefused("unknown-asset", () -> cafe.charge("1", 5, 1));
+        assertRefused("unknown-asset", () -> cafe.charge("1", 5_000, 0));
+        cafe.putBack(cafe.database);
+        assertRefused("unknown-asset", () -> cafe.charge("1", 5, 0));
+    }
+
+    @Test
+    void shouldFindANewSymbolBeforeItsBlockIsFollowed() {
+        FakeChain chain = FakeChain.development();
+        Nodes nodes = new Nodes(List.of(new FakeNode("b", chain)), new NodesPolicy(false, null), Clock.systemUTC());
+        nodes.refresh();
+        Assets assets = new Assets(nodes);
+        assertThat(assets.definition("POINT")).isEmpty();
+
+        OutsideIssuer other = new OutsideIssuer(chain);
+
+        assertThat(assets.definition("POINT").orElseThrow().id()).isEqualTo(other.asset());
+    }
+}
