@@ -19,6 +19,7 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.FailureLog;
+import dev.rensa.wallet.transfer.writer.OpenTransfers;
 import dev.rensa.wallet.transfer.writer.Outbox;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
 import dev.rensa.wallet.transfer.writer.Recognition;
@@ -83,12 +84,12 @@ final class StalledTransferCheck {
      * the others.
      */
     void checkAll(Network network, CanonicalChain chain, ChainFollower follower) {
-        List<PublicKey> senders =
-                writer.call(network.hash(), state -> state.open().busySenders());
+        SendersToCheck senders =
+                new SendersToCheck(writer, network.hash(), follower.height(), OpenTransfers::busySenders);
         checkEach(network, chain, follower, senders);
         Set<TransferId> open = writer.call(network.hash(), state -> state.open().ids());
         displacedAt.keySet().retainAll(open);
-        gapFiller.retain(senders, open);
+        gapFiller.retain(senders.taken(), open);
     }
 
     /** Checks only the accounts whose transfers should not wait for the next check of all. */
@@ -97,15 +98,16 @@ final class StalledTransferCheck {
                 network,
                 chain,
                 follower,
-                writer.call(network.hash(), state -> state.open().troubledSenders()));
+                new SendersToCheck(writer, network.hash(), follower.height(), OpenTransfers::troubledSenders));
     }
 
-    private void checkEach(Network network, CanonicalChain chain, ChainFollower follower, List<PublicKey> senders) {
-        if (!senders.isEmpty()) {
+    private void checkEach(Network network, CanonicalChain chain, ChainFollower follower, SendersToCheck senders) {
+        if (senders.hasNext(follower.height())) {
             repayments.refresh(network.hash(), chain, monitor);
         }
         int unanswered = 0;
-        for (PublicKey sender : senders) {
+        while (senders.hasNext(follower.height())) {
+            PublicKey sender = senders.next();
             monitor.report();
             boolean isExtending = false;
             try {

@@ -7,9 +7,11 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,13 @@ public final class OpenTransfers {
                         || queue.getValue().mismatch().isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** The troubled senders, and those that still have one of some transfers open. */
+    public Set<PublicKey> sendersBusySince(Set<TransferId> listed) {
+        Set<PublicKey> senders = new HashSet<>(troubledSenders());
+        listed.stream().map(byId::get).filter(Objects::nonNull).forEach(transfer -> senders.add(transfer.sender()));
+        return senders;
     }
 
     /** Senders with a nonce mismatch, or with an asset transaction that was refused or replaced. */

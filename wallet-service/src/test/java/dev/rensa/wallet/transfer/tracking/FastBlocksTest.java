@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.node.NodeEventStream;
 import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
@@ -24,6 +25,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -145,8 +147,52 @@ class FastBlocksTest {
         assertThat(node.requests() - before).isEqualTo(3);
     }
 
+    @Test
+    void shouldNotCheckSendersThatABlockHasServedMeanwhile() {
+        customers(20).forEach(this::submitted);
+        int before = node.accountReads();
+        node.beforeNextAccount(chain::mine);
+
+        bench.round();
+
+        assertThat(node.accountReads() - before).isEqualTo(1);
+    }
+
+    @Test
+    void shouldStillResubmitForSendersThatABlockHasLeftOut() {
+        List<Account> customers = customers(6);
+        customers.subList(0, 3).forEach(this::submitted);
+        chain.loseMempool();
+        customers.subList(3, 6).forEach(this::submitted);
+        node.beforeNextAccount(chain::mine);
+
+        bench.round();
+
+        assertThat(chain.tip().transactions())
+                .extracting(Transaction::sender)
+                .contains(customers.getLast().key());
+        until(() -> chain.mempoolSize() == 3);
+    }
+
+    private List<Account> customers(int count) {
+        List<Account> customers = IntStream.range(0, count)
+                .mapToObj(number -> bench.wallets()
+                        .create("customer " + number)
+                        .wallet()
+                        .accounts()
+                        .getFirst())
+                .toList();
+        customers.forEach(each -> chain.fund(each.key(), 1_000_000));
+        bench.round();
+        return customers;
+    }
+
     private Transfer submitted() {
-        Transfer transfer = bench.pay(payer, SHOP, 5, "tea").join().transfer();
+        return submitted(payer);
+    }
+
+    private Transfer submitted(Account from) {
+        Transfer transfer = bench.pay(from, SHOP, 5, "tea").join().transfer();
         until(() -> bench.isIn(transfer, TransferState.SUBMITTED));
         return transfer;
     }
