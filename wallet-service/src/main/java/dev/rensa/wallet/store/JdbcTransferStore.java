@@ -3,7 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.wallet.key.WalletId;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.store.search.LostRows;
@@ -12,6 +12,7 @@ import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.ReplicaId;
+import dev.rensa.wallet.transfer.RequestKey;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
@@ -19,10 +20,12 @@ import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Transfers, their audit log, and the blocks that were followed. */
 @Singleton
@@ -105,8 +108,8 @@ public final class JdbcTransferStore implements TransferStore {
     }
 
     @Override
-    public List<Transfer> findByIdempotencyKeys(BlockHash network, WalletId wallet, List<String> keys) {
-        return sent.findByIdempotencyKeys(network, wallet, keys);
+    public List<Transfer> findByIdempotencyKeys(BlockHash network, Set<RequestKey> keys) {
+        return sent.findByIdempotencyKeys(network, keys);
     }
 
     @Override
@@ -115,8 +118,16 @@ public final class JdbcTransferStore implements TransferStore {
     }
 
     @Override
-    public List<Transfer> open(BlockHash network, PublicKey sender) {
-        return sent.withFormer(OPEN + " AND sender = ? ORDER BY id", network.toHex(), sender.toHex());
+    public List<Transfer> open(BlockHash network, Set<PublicKey> senders) {
+        List<Transfer> open = new ArrayList<>();
+        for (List<String> chunk :
+                Sql.chunks(senders.stream().map(PublicKey::toHex).toList())) {
+            open.addAll(sent.withFormer(
+                    OPEN + " AND sender IN " + Sql.placeholders(chunk.size()) + " ORDER BY id",
+                    network.toHex(),
+                    chunk));
+        }
+        return open;
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.rensa.wallet.store.search.IndexReader;
 import dev.rensa.wallet.store.search.PackedSearch;
 import dev.rensa.wallet.store.search.TransferSearch;
 import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.RequestKey;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
@@ -28,6 +29,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,7 +52,7 @@ final class SentPayments {
      * the planner may choose {@code transfer_by_wallet} and read all of the wallet's transfers for each request.
      */
     private static final String BY_KEYS_IN_POSTGRESQL = "SELECT " + TransferRows.SELECTED + """
-         FROM (SELECT ?::bpchar, ?, unnest(?::varchar[])) AS asked (of_network, of_wallet, key),
+         FROM (SELECT ?::bpchar, unnest(?::varchar[]), unnest(?::varchar[])) AS asked (of_network, of_wallet, key),
         LATERAL (SELECT * FROM transfer
             WHERE (network, wallet_id, idempotency_key) >= (of_network, of_wallet, key) AND idempotency_key IS NOT NULL
             ORDER BY network, wallet_id, idempotency_key LIMIT 1) AS nearest
@@ -97,31 +99,46 @@ final class SentPayments {
         return withFormer(" WHERE id = ?", id.value()).stream().findFirst();
     }
 
-    List<Transfer> findByIdempotencyKeys(BlockHash network, WalletId wallet, List<String> keys) {
-        return database.inSnapshot(sql -> Stream.concat(
-                        unpacked(network, wallet, keys).stream(),
-                        TransferRows.of(packed(sql).byKeys(network.toHex(), wallet.value(), keys)).stream())
-                .toList());
+    List<Transfer> findByIdempotencyKeys(BlockHash network, Set<RequestKey> keys) {
+        if (keys.isEmpty()) {
+            return List.of();
+        }
+        return database.inSnapshot(sql -> {
+            List<Transfer> found = new ArrayList<>();
+            for (List<RequestKey> chunk : Sql.chunks(List.copyOf(keys))) {
+                found.addAll(unpacked(network, chunk));
+            }
+            for (Map.Entry<WalletId, List<String>> own : byWallet(keys).entrySet()) {
+                found.addAll(TransferRows.of(
+                        packed(sql).byKeys(network.toHex(), own.getKey().value(), own.getValue())));
+            }
+            return found;
+        });
     }
 
-    private List<Transfer> unpacked(BlockHash network, WalletId wallet, List<String> keys) {
+    private List<Transfer> unpacked(BlockHash network, List<RequestKey> keys) {
         if (database.dialect() == Dialect.POSTGRESQL) {
             return database.query(
                     BY_KEYS_IN_POSTGRESQL,
                     TransferRows::read,
                     network.toHex(),
-                    wallet.value(),
-                    keys.stream().distinct().toArray(String[]::new));
+                    keys.stream().map(each -> each.wallet().value()).toArray(String[]::new),
+                    keys.stream().map(RequestKey::key).toArray(String[]::new));
         }
         List<Transfer> found = new ArrayList<>();
-        for (List<String> chunk : Sql.chunks(keys)) {
-            found.addAll(select(
-                    " WHERE network = ? AND wallet_id = ? AND idempotency_key IN " + Sql.placeholders(chunk.size()),
-                    network.toHex(),
-                    wallet.value(),
-                    chunk));
-        }
+        byWallet(keys)
+                .forEach((wallet, own) -> found.addAll(select(
+                        " WHERE network = ? AND wallet_id = ? AND idempotency_key IN " + Sql.placeholders(own.size()),
+                        network.toHex(),
+                        wallet.value(),
+                        own)));
         return found;
+    }
+
+    private static Map<WalletId, List<String>> byWallet(Collection<RequestKey> keys) {
+        return keys.stream()
+                .collect(Collectors.groupingBy(
+                        RequestKey::wallet, Collectors.mapping(RequestKey::key, Collectors.toList())));
     }
 
     Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce) {

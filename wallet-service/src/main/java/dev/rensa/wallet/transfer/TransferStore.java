@@ -10,6 +10,8 @@ import dev.rensa.wallet.received.SearchProgress;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Stores transfers. Writes are atomic, and durable on return. They throw {@link LostLeaseException} if the replica's
@@ -66,16 +68,27 @@ public interface TransferStore {
     Optional<Transfer> find(TransferId id);
 
     /**
-     * The transfers of a wallet with these keys, in no order. Keys of payments from before a network reset match
+     * The transfers with these keys, in no order. Keys of payments from before a network reset match
      * nothing.
      */
-    List<Transfer> findByIdempotencyKeys(BlockHash network, WalletId wallet, List<String> keys);
+    List<Transfer> findByIdempotencyKeys(BlockHash network, Set<RequestKey> keys);
+
+    /** The same for one wallet. */
+    default List<Transfer> findByIdempotencyKeys(BlockHash network, WalletId wallet, List<String> keys) {
+        return findByIdempotencyKeys(
+                network, keys.stream().map(key -> new RequestKey(wallet, key)).collect(Collectors.toSet()));
+    }
 
     /** Open transfers of all accounts that a replica holds, oldest first. */
     List<Transfer> open(BlockHash network, ReplicaId holder);
 
-    /** Open transfers of one sender, oldest first. */
-    List<Transfer> open(BlockHash network, PublicKey sender);
+    /** Open transfers of some senders. Those of each sender are oldest first. */
+    List<Transfer> open(BlockHash network, Set<PublicKey> senders);
+
+    /** The same for one sender. */
+    default List<Transfer> open(BlockHash network, PublicKey sender) {
+        return open(network, Set.of(sender));
+    }
 
     /**
      * Transfers without a nonce in the accounts that a replica holds, oldest first; without those that a backup held.

@@ -13,6 +13,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReplicaId;
+import dev.rensa.wallet.transfer.RequestKey;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
@@ -21,7 +22,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,18 @@ class TransferBatchTest {
                 .containsExactlyInAnyOrder("key-1", "key-519");
         assertThat(store.findByIdempotencyKeys(BlockHash.ZERO, new WalletId("shop"), List.of("key-0")))
                 .isEmpty();
+    }
+
+    @Test
+    void shouldFindEachKeyOnlyInItsOwnWallet() {
+        Set<RequestKey> keys = IntStream.range(0, TRANSFERS)
+                .mapToObj(number -> new RequestKey(number % 2 == 0 ? TILL : new WalletId("shop"), "key-" + number))
+                .collect(Collectors.toSet());
+
+        assertThat(store.findByIdempotencyKeys(BlockHash.ZERO, keys))
+                .extracting(each -> new RequestKey(each.wallet(), each.request().idempotencyKey()))
+                .containsExactlyInAnyOrderElementsOf(
+                        keys.stream().filter(key -> key.wallet().equals(TILL)).toList());
     }
 
     private static List<Transition> steps(IntFunction<Transfer> after) {

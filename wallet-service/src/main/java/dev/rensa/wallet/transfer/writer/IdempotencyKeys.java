@@ -1,8 +1,8 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.RequestKey;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -10,34 +10,27 @@ import dev.rensa.wallet.transfer.TransferStore;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Maps the idempotency keys of one commit's requests to stored or newly created transfers. It needs one query per
- * wallet. Not thread-safe.
+ * Maps the idempotency keys of one commit's requests to stored or newly created transfers. Not thread-safe.
  */
 final class IdempotencyKeys {
 
-    private final Map<Name, Transfer> transfers = new HashMap<>();
-
-    private record Name(WalletId wallet, String key) {}
+    private final Map<RequestKey, Transfer> transfers = new HashMap<>();
 
     /** Loads the existing transfers for the keys of these requests. */
     IdempotencyKeys(TransferStore store, BlockHash network, Collection<TransferRequest> requests) {
-        Map<WalletId, Set<String>> keysByWallet = new HashMap<>();
+        Set<RequestKey> keys = new HashSet<>();
         for (TransferRequest request : requests) {
             String key = request.idempotencyKey();
             if (key != null) {
-                keysByWallet
-                        .computeIfAbsent(request.from().wallet(), wallet -> new HashSet<>())
-                        .add(key);
+                keys.add(new RequestKey(request.from().wallet(), key));
             }
         }
-        keysByWallet.forEach((wallet, keys) ->
-                store.findByIdempotencyKeys(network, wallet, List.copyOf(keys)).forEach(this::add));
+        store.findByIdempotencyKeys(network, keys).forEach(this::add);
     }
 
     /**
@@ -48,7 +41,7 @@ final class IdempotencyKeys {
     Optional<Transfer> earlier(TransferRequest request) {
         String key = request.idempotencyKey();
         Transfer earlier =
-                key == null ? null : transfers.get(new Name(request.from().wallet(), key));
+                key == null ? null : transfers.get(new RequestKey(request.from().wallet(), key));
         if (earlier != null && !earlier.request().hash().equals(request.requestHash())) {
             throw new TransferRefusedException(
                     WalletProblem.IDEMPOTENCY_KEY_REUSED,
@@ -62,7 +55,7 @@ final class IdempotencyKeys {
     void add(Transfer transfer) {
         String key = transfer.request().idempotencyKey();
         if (key != null) {
-            transfers.put(new Name(transfer.wallet(), key), transfer);
+            transfers.put(new RequestKey(transfer.wallet(), key), transfer);
         }
     }
 }

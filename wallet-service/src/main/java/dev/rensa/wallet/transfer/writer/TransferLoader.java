@@ -60,11 +60,9 @@ public final class TransferLoader {
     }
 
     private void load(Set<PublicKey> senders) {
-        for (PublicKey sender : senders) {
-            store.open(journal.network(), sender).forEach(this::load);
-            if (leases.isShared()) {
-                journal.unchecked().addSender(sender);
-            }
+        store.open(journal.network(), senders).forEach(this::load);
+        if (leases.isShared()) {
+            senders.forEach(journal.unchecked()::addSender);
         }
     }
 

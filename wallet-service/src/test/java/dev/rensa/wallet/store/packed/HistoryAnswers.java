@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.asset.AssetChoice;
+import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcPaymentLists;
@@ -16,6 +17,7 @@ import dev.rensa.wallet.store.JdbcTransferStore;
 import dev.rensa.wallet.store.JdbcUsedAssets;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.RequestKey;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferId;
@@ -93,6 +95,13 @@ final class HistoryAnswers {
         put(store.find(id), id, "itself");
         put(store.history(id), id, "history");
         put(store.findByIdempotencyKeys(network, transfer.wallet(), List.of(key)), id, "key");
+        RequestKey elsewhere = new RequestKey(new WalletId("another"), key);
+        RequestKey unused = new RequestKey(transfer.wallet(), "unused");
+        put(store.findByIdempotencyKeys(network, Set.of(elsewhere, unused)), id, "key of another wallet");
+        put(
+                store.findByIdempotencyKeys(network, Set.of(elsewhere, unused, new RequestKey(transfer.wallet(), key))),
+                id,
+                "key among others");
         put(lists.transfers(any, key, true, null, PAGE), id, "list by key");
         put(store.lastFinal(network, transfer.sender(), transfer.nonce()), id, "last final");
         put(store.finalAbove(network, height), id, "above");
