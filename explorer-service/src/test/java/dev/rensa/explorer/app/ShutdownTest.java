@@ -23,6 +23,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -80,6 +81,8 @@ class ShutdownTest {
             get("/api/status").then().statusCode(200);
             HttpResponse<InputStream> events =
                     client.send(request("/api/events").build(), HttpResponse.BodyHandlers.ofInputStream());
+            // The headers leave before the greeting, and a shutdown between them would end an empty stream.
+            assertThat(events.body().read()).isNotNegative();
             CompletableFuture<HttpResponse<String>> slow = client.sendAsync(
                     request("/api/status").header(HOLD, "yes").build(), HttpResponse.BodyHandlers.ofString());
             Eventually.until("the request is under way", () -> !gate.held.isEmpty());
@@ -97,8 +100,9 @@ class ShutdownTest {
         }
     }
 
+    /** The client cannot close while a request is held, so a failed test would never end without the timeout. */
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(base.resolve(path));
+        return HttpRequest.newBuilder(base.resolve(path)).timeout(Duration.ofMinutes(1));
     }
 
     private static byte[] read(HttpResponse<InputStream> response) throws IOException {

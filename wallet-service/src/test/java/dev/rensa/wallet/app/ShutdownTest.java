@@ -81,6 +81,8 @@ class ShutdownTest {
     void shouldEndEventStreamsAndAnswerAPaymentThatWasUnderWay() throws Exception {
         until(() -> when().get("/status").path("ready"));
         HttpResponse<InputStream> events = client.send(get("/events"), HttpResponse.BodyHandlers.ofInputStream());
+        // The headers leave before the greeting, and a shutdown between them would end an empty stream.
+        assertThat(events.body().read()).isNotNegative();
         CompletableFuture<HttpResponse<String>> payment;
         Future<?> shutdown;
 
