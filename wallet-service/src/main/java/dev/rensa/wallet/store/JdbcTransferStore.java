@@ -12,7 +12,6 @@ import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.ReplicaId;
-import dev.rensa.wallet.transfer.RequestKey;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;

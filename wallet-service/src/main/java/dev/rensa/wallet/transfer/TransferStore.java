@@ -20,6 +20,18 @@ import java.util.stream.Collectors;
  */
 public interface TransferStore {
 
+    /** An idempotency key with the wallet in which it is unique. */
+    record RequestKey(WalletId wallet, String key) implements Comparable<RequestKey> {
+
+        /** A hash map needs an order to stay fast with colliding keys. */
+        @Override
+        public int compareTo(RequestKey other) {
+            return wallet.equals(other.wallet)
+                    ? key.compareTo(other.key)
+                    : wallet.value().compareTo(other.wallet.value());
+        }
+    }
+
     /** Followed blocks kept per network. This equals a node's maximum reorganisation depth. */
     int MAX_FOLLOWED_BLOCKS = 10_000;
 

@@ -2,11 +2,11 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.transfer.RequestKey;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.TransferStore.RequestKey;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
