@@ -58,7 +58,7 @@ archive_share() {
     done
 }
 
-# Takes a folder and the name in it. Root would unpack the files for whoever has the number of their owner here.
+# Takes a folder and the name in it. The files belong to root, because root would otherwise unpack them with our user id.
 archive_pack() {
     local owner=(--uid 0 --gid 0)
     case $(tar --version) in *GNU*) owner=(--owner 0 --group 0) ;; esac

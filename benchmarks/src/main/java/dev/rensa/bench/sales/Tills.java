@@ -29,7 +29,7 @@ final class Tills {
         this.nodes = nodes;
     }
 
-    /** Sells for a time. A till chooses its wallet anew for each sale, as behind a load balancer. */
+    /** Sells for a time. Each sale of a till goes to the next wallet, as a load balancer would send it. */
     Round sell(List<LocalWallet> wallets, IntFunction<Post> sale, int tills, Duration duration) {
         long walletsBefore = cpuNanos(wallets, LocalWallet::cpuTime);
         long nodesBefore = cpuNanos(nodes, LocalNode::cpuTime);
