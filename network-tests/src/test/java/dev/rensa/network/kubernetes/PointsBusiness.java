@@ -74,7 +74,6 @@ final class PointsBusiness {
                 folder.write("tills/" + till + ".key", key.secret().orElseThrow());
             }
         }
-        awaitNewKeys();
         folder.write(
                 "webhooks/secret",
                 admin.webhooks()
@@ -100,14 +99,7 @@ final class PointsBusiness {
                 folder.write("tills/" + till + ".card", card);
             }
         }
-        awaitNewKeys();
         connectCardReaders();
-    }
-
-    /** Waits for two of the wallet's refresh intervals, because the proxy does not show which replica has answered. */
-    static void awaitNewKeys() {
-        Instant known = Instant.now().plusSeconds(10);
-        NETWORK.await("every replica has read the new keys", () -> Instant.now().isAfter(known));
     }
 
     private void connectCardReaders() throws IOException, InterruptedException {

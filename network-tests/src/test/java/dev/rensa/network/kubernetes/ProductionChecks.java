@@ -192,7 +192,6 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
                 .create("approver", AccessKey.Role.APPROVER)
                 .secret()
                 .orElseThrow();
-        PointsBusiness.awaitNewKeys();
         Rensa approver = proxy.wallet().apiKey(key).build();
         approver.approvals().approve(pending.approval().id());
         assertThat(order.sendAndWait().isFinal()).isTrue();

@@ -13,6 +13,9 @@ public interface ApiKeyStore {
     /** Forgets a revoked key. */
     void forget(String id);
 
+    /** Whether an active key has one of these hashes. */
+    boolean hasActive(List<String> hashes);
+
     /** All keys, the revoked too, oldest first. */
     List<ApiKey> list();
 }

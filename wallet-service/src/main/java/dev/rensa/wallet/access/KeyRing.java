@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps all API keys in memory, so that authentication needs no query. Changes by other replicas appear after the next
- * {@link #refresh()}. Thread-safe.
+ * {@link #refresh()}, and a new key also with {@link #findNew}. Thread-safe.
  */
 public final class KeyRing {
 
@@ -29,12 +32,19 @@ public final class KeyRing {
      */
     static final int MAX_KEYS = 10_000;
 
+    /** Lookups must not pile up while the database does not answer. */
+    private static final int LOOKUP_WAIT_SECONDS = 2;
+
     private final ApiKeyStore store;
     private final AuditLog audit;
     private final Optional<ApiKey> configured;
     private final boolean adminsElsewhere;
     private final SecureRandom random;
     private final Clock clock;
+
+    /** Not the ring's own lock, so that wrong keys cannot delay a revocation. */
+    private final Lock lookup = new ReentrantLock(true);
+
     private volatile Map<String, ApiKey> activeByHash = Map.of();
 
     /**
@@ -72,6 +82,35 @@ public final class KeyRing {
                 : Optional.ofNullable(activeByHash.get(KeySecret.hash(secret)))
                         .or(() -> Optional.ofNullable(activeByHash.get(KeySecret.limitedHash(secret))))
                         .or(() -> Optional.ofNullable(activeByHash.get(KeySecret.shopHash(secret))));
+    }
+
+    /** Whether a secret has the form of a created key, which another replica may have stored since the last refresh. */
+    public static boolean mayBeNew(String secret) {
+        return secret.startsWith(KeySecret.PREFIX) && secret.length() <= KeySecret.MAX_LENGTH;
+    }
+
+    /** Looks for a key in the store too. It blocks, and uses one connection for all callers. */
+    public Optional<ApiKey> findNew(String secret) {
+        try {
+            if (lookup.tryLock(LOOKUP_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                try {
+                    refreshIfStored(secret);
+                } finally {
+                    lookup.unlock();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return find(secret);
+    }
+
+    private void refreshIfStored(String secret) {
+        List<String> hashes =
+                List.of(KeySecret.hash(secret), KeySecret.limitedHash(secret), KeySecret.shopHash(secret));
+        if (find(secret).isEmpty() && store.hasActive(hashes)) {
+            refresh();
+        }
     }
 
     /** Whether an active key of a till names an asset. */

@@ -54,6 +54,15 @@ public final class JdbcApiKeyStore implements ApiKeyStore {
     }
 
     @Override
+    public boolean hasActive(List<String> hashes) {
+        return hashes.stream()
+                .anyMatch(hash -> database.number(
+                                "SELECT COUNT(*) FROM api_key WHERE hash = CAST(? AS CHAR(64)) AND revoked_at IS NULL",
+                                hash)
+                        > 0);
+    }
+
+    @Override
     public List<ApiKey> list() {
         return database.query(
                 "SELECT id, name, COALESCE(shop_role, role) AS role, till, wallets, hash, created_at, created_by,"

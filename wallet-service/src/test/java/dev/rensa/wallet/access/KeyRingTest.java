@@ -170,6 +170,11 @@ class KeyRingTest {
         }
 
         @Override
+        public boolean hasActive(List<String> hashes) {
+            return store.hasActive(hashes);
+        }
+
+        @Override
         public List<ApiKey> list() {
             return Stream.concat(
                             store.list().stream(),
@@ -226,6 +231,11 @@ class KeyRingTest {
         @Override
         public void forget(String id) {
             store.forget(id);
+        }
+
+        @Override
+        public boolean hasActive(List<String> hashes) {
+            return store.hasActive(hashes);
         }
 
         @Override

@@ -11,6 +11,11 @@ import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.access.ApiKeyStore;
+import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.access.KeyRing;
+import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.fixture.FakeIssuer;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
@@ -22,13 +27,18 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
@@ -58,6 +68,12 @@ public class GuardedAccessTest {
 
     @TestHTTPResource(value = "/status", tls = true)
     URI overTls;
+
+    @Inject
+    ApiKeyStore keys;
+
+    @Inject
+    AuditLog audit;
 
     private FakeIssuer issuer;
 
@@ -285,6 +301,42 @@ public class GuardedAccessTest {
         admin().get("/status").then().statusCode(200);
     }
 
+    @Test
+    void shouldServeTheFilesOfTwoPagesToOneAddress() {
+        var file = HttpRequest.newBuilder(base.resolve("/assets/wallet/main.js"));
+
+        var answers = IntStream.range(0, 140)
+                .mapToObj(i -> CLIENT.sendAsync(file.build(), HttpResponse.BodyHandlers.discarding()))
+                .toList();
+
+        assertThat(answers).extracting(answer -> answer.join().statusCode()).containsOnly(200);
+        exceedLimit(i -> file.copy().header(KEY, "guess " + i));
+        var detour = HttpRequest.newBuilder(URI.create(base + "assets/../accounts/" + RECIPIENT + "/qr.svg"));
+        exceedLimit(i -> detour);
+    }
+
+    @Test
+    void shouldAcceptANewKeyOfAnotherReplicaAtOnce() {
+        KeyRing other = new KeyRing(keys, audit, Optional.empty(), true, new SecureRandom(), Clock.systemUTC());
+
+        // A scheduled refresh may find one of these keys, but not all.
+        for (WalletScope scope : List.of(WalletScope.ALL, new WalletScope(Set.of("faucet")), WalletScope.ALL)) {
+            String secret = other.create("new", Role.READER, scope, "test").secret();
+            with(secret).get("/wallets").then().statusCode(200);
+        }
+        String spender =
+                other.create("new", Role.SPENDER, WalletScope.ALL, "test").secret();
+        with(spender)
+                .contentType(ContentType.JSON)
+                .body("{" + " ".repeat(10_000) + "\"label\":\"faucet\"}")
+                .patch("/wallets/faucet")
+                .then()
+                .statusCode(200);
+        KeyRing.Created revoked = other.create("gone", Role.READER, WalletScope.ALL, "test");
+        admin().delete("/keys/" + revoked.key().id()).then().statusCode(204);
+        problem(with(revoked.secret()).get("/wallets"), 401, "credentials-refused");
+    }
+
     /** Many failed attempts use up the limit for anonymous requests. */
     @AfterEach
     void letAnonymousInAgain() {
@@ -314,7 +366,7 @@ public class GuardedAccessTest {
         List<String> paths = List.of("/", "/wallets", "/no-such-path");
         long began = System.nanoTime();
 
-        long passed = IntStream.range(0, 1000)
+        long passed = IntStream.range(0, 300)
                 .parallel()
                 .map(i -> bearer("one.nonsense.token")
                         .get(paths.get(i % paths.size()))

@@ -120,7 +120,11 @@ class JdbcStoresTest {
         SecureRandom random = new SecureRandom();
         AuditLog audit = new AuditLog(new JdbcAuditStore(here), random, Clock.systemUTC());
         KeyRing ring = new KeyRing(new JdbcApiKeyStore(here), audit, Optional.empty(), true, random, Clock.systemUTC());
+        KeyRing other =
+                new KeyRing(new JdbcApiKeyStore(there), audit, Optional.empty(), true, random, Clock.systemUTC());
         Till till = new Till("shop", KEY, List.of(new Till.Allowance(OutsideIssuer.definition(KEY, "POINT"), 7, 0)));
+        assertThat(other.findNew(ring.create("till 0", till, "local").secret())).isPresent();
+        assertThat(other.findNew(KeySecret.PREFIX + "unknown")).isEmpty();
 
         for (KeyRing.Created created : List.of(
                 ring.create("till 1", till, "local"), ring.create("form", Role.ENROLLER, WalletScope.ALL, "local"))) {

@@ -20,6 +20,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Checks the origin, the rate limit and the headers of every request before it is processed. */
 @Singleton
@@ -27,6 +28,11 @@ class AccessGuard {
 
     private static final int BEFORE_EVERYTHING = 2000;
     private static final int UNAUTHORIZED = 401;
+
+    private static final Pattern PAGE_FILE = Pattern.compile("/assets/[a-z0-9/.-]+\\.(js|css|svg)");
+
+    /** A page loads about 70 files without a key, and several people may share an address. */
+    private static final long FILES_PER_CALL = 20;
 
     private final AccessSettings settings;
     private final KeyRing ring;
@@ -97,6 +103,9 @@ class AccessGuard {
         if (ring.isOpen()) {
             return addresses.take("known:" + group, settings.requestsPerSecond());
         }
+        if (secret.isEmpty() && Credentials.token(request).isEmpty() && isFileOfAPage(request)) {
+            return addresses.take("files:" + group, FILES_PER_CALL * settings.unknownPerSecond());
+        }
         // A request with an invalid key is anonymous, even if it has a token.
         Optional<String> token = secret.isPresent() || !settings.tokens()
                 ? Optional.empty()
@@ -105,6 +114,11 @@ class AccessGuard {
         return token.filter(tokens::contains).isPresent()
                 ? keys.take(token.get(), settings.requestsPerSecond())
                 : addresses.take("unknown:" + group, settings.unknownPerSecond());
+    }
+
+    private static boolean isFileOfAPage(RoutingContext request) {
+        return MethodGuard.reads(request.request())
+                && PAGE_FILE.matcher(request.normalizedPath()).matches();
     }
 
     /** Record a result only if the token was checked. Many responses need no check. */

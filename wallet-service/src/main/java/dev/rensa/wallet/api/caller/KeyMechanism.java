@@ -13,10 +13,12 @@ import io.quarkus.security.runtime.QuarkusSecurityIdentity;
 import io.quarkus.vertx.http.runtime.security.ChallengeData;
 import io.quarkus.vertx.http.runtime.security.HttpAuthenticationMechanism;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** Authenticates requests by API key. Local requests have full access until the first key exists. */
@@ -39,20 +41,34 @@ class KeyMechanism implements HttpAuthenticationMechanism {
         Optional<String> secret = Credentials.apiKey(request);
         if (secret.isPresent()) {
             Optional<ApiKey> key = ring.find(secret.get());
-            if (key.isPresent()) {
-                ApiKey active = key.get();
-                request.put(Caller.API_KEY, active);
-                return Uni.createFrom()
-                        .item(identity(Caller.KEY + active.name(), active.role(), () -> ring.holds(active)));
-            }
-            return ring.isOpen() && isOfThisMachine(request)
-                    ? Uni.createFrom().item(identity(Caller.LOCAL, Role.ADMIN, ring::isOpen))
-                    : Uni.createFrom().failure(new AuthenticationFailedException("unknown API key"));
+            return key.isEmpty() && KeyRing.mayBeNew(secret.get())
+                    ? findNew(request, secret.get()).flatMap(found -> admit(request, found))
+                    : admit(request, key);
         }
         if (ring.isOpen() && isOfThisMachine(request)) {
             return Uni.createFrom().item(identity(Caller.LOCAL, Role.ADMIN, ring::isOpen));
         }
         return Uni.createFrom().nullItem();
+    }
+
+    /** Asks the database on a virtual thread. If it fails, the key is unknown, and the next refresh logs the cause. */
+    private Uni<Optional<ApiKey>> findNew(RoutingContext request, String secret) {
+        Future<Optional<ApiKey>> found = Future.fromCompletionStage(
+                CompletableFuture.supplyAsync(() -> ring.findNew(secret), Thread::startVirtualThread),
+                request.vertx().getOrCreateContext());
+        return Uni.createFrom()
+                .completionStage(found.otherwise(Optional.empty()).toCompletionStage());
+    }
+
+    private Uni<SecurityIdentity> admit(RoutingContext request, Optional<ApiKey> key) {
+        if (key.isPresent()) {
+            ApiKey active = key.get();
+            request.put(Caller.API_KEY, active);
+            return Uni.createFrom().item(identity(Caller.KEY + active.name(), active.role(), () -> ring.holds(active)));
+        }
+        return ring.isOpen() && isOfThisMachine(request)
+                ? Uni.createFrom().item(identity(Caller.LOCAL, Role.ADMIN, ring::isOpen))
+                : Uni.createFrom().failure(new AuthenticationFailedException("unknown API key"));
     }
 
     private static boolean isOfThisMachine(RoutingContext request) {
