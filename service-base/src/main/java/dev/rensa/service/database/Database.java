@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public class Database {
 
     private final DataSource source;
+    private final DataSource writeSource;
     private final String name;
     private final Dialect dialect;
     private final @Nullable String beforeWriting;
@@ -53,7 +54,13 @@ public class Database {
      * @param beforeWriting the statement that starts each write, because a pooler keeps no settings of a session
      */
     public Database(DataSource source, String service, Map<Dialect, String> beforeWriting) {
+        this(source, source, service, beforeWriting);
+    }
+
+    /** The same with separate connections to that database for its writes. */
+    public Database(DataSource source, DataSource writeSource, String service, Map<Dialect, String> beforeWriting) {
         this.source = source;
+        this.writeSource = writeSource;
         this.name = "the " + service + "'s database";
         try (Connection connection = source.getConnection()) {
             this.dialect = Dialect.of(connection);
@@ -223,7 +230,7 @@ public class Database {
         }
         try {
             T result = DatabaseTransaction.run(
-                    source,
+                    writeSource,
                     connection -> begin(connection, beforeWriting),
                     connection -> call.with(sql(connection)),
                     Connection::commit,

@@ -105,12 +105,12 @@ public final class Sql {
     public <T> List<T> queryWithFreshPlan(String sql, RowMapper<T> mapper, @Nullable Object... parameters)
             throws SQLException {
         List<T> result = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        return prepared(sql, statement -> {
             planAfresh(statement);
             bind(statement, count(sql), values(parameters));
             handle(statement, row -> result.add(mapper.map(row)));
-        }
-        return result;
+            return result;
+        });
     }
 
     public <T> Optional<T> first(String sql, RowMapper<T> mapper, @Nullable Object... parameters) throws SQLException {

@@ -65,7 +65,7 @@ final class CommandStart {
             // A write-ahead log would hold the whole database a second time.
             System.setProperty("sqlite.journal-mode", "DELETE");
             // A cache of 64 MiB saves reads of the keys, and passes of each sort.
-            System.setProperty("quarkus.datasource.jdbc.additional-jdbc-properties.cache_size", "-65536");
+            System.setProperty("sqlite.cache-size", "-65536");
         }
         Quarkus.run(null, (_, failure) -> System.exit(report(failure)));
     }

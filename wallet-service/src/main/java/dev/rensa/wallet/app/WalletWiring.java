@@ -99,6 +99,7 @@ class WalletWiring {
     WalletDatabase database(
             DataDirectory directory,
             AgroalDataSource sqlite,
+            @DataSource("sqlite-writer") AgroalDataSource sqliteWriter,
             Flyway sqliteSchema,
             @DataSource(POSTGRESQL) Instance<AgroalDataSource> postgresql,
             @FlywayDataSource(POSTGRESQL) Instance<Flyway> postgresqlSchema) {
@@ -114,7 +115,7 @@ class WalletWiring {
         }
         directory.lock();
         migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory");
-        return new WalletDatabase(sqlite);
+        return new WalletDatabase(sqlite, sqliteWriter);
     }
 
     /** Neither locks nor migrates, because the wallet may be running. */

@@ -19,6 +19,12 @@ public final class WalletDatabase extends Database {
     /** A replica that is paused within a transaction must not block the others. */
     private static final String LIMIT_PAUSES = "SET LOCAL idle_in_transaction_session_timeout = '10s'";
 
+    /**
+     * PostgreSQL keeps the plans that check foreign keys. One that was made while a table was new or just packed would
+     * read the whole table for each row. The penalty for a scan that remains must not start the JIT compiler.
+     */
+    private static final String USE_INDEXES = "SET LOCAL enable_seqscan = off; SET LOCAL jit = off";
+
     /** The constraint with which a migration refuses wallets that it cannot convert. */
     private static final String UNCONVERTIBLE = "wallets_of_a_former_form_stay_untouched";
 
@@ -28,7 +34,11 @@ public final class WalletDatabase extends Database {
     private final Fence fence = new Fence(this);
 
     public WalletDatabase(DataSource source) {
-        super(source, "wallet", Map.of(Dialect.POSTGRESQL, LIMIT_PAUSES));
+        this(source, source);
+    }
+
+    public WalletDatabase(DataSource source, DataSource writeSource) {
+        super(source, writeSource, "wallet", Map.of(Dialect.POSTGRESQL, LIMIT_PAUSES + "; " + USE_INDEXES));
     }
 
     /**

@@ -2,31 +2,31 @@ package dev.rensa.wallet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.fixture.FakeNetwork;
-import io.agroal.api.AgroalDataSource;
+import dev.rensa.wallet.store.WalletDatabase;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
-import java.sql.Connection;
-import java.sql.SQLException;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 @QuarkusTestResource(FakeNetwork.class)
 class DataSourceSettingsTest {
 
     @Inject
-    AgroalDataSource sqlite;
+    WalletDatabase database;
 
-    @Test
-    void shouldFlushTheDiskCacheOnMacOsToo() throws SQLException {
-        try (Connection connection = sqlite.getConnection()) {
-            assertThat(new Sql(connection).query("PRAGMA fullfsync", row -> row.getBoolean(1)))
-                    .containsExactly(true);
-        }
+    /** Only fullfsync flushes the disk's cache on macOS. */
+    @ParameterizedTest
+    @CsvSource({"fullfsync, 1", "synchronous, 2", "foreign_keys, 1", "cache_size, -32768", "wal_autocheckpoint, 8000"})
+    void shouldWriteWithTheseSettings(String setting, long value) {
+        long found = database.writeAndGet(sql -> sql.number("PRAGMA " + setting));
+
+        assertThat(found).isEqualTo(value);
     }
 
     @Test

@@ -35,7 +35,7 @@ class TransferBatchTest {
 
     private static final PublicKey KEY = PublicKey.fromHex("11".repeat(32));
     private static final WalletId TILL = new WalletId("till");
-    private static final ReplicaId REPLICA = new ReplicaId("replica");
+    static final ReplicaId REPLICA = new ReplicaId("replica");
 
     /** More than one statement takes. */
     private static final int TRANSFERS = 520;
@@ -43,7 +43,8 @@ class TransferBatchTest {
     @TempDir
     Path directory;
 
-    private JdbcTransferStore store;
+    WalletDatabase database;
+    JdbcTransferStore store;
 
     TestDatabase database(Path home) {
         return TestDatabase.sqlite(home);
@@ -51,7 +52,7 @@ class TransferBatchTest {
 
     @BeforeEach
     void insertTransfers() {
-        WalletDatabase database = database(directory).open();
+        database = database(directory).open();
         new JdbcWalletStore(database)
                 .add(
                         new Wallet(TILL, "till", 1, false, List.of(new Account(TILL, 0, KEY, 2, null))),
@@ -106,14 +107,14 @@ class TransferBatchTest {
                         keys.stream().filter(key -> key.wallet().equals(TILL)).toList());
     }
 
-    private static List<Transition> steps(IntFunction<Transfer> after) {
+    static List<Transition> steps(IntFunction<Transfer> after) {
         return IntStream.range(0, TRANSFERS)
                 .mapToObj(number ->
                         new Transition(after.apply(number), Transition.WALLET, "test", null, null, true, false))
                 .toList();
     }
 
-    private static Transfer transfer(int number, int version, TransferState state, Long height) {
+    static Transfer transfer(int number, int version, TransferState state, Long height) {
         return new Transfer(
                 new TransferId("%032x".formatted(number)),
                 new Transfer.Payer(BlockHash.ZERO, TILL, 0, KEY),

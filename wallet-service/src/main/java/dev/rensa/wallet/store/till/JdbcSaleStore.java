@@ -58,7 +58,8 @@ public final class JdbcSaleStore implements SaleStore {
 
     @Override
     public Optional<Sale> find(String id) {
-        return select(" WHERE sale.id = ?", id).stream().findFirst();
+        // With "= ?", SQLite would prepare this join again for each value.
+        return select(" WHERE sale.id IN (?)", id).stream().findFirst();
     }
 
     @Override
