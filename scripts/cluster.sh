@@ -45,7 +45,7 @@ cluster_test() {
 
 # Installs the chart, runs helm test, deletes all pods, and looks for the keys of other validators.
 cluster_test_short() {
-    RENSA_TAG=$CLUSTER_TAG images_build --own-base
+    RENSA_TAG=$CLUSTER_TAG images_build --own-base --no-aot
     cluster_load rensa/{node,wallet,explorer}:"$CLUSTER_TAG"
     cluster_run 'ClusterIT#shouldPassHelmTest*+shouldKeepItsIdentityWhenAllPodsAreDeleted,ClusterKeysIT#shouldShow*' \
         "-Dcluster.tag=$CLUSTER_TAG" "$@"

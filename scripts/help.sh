@@ -21,6 +21,7 @@ help_command() {
         native) help_short 'native [node] [wallet] [explorer]' "Builds native programs, with GRAALVM_HOME or in a container." ;;
         kind) help_short kind "Creates a cluster with kind, installs the chart and makes a test payment." ;;
         publish) help_short "publish REGISTRY $PUBLISH_OPTIONS" "Pushes the images, and the chart with their digests." \
+            "The images are for x86-64 and ARM. With --aot they start faster, but are only for this machine's architecture." \
             "--plain-http is for a registry without TLS. ./rensa images --help explains the other options." ;;
         archive) help_short "$ARCHIVE_USAGE" "Writes rensa-VERSION.tar.gz to FOLDER (default .rensa/archive), and publishes nothing." \
             "It contains the three services and the command line. Unpacked, it needs only a JDK." \
@@ -103,9 +104,11 @@ help_images() {
 Usage: ./rensa images [options] [node] [wallet] [explorer]
 
 Builds container images with docker or podman.
+They get an AOT cache, which shortens their start, unless you name services or settings.
 
   --own-base                  use this machine's JDK and libraries as their base, which needs no registry
-  --aot                       add a cache that halves the start time
+  --aot                       build all three images, and fail if the cache cannot be recorded
+  --no-aot                    leave the cache out, which saves three minutes
   --native                    build images of native programs
   -DSETTING=VALUE             goes to Maven
 TEXT

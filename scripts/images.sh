@@ -30,29 +30,30 @@ images_program() {
 }
 
 images_build() {
-    local services=() options=() own_base=no form=jvm service
+    local services=() options=() own_base=no form=default service
     while [ $# -gt 0 ]; do
         case $form:$1 in
             *:node | *:wallet | *:explorer) services+=("$1") ;;
             *:--own-base) own_base=yes ;;
-            jvm:--aot | jvm:--native) form=${1#--} ;;
+            default:--aot | default:--no-aot | default:--native) form=${1#--} ;;
             *:-D?*) options+=("$1") ;;
-            *) fail "Usage: ./rensa images [--own-base] [--aot | --native] [-DSETTING=VALUE] [node] [wallet] [explorer]" ;;
+            *) fail "Usage: ./rensa images [--own-base] [--aot | --no-aot | --native] [-DSETTING=VALUE] [node] [wallet] [explorer]" ;;
         esac
         shift
     done
+    # The recording needs all three images, with their usual names and entry points.
+    [ "$form" != default ] || [ $((${#services[@]} + ${#options[@]})) = 0 ] || form=no-aot
     [ ${#services[@]} -gt 0 ] || services=(node wallet explorer)
     images_program
     jdk_use
     build_prepare
     say "Building images with $container_program …"
     case $form in
-        jvm) images_build_jvm "${services[@]/%/-service}" ;;
-        aot)
-            # The recording needs a whole network and its load, so all three images are built.
+        no-aot) images_build_jvm "${services[@]/%/-service}" ;;
+        aot | default)
             services=(node wallet explorer)
             images_build_jvm node-service wallet-service explorer-service cli
-            image_cache_add "${services[@]}"
+            images_add_caches "${services[@]}"
             ;;
         native)
             [ ${#options[@]} = 0 ] || fail "--native takes no -D options. Pass them in the variable MAVEN_ARGS."
@@ -66,6 +67,22 @@ images_build() {
         say "  rensa/$service:$(images_tag)"
     done
     say "The contents of each image are listed in *-service/target/*-cyclonedx.json (CycloneDX)."
+}
+
+# The default goes on after a failure, because an engine on another machine may be unable to record.
+images_add_caches() {
+    local status
+    # After ||, the shell would ignore failed commands within the recording.
+    set +e
+    (
+        set -e
+        image_cache_add "$@"
+    )
+    status=$?
+    set -e
+    [ "$status" != 0 ] || return 0
+    [ "$form" = default ] && [ "$status" -lt 128 ] || exit "$status"
+    say "Some images have no AOT cache. They work, but start more slowly. --no-aot skips the recording." >&2
 }
 
 # The platform of the machine that runs the containers. Jib would choose x86-64 everywhere.
@@ -111,7 +128,7 @@ kind_up() {
     command -v kind >/dev/null 2>&1 \
         || fail "kind is missing. https://kind.sigs.k8s.io explains how to install it."
     kind_tools
-    images_build node wallet explorer
+    images_build "$@"
     [ "$container_program" = docker ] || export KIND_EXPERIMENTAL_PROVIDER=$container_program
     kind get clusters 2>/dev/null | grep -qx rensa \
         || kind create cluster --config "$root/k8s/overlays/kind/cluster.yaml" --wait 180s || fail "The cluster could not be created."

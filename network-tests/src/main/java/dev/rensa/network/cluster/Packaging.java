@@ -18,7 +18,7 @@ public enum Packaging {
     JVM,
     /** The same jars on the class path. The JVM writes an AOT cache when it ends. */
     RECORDING,
-    /** The same with the recorded cache, as in the images of {@code ./rensa images --aot}. */
+    /** The same with the recorded cache, as in the images of {@code ./rensa images}. */
     CACHE,
     /** The program that {@code ./rensa native} builds. */
     NATIVE;

@@ -65,7 +65,7 @@ class ImagesIT {
                 System.getProperty("os.name").equals("Linux"),
                 "The images' base is made of this machine's own files, and this is no Linux");
         engine = found.orElseThrow();
-        build(TAG);
+        build(TAG, "--no-aot");
         engine = engine.ableToRun(image("node"), home);
     }
 
@@ -168,8 +168,8 @@ class ImagesIT {
     }
 
     @Test
-    void shouldStartFromACacheIfThatIsAskedFor() {
-        build(CACHED_TAG, "--aot", "node");
+    void shouldStartFromACacheByDefault() {
+        build(CACHED_TAG);
 
         for (String memory : List.of("1g", "2g")) {
             // With this mode a JVM that cannot use its cache does not start.

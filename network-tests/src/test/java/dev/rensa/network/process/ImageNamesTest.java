@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** For which processor the scripts build images, and under which names they hand them to a cluster. */
+/** How the scripts build images, and under which names they hand them to a cluster. */
 class ImageNamesTest {
 
     @TempDir
@@ -55,6 +55,35 @@ class ImageNamesTest {
 
         assertThat(outcome.output())
                 .contains("-Dquarkus.jib.platforms=" + platform, "-Dquarkus.jib.base-jvm-image=mine");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', 0, true, Recorded node wallet explorer",
+        "'', 1, true, Some images have no AOT cache",
+        "'', 130, false, ''",
+        "--aot node, 0, true, Recorded node wallet explorer",
+        "--aot, 1, false, ''",
+        "--no-aot, 0, true, ''",
+        "-Dquarkus.jib.jvm-entrypoint=mine, 0, true, ''",
+        "node, 0, true, ''"
+    })
+    void shouldAddCachesToAWholeSetOfImagesIfItCan(String options, int recording, boolean succeeds, String line)
+            throws Exception {
+        RensaScript.Outcome outcome = ScriptParts.run(home, "console images", """
+            export RENSA_TAG=1.2.3 RENSA_CONTAINERS=true
+            jdk_use() { :; }
+            build_prepare() { :; }
+            images_build_jvm() { :; }
+            image_cache_add() { (exit %1$d); echo "Recorded $*"; }
+            images_build %2$s
+            """.formatted(recording, options));
+
+        assertThat(outcome.succeeded()).isEqualTo(succeeds);
+        assertThat(outcome.output()).contains(line);
+        if (line.isEmpty()) {
+            assertThat(outcome.output()).doesNotContain("Recorded", "AOT");
+        }
     }
 
     @Test
