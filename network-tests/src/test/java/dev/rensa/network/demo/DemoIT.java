@@ -3,15 +3,13 @@ package dev.rensa.network.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.cli.local.RensaScript;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the README promises: {@code ./rensa up}, {@code ./rensa demo}, {@code ./rensa down}, here from the archive. */
+/** What the README promises: {@code ./rensa up}, {@code ./rensa demo}, {@code ./rensa down}. */
 class DemoIT {
     /** Beside the ports of a network that may run at the same time, and of the other tests. */
     private static final String PORT_OFFSET = "21000";
@@ -19,36 +17,16 @@ class DemoIT {
     @TempDir
     Path home;
 
-    @TempDir
-    Path download;
-
     private RensaScript rensa;
 
     @BeforeEach
-    void startTheNetwork() throws IOException {
-        // The archive has no native programs.
-        boolean isNative = "native".equals(System.getenv("RENSA_PACKAGING"));
-        Path root = isNative ? Path.of(System.getProperty("rensa.root")) : unpackTheArchive();
-        rensa = RensaScript.at(root.resolve("rensa"))
+    void startTheNetwork() {
+        rensa = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home);
-        var up = isNative
-                ? rensa.run("up", "--no-build", "--port-offset", PORT_OFFSET)
-                : rensa.run("up", "--port-offset", PORT_OFFSET);
+        var up = rensa.run("up", "--no-build", "--port-offset", PORT_OFFSET);
         System.out.println(up.output());
         assertThat(up.exitCode()).isZero();
-    }
-
-    private Path unpackTheArchive() throws IOException {
-        Path folder = Files.createDirectory(download.resolve("with spaces"));
-        String lines = """
-                "$1/rensa" archive --no-build "$2" && tar -xzf "$2"/rensa-*.tar.gz -C "$2" --strip-components 1
-                """;
-        var unpacked = RensaScript.at(Path.of("/bin/sh"))
-                .with("RENSA_HOME", home)
-                .run("-c", lines, "sh", System.getProperty("rensa.root"), folder.toString());
-        assertThat(unpacked.succeeded()).as(unpacked.output()).isTrue();
-        return folder;
     }
 
     @AfterEach

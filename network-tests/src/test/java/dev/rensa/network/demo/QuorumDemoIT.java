@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ./rensa up --quorum 4}, its demo and the tutorial. They share one network, because its start takes long. */
+/** {@code rensa up --quorum 4} from the archive, its demo and the tutorial. They share one network, because its start takes long. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuorumDemoIT {
     private static final String PORT_OFFSET = "23000";
@@ -38,6 +38,9 @@ class QuorumDemoIT {
     static Path home;
 
     @TempDir
+    static Path download;
+
+    @TempDir
     Path work;
 
     private static RensaScript rensa;
@@ -46,8 +49,11 @@ class QuorumDemoIT {
     private static Rensa.Builder wallet = Rensa.builder(WALLET.toString());
 
     @BeforeAll
-    static void startTheNetwork() {
-        rensa = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
+    static void startTheNetwork() throws IOException {
+        // The archive has no native programs.
+        boolean isNative = "native".equals(System.getenv("RENSA_PACKAGING"));
+        Path root = isNative ? Path.of(System.getProperty("rensa.root")) : unpackTheArchive();
+        rensa = RensaScript.at(root.resolve("rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home);
         // These processes end before the optimising compiler pays off.
@@ -55,6 +61,18 @@ class QuorumDemoIT {
                 .run("up", "--quorum", "4", "--no-build", "--port-offset", PORT_OFFSET);
         System.out.println(up.output());
         assertThat(up.exitCode()).isZero();
+    }
+
+    private static Path unpackTheArchive() throws IOException {
+        Path folder = Files.createDirectory(download.resolve("with spaces"));
+        String lines = """
+                "$1/rensa" archive --no-build "$2" && tar -xzf "$2"/rensa-*.tar.gz -C "$2" --strip-components 1
+                """;
+        var unpacked = RensaScript.at(Path.of("/bin/sh"))
+                .with("RENSA_HOME", home)
+                .run("-c", lines, "sh", System.getProperty("rensa.root"), folder.toString());
+        assertThat(unpacked.succeeded()).as(unpacked.output()).isTrue();
+        return folder;
     }
 
     @AfterAll

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Archives a checkout whose programs are empty files. {@code DemoIT} runs a real archive. */
+/** Archives a checkout whose programs are empty files. {@code QuorumDemoIT} runs a real archive. */
 class ArchiveTest {
 
     private static final String UNPACK = """
