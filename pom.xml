@@ -94,6 +94,7 @@
              loads. PostgreSQL's driver asserts that its connection lives, which tests end. -->
         <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g ${test.jvm.compiler} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
 
+        <test.timeout>10m</test.timeout>
         <!-- The JUnit tags that select *Test and *IT classes; see the profiles quick and rest. -->
         <test.tags>any() | none()</test.tags>
         <it.tags>!(cluster | images)</it.tags>
@@ -372,6 +373,9 @@
                         <systemPropertyVariables>
                             <java.util.logging.manager>${test.log.manager}</java.util.logging.manager>
                             <rensa.root>${maven.multiModuleProjectDirectory}</rensa.root>
+                            <!-- A test that hangs must fail with its name, long before CI gives up. -->
+                            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+                            <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
                             <!-- The default is one folder in /tmp, which may belong to another user. -->
                             <quarkus.http.body.uploads-directory>${project.build.directory}/uploads</quarkus.http.body.uploads-directory>
                         </systemPropertyVariables>

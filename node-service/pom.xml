@@ -112,8 +112,23 @@
             </dependencies>
         </profile>
         <profile>
+            <!-- One test plays all seeds of its story. -->
+            <id>many-seeds</id>
+            <activation>
+                <property>
+                    <name>simulation.seeds</name>
+                </property>
+            </activation>
+            <properties>
+                <test.timeout>7d</test.timeout>
+            </properties>
+        </profile>
+        <profile>
             <!-- Hours of simulated networks: ./rensa test all -Pnightly -->
             <id>nightly</id>
+            <properties>
+                <test.timeout>7d</test.timeout>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
