@@ -7,7 +7,7 @@ IMAGE_CACHE_END_SECONDS=300
 
 # Runs a small network of the three images under load. Then each named service gets a layer with its cache.
 image_cache_add() {
-    local service work=$home/image-cache prefix=rensa-recording-$$ recorded=" $* "
+    local service status work=$home/image-cache prefix=rensa-recording-$$ recorded=" $* "
     rm -rf "$work"
     (
         trap '"$container_program" rm --force "$prefix"-{load,explorer,wallet,node} >/dev/null 2>&1 || true
@@ -22,6 +22,9 @@ image_cache_add() {
             [ -s "$work/$service/app.aot" ] || image_cache_give_up "$service" "wrote no cache"
         done
     )
+    # In bash 3.2 a failed subshell does not end the script.
+    status=$?
+    [ "$status" = 0 ] || exit "$status"
     for service in "$@"; do
         image_cache_arguments "$service" -XX:AOTCache=app.aot >"$work/$service/app.args"
         printf 'FROM rensa/%s:%s\nCOPY app.args app.aot /home/jboss/\nENTRYPOINT ["java", "@app.args"]\n' \

@@ -29,7 +29,8 @@ class AccessGuard {
     private static final int BEFORE_EVERYTHING = 2000;
     private static final int UNAUTHORIZED = 401;
 
-    private static final Pattern PAGE_FILE = Pattern.compile("/assets/[a-z0-9/.-]+\\.(js|css|svg)");
+    /** It permits neither ".." nor escapes, which could lead to another route. */
+    private static final Pattern PAGE_FILE = Pattern.compile("/assets(/[a-z0-9-]+){1,4}(\\.min)?\\.(js|css|svg)");
 
     /** A page loads about 70 files without a key, and several people may share an address. */
     private static final long FILES_PER_CALL = 20;
@@ -118,7 +119,7 @@ class AccessGuard {
 
     private static boolean isFileOfAPage(RoutingContext request) {
         return MethodGuard.reads(request.request())
-                && PAGE_FILE.matcher(request.normalizedPath()).matches();
+                && PAGE_FILE.matcher(request.request().path()).matches();
     }
 
     /** Record a result only if the token was checked. Many responses need no check. */
