@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code rensa up --quorum 4} from the archive, its demo and the tutorial. They share one network, because its start takes long. */
+/** {@code rensa up --quorum 4} from the archive, its demo and the tutorial. They share one network. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuorumDemoIT {
     private static final String PORT_OFFSET = "23000";
