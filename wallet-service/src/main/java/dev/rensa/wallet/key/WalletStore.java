@@ -17,8 +17,8 @@ public interface WalletStore {
      */
     void add(Wallet wallet, Optional<String> sealedSecret);
 
-    /** Like {@link #add} for keys that were just generated, which no block can name yet. */
-    void addGenerated(Wallet wallet, String sealedSecret);
+    /** Like {@link #add} for a new secret, whose only account no block can name yet. Also stores that account's key. */
+    void addGenerated(Wallet wallet, String sealedSecret, String sealedKey);
 
     /**
      * Writes a further account of a wallet with a secret, and takes it over from a wallet that only watched it; false
@@ -42,6 +42,12 @@ public interface WalletStore {
 
     /** The sealed secret of a wallet. */
     Optional<String> sealedSecret(WalletId id);
+
+    /** The sealed private key of an account, if one is stored. */
+    Optional<String> sealedKey(PublicKey account);
+
+    /** Stores or replaces that key. */
+    void saveKey(PublicKey account, String sealed);
 
     void rename(WalletId id, String label);
 

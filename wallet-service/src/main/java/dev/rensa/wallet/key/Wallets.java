@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Creates wallets, adds accounts, and hands signing keys to the signer. Thread-safe. */
 @Singleton
 public final class Wallets {
-
-    /** Keys kept decrypted: a signing wallet must not run PBKDF2 for every transfer. */
-    private static final int MAX_CACHED_KEYS = 4096;
 
     /** Maximum number of cached paying wallets. With 1,000 accounts each they use about 40 MiB. */
     private static final int MAX_PAYERS = 256;
@@ -32,21 +28,17 @@ public final class Wallets {
     private final SecureRandom random;
     private final Clock clock;
 
-    /** Least recently used first. Guarded by itself. Signers get copies, so that a key that leaves can be destroyed. */
-    private final LinkedHashMap<PublicKey, PrivateKey> keys = new LinkedHashMap<>(16, 0.75f, true);
+    private final SigningKeys keys;
 
     /** Wallets that pay, least recently used first. Guarded by itself. */
     private final LinkedHashMap<WalletId, Wallet> payers = new LinkedHashMap<>(16, 0.75f, true);
-
-    /** How often the vault was locked. Guarded by {@link #keys}. */
-    private long locks;
 
     public Wallets(WalletStore store, Vault vault, SecureRandom random, Clock clock) {
         this.store = store;
         this.vault = vault;
         this.random = random;
         this.clock = clock;
-        vault.onLock(this::forgetKeys);
+        this.keys = new SigningKeys(store, vault, this::secret);
     }
 
     /** A wallet with a fresh mnemonic of 12 words and no passphrase, which the caller shows once and closes. */
@@ -66,11 +58,13 @@ public final class Wallets {
 
     public Created create(WalletName name, int words, char[] passphrase, WriteScope scope) {
         Mnemonic mnemonic = Mnemonic.generate(random, words);
-        try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase)) {
+        try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase);
+                PrivateKey key = AccountKeys.derive(secret, 0)) {
             // Fresh keys belong to no other wallet, so many wallets can be created at once.
-            Wallet wallet = withFirstAccount(newId(), name, secret);
+            Wallet wallet = withFirstAccount(newId(), name, key.publicKey());
             String sealed = seal(wallet.id(), secret);
-            scope.write(wallet, () -> store.addGenerated(wallet, sealed));
+            String sealedKey = keys.seal(wallet.accounts().getFirst(), key);
+            scope.write(wallet, () -> store.addGenerated(wallet, sealed, sealedKey));
             return new Created(wallet, mnemonic);
         } catch (RuntimeException e) {
             mnemonic.close();
@@ -238,37 +232,26 @@ public final class Wallets {
      * @throws VaultLockedException if the vault is locked
      */
     public PrivateKey signingKey(WalletId wallet, int index, PublicKey account) {
-        long before = locks();
-        requireUnlocked();
-        synchronized (keys) {
-            PrivateKey cached = keys.get(account);
-            if (cached != null) {
-                return cached.copy();
-            }
-        }
-        try (WalletSecret secret = secret(wallet)) {
-            PrivateKey key = AccountKeys.derive(secret, index);
-            if (!key.publicKey().equals(account)) {
-                key.destroy();
-                throw new VaultException("the secret of wallet " + wallet + " does not belong to its account " + index
-                        + ": restore the database from a backup");
-            }
-            keepUnlessLocked(key, before);
-            return key;
-        }
+        return keys.get(wallet, index, account);
+    }
+
+    /** Loads the key of an account that is about to pay, so that the writer's single thread need not. */
+    public void prepareKey(Account account) {
+        keys.prepare(account);
     }
 
     private synchronized Wallet add(WalletId id, WalletName name, WalletSecret secret, WriteScope scope) {
-        Wallet wallet = withFirstAccount(id, name, secret);
+        Wallet wallet =
+                withFirstAccount(id, name, AccountKeys.publicKeys(secret, 1).getFirst());
         requireNoPayer(wallet.accounts().getFirst().key());
         String sealed = seal(id, secret);
         scope.write(wallet, () -> store.add(wallet, Optional.of(sealed)));
         return wallet;
     }
 
-    private Wallet withFirstAccount(WalletId id, WalletName name, WalletSecret secret) {
+    private Wallet withFirstAccount(WalletId id, WalletName name, PublicKey key) {
         long now = clock.millis();
-        Account first = new Account(id, 0, AccountKeys.publicKeys(secret, 1).getFirst(), now, null);
+        Account first = new Account(id, 0, key, now, null);
         return new Wallet(id, name.label(), name.reference(), now, false, List.of(first));
     }
 
@@ -305,43 +288,9 @@ public final class Wallets {
         }
     }
 
-    private long locks() {
-        synchronized (keys) {
-            return locks;
-        }
-    }
-
-    /**
-     * Keeps a copy, unless the vault was locked since: a key that a signer derived meanwhile must not outlive the lock.
-     */
-    private void keepUnlessLocked(PrivateKey key, long locksBefore) {
-        synchronized (keys) {
-            if (locks != locksBefore) {
-                return;
-            }
-            PrivateKey former = keys.put(key.publicKey(), key.copy());
-            if (former != null) {
-                former.destroy();
-            }
-            if (keys.size() > MAX_CACHED_KEYS) {
-                Objects.requireNonNull(keys.pollFirstEntry()).getValue().destroy();
-            }
-        }
-    }
-
-    private void forgetKeys() {
-        synchronized (keys) {
-            locks++;
-            keys.values().forEach(PrivateKey::destroy);
-            keys.clear();
-        }
-    }
-
     /** How many keys are kept decrypted. */
     int cachedKeys() {
-        synchronized (keys) {
-            return keys.size();
-        }
+        return keys.countInMemory();
     }
 
     private static Mnemonic copy(Mnemonic mnemonic) {

@@ -6,6 +6,10 @@
 /// wipe a passphrase in the configuration, nor the round keys of a cipher that has just ended, until that
 /// memory is reused.
 ///
+/// **The private key of an account is stored too**, under the same data key. A shop has far more customers than keys
+/// fit in memory, so most sales would otherwise derive one. Backups leave these keys out. A missing or damaged one is
+/// derived and stored when a request needs it and it is not in memory.
+///
 /// **A passphrase is checked outside the vault's lock.** Argon2id takes 64 MiB and hundreds of milliseconds,
 /// and every signature needs the lock. One passphrase is checked at a time, and wrong ones delay the next
 /// attempt. If the vault is locked meanwhile, it stays locked.

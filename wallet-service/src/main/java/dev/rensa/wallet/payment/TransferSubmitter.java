@@ -98,6 +98,7 @@ public final class TransferSubmitter {
     private Acceptance accept(PreparedTransfer transfer, Optional<Policy> policy) {
         wallets.requireUnlocked();
         TransferRequest request = transfer.request();
+        wallets.prepareKey(request.from());
         boolean skipsPolicy = policy.isEmpty() || isRepeated(request);
         List<String> counted = skipsPolicy
                 ? List.of()

@@ -69,9 +69,10 @@ public final class JdbcArchive implements Archive {
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;
 
-    /** Tables that are local to one database, and the books, which follow from the blocks. */
+    /** Tables that are local to one database, and those that follow from the blocks or from the secrets. */
     static final Set<String> LEFT_OUT = Set.of(
             "vault",
+            "account_key",
             "replica",
             "lane",
             "flyway_schema_history",

@@ -30,6 +30,9 @@ public final class JdbcWalletStore implements WalletStore {
             + " (SELECT 1 FROM wallet_secret WHERE wallet_id = wallet.id) AS has_secret FROM wallet";
     static final String SELECT_ACCOUNT = "SELECT wallet_id, account_index, public_key, created_at, label FROM account";
 
+    private static final String SAVE_KEY = Sql.insert("account_key", "public_key, sealed")
+            + " ON CONFLICT (public_key) DO UPDATE SET sealed = excluded.sealed";
+
     private final Database database;
 
     public JdbcWalletStore(Database database) {
@@ -50,12 +53,12 @@ public final class JdbcWalletStore implements WalletStore {
     }
 
     @Override
-    public void addGenerated(Wallet wallet, String sealedSecret) {
+    public void addGenerated(Wallet wallet, String sealedSecret, String sealedKey) {
+        Account account = wallet.accounts().getFirst();
         database.write(sql -> {
             insert(sql, wallet, Optional.of(sealedSecret));
-            for (Account account : wallet.accounts()) {
-                insert(sql, account, BookCoverage.COMPLETE);
-            }
+            insert(sql, account, BookCoverage.COMPLETE);
+            sql.update(SAVE_KEY, account.key().toHex(), sealedKey);
         });
     }
 
@@ -112,6 +115,17 @@ public final class JdbcWalletStore implements WalletStore {
     public Optional<String> sealedSecret(WalletId id) {
         return database.first(
                 "SELECT sealed FROM wallet_secret WHERE wallet_id = ?", row -> row.getString(1), id.value());
+    }
+
+    @Override
+    public Optional<String> sealedKey(PublicKey account) {
+        return database.first(
+                "SELECT sealed FROM account_key WHERE public_key = ?", row -> row.getString(1), account.toHex());
+    }
+
+    @Override
+    public void saveKey(PublicKey account, String sealed) {
+        database.update(SAVE_KEY, account.toHex(), sealed);
     }
 
     @Override

@@ -62,6 +62,7 @@ class WalletsTest {
         SynchronousQueue<String> asked = new SynchronousQueue<>();
         Wallets wallets = wallets(tellingOfSecrets(asked));
         Account account = wallets.create("till").wallet().accounts().getFirst();
+        TestDatabase.sqlite(directory).execute("DELETE FROM account_key");
 
         for (int round = 0; round < 20; round++) {
             Thread signer = Thread.ofPlatform().start(() -> signOrFindLocked(wallets, account));

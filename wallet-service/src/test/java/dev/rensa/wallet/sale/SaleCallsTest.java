@@ -10,6 +10,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.store.JdbcWalletStore;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -51,6 +52,17 @@ class SaleCallsTest {
                 .as("the shop's show whether it is frozen")
                 .isEqualTo(2);
         assertThat(node.assetReads() - assets).isZero();
+    }
+
+    @Test
+    void shouldStoreTheKeyOfAnOlderWalletAtItsNextSale() {
+        cafe.database.execute("DELETE FROM account_key");
+        cafe.putBack(cafe.database);
+
+        cafe.charge("1", 5, 0);
+
+        assertThat(new JdbcWalletStore(cafe.database.open()).sealedKey(cafe.hanako.key()))
+                .isPresent();
     }
 
     @Test

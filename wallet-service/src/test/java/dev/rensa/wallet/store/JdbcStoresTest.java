@@ -86,7 +86,8 @@ class JdbcStoresTest {
             WalletId id = new WalletId("customer " + attempts.size());
             Account account = new Account(id, 0, PublicKey.fromHex(("3" + attempts.size()).repeat(32)), 2, null);
             Wallet wallet = new Wallet(id, "Hanako", "1234", 2, false, List.of(account));
-            attempts.add(CompletableFuture.runAsync(() -> new JdbcWalletStore(replica).addGenerated(wallet, "sealed")));
+            attempts.add(CompletableFuture.runAsync(
+                    () -> new JdbcWalletStore(replica).addGenerated(wallet, "sealed", "key")));
         }
 
         assertThatThrownBy(() -> attempts.forEach(CompletableFuture::join))
