@@ -4,6 +4,7 @@ import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.SenderView;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.AccountList;
 import dev.rensa.protocol.api.AccountProofView;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.route.AccountApi;
@@ -43,6 +44,12 @@ public class AccountResource implements AccountApi {
                 waiting.map(SenderView::transactions).orElse(0),
                 atHead.head().height(),
                 atHead.head().hash().toHex());
+    }
+
+    @Override
+    public AccountList accounts(String addresses) {
+        return new AccountList(
+                RequestChecks.addresses(addresses).stream().map(this::account).toList());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.rensa.node.chain.LedgerClock;
 import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
+import dev.rensa.protocol.api.asset.LotsList;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
@@ -17,6 +18,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.service.books.StatementCsv;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +85,16 @@ public class AssetResource implements AssetApi {
     public LotsView lots(String address, @Nullable String asset, @Nullable String after, int limit) {
         PublicKey holder = RequestChecks.account(address, addressPrefix);
         return read(views -> views.lots(holder, asset, after, limit));
+    }
+
+    @Override
+    public LotsList lotsOfAccounts(String addresses, @Nullable String asset) {
+        List<PublicKey> holders = RequestChecks.addresses(addresses).stream()
+                .map(address -> RequestChecks.account(address, addressPrefix))
+                .toList();
+        return read(views -> new LotsList(holders.stream()
+                .map(holder -> views.lots(holder, asset, null, LOTS_PER_ACCOUNT))
+                .toList()));
     }
 
     @Override

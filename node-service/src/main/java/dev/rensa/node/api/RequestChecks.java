@@ -2,9 +2,11 @@ package dev.rensa.node.api;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
+import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
+import java.util.List;
 import java.util.Objects;
 
 /** The problems of requests that only the state of the node can reveal. */
@@ -24,6 +26,16 @@ final class RequestChecks {
             throw new ProblemException(
                     RejectionReason.INVALID_ADDRESS, Objects.requireNonNullElse(e.getMessage(), "not an address"));
         }
+    }
+
+    /** Splits a list of addresses, which are not checked yet. */
+    static List<String> addresses(String list) {
+        List<String> addresses = List.of(list.split(",", -1));
+        if (addresses.size() > NodeParameters.MAX_ADDRESSES) {
+            throw malformed(
+                    "`addresses` has " + addresses.size() + " entries: give at most " + NodeParameters.MAX_ADDRESSES);
+        }
+        return addresses;
     }
 
     static ProblemException malformed(String detail) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountProofView;
+import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -25,7 +26,10 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies account proofs against a header only. */
 @QuarkusTest
@@ -84,6 +88,21 @@ class AccountProofApiTest {
             assertThat(detail).contains("this network has no assets");
         }
         ApiClient.expectProblem(get(lots + "?after=1"), 400, "malformed-request");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/accounts", "/lots"})
+    void shouldListSeveralAccountsInTheOrderOfTheRequest(String path) {
+        List<String> addresses = IntStream.range(0, NodeParameters.MAX_ADDRESSES)
+                .mapToObj(number -> String.valueOf(TestNetwork.address(1 + number % 38)))
+                .toList();
+        String all = path + "?addresses=" + String.join(",", addresses);
+
+        assertThat(get(all).statusCode(200).extract().jsonPath().getList("accounts.address", String.class))
+                .isEqualTo(addresses);
+        ApiClient.expectProblem(get(all + "," + addresses.getFirst()), 400, "malformed-request");
+        ApiClient.expectProblem(get(path), 400, "malformed-request");
+        ApiClient.expectProblem(get(path + "?addresses=" + addresses.getFirst() + ","), 400, "invalid-address");
     }
 
     private static void assertFailsWhereverItIsTouched(String answer, PublicKey key) {

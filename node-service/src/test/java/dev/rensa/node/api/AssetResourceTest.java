@@ -28,6 +28,7 @@ import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.asset.StatementView.ShopView;
 import dev.rensa.protocol.api.asset.TotalsView;
 import dev.rensa.protocol.api.proof.LotProofView;
+import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
@@ -45,6 +46,7 @@ import dev.rensa.service.http.ProblemException;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -271,6 +273,10 @@ class AssetResourceTest {
                         new StandingView(point, true, false),
                         new LotView(point, "2026-01-31", 250, true),
                         new LotView(point, "2026-06-30", 275, false));
+        for (String asset : Arrays.asList("POINT", null)) {
+            assertThat(api.lotsOfAccounts(hanako, asset).accounts())
+                    .containsExactly(api.lots(hanako, asset, null, AssetApi.LOTS_PER_ACCOUNT));
+        }
         assertThat(api.lots(hanako, null, null, 4).lots())
                 .hasSize(3)
                 .contains(new LotView(YEN.id().toHex(), null, 1_050, false));

@@ -9,6 +9,9 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The parameters that several calls of a node have. */
 public final class NodeParameters {
+    /** So many of the longest addresses fit into a request line of 4 KiB. */
+    public static final int MAX_ADDRESSES = 40;
+
     private static final String SOME_ID = "5f0a3c1d9be27746f0c2aa5d1d6b8f3e4c9a7b20e1f4d3c2b1a09f8e7d6c5b4a";
 
     private NodeParameters() {}
@@ -31,6 +34,13 @@ public final class NodeParameters {
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(description = "An account's address", pattern = TextFormats.ADDRESS, examples = TextFormats.EXAMPLE_ADDRESS)
     public @interface AccountAddress {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description = "Up to " + MAX_ADDRESSES + " addresses, separated by commas",
+            minLength = 1,
+            examples = TextFormats.EXAMPLE_ADDRESS)
+    public @interface AddressList {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(

@@ -36,6 +36,8 @@ public final class NodeCalls {
 
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int SERVER_ERROR = 500;
     private static final Logger LOG = Logger.getLogger(NodeCalls.class);
 
     /** A newer node may send more fields than this service knows. */
@@ -90,6 +92,25 @@ public final class NodeCalls {
                 return absent(e);
             }
             throw unavailable(e);
+        } catch (RuntimeException e) {
+            throw unavailable(e);
+        }
+    }
+
+    /**
+     * Tries a call that the caller can replace with others.
+     *
+     * @return empty if it is refused, as by an older node or by a proxy that does not know the path
+     */
+    public <T> Optional<T> attempt(Supplier<@Nullable T> call) {
+        try {
+            return Optional.of(present(call.get()));
+        } catch (WebApplicationException e) {
+            int status = e.getResponse().getStatus();
+            if (status == TOO_MANY_REQUESTS || status >= SERVER_ERROR) {
+                throw unavailable(e);
+            }
+            return Optional.empty();
         } catch (RuntimeException e) {
             throw unavailable(e);
         }

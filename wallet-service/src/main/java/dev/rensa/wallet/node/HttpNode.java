@@ -1,8 +1,11 @@
 package dev.rensa.wallet.node;
 
+import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.TransactionView;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
@@ -21,7 +24,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +34,15 @@ import org.jspecify.annotations.Nullable;
 /** Calls a node through its REST API. */
 public final class HttpNode extends RestNode implements Node {
 
+    /** Assets whose reads are kept ready. Few are in use at the same time. */
+    private static final int MAX_ASSETS = 256;
+
     private final String url;
     private final QuorumApi quorum;
+    private final AccountReads<AccountView> accounts;
+
+    /** By the asset that they ask for; empty for all assets. */
+    private final Map<Optional<String>, AccountReads<LotsView>> lots = new ConcurrentHashMap<>();
 
     /**
      * Prepares a client; nothing is sent yet.
@@ -54,11 +66,44 @@ public final class HttpNode extends RestNode implements Node {
         super(calls, api);
         this.quorum = quorum;
         this.url = url.toString();
+        this.accounts = new AccountReads<>(
+                calls, api::account, list -> api.accounts(list).accounts(), AccountView::address);
     }
 
     @Override
     public String url() {
         return url;
+    }
+
+    @Override
+    public AccountView account(String address) {
+        return accounts.read(address).orElseGet(() -> super.account(address));
+    }
+
+    /** A shared call has short pages, so it answers only for accounts whose lots fit into one. */
+    @Override
+    public LotsView lots(String address, @Nullable String asset, @Nullable String after, int limit)
+            throws NodeRefusalException {
+        Optional<LotsView> whole = after == null && limit == AssetApi.MAX_LOTS
+                ? lotsOf(asset)
+                        .read(address)
+                        .filter(page -> page.next() == null
+                                || page.lots().size() + page.standings().size() == limit)
+                : Optional.empty();
+        return whole.isPresent() ? whole.get() : super.lots(address, asset, after, limit);
+    }
+
+    private AccountReads<LotsView> lotsOf(@Nullable String asset) {
+        if (lots.size() > MAX_ASSETS) {
+            lots.clear();
+        }
+        return lots.computeIfAbsent(
+                Optional.ofNullable(asset),
+                _ -> new AccountReads<>(
+                        calls,
+                        address -> api.lots(address, asset, null, AssetApi.MAX_LOTS),
+                        list -> api.lotsOfAccounts(list, asset).accounts(),
+                        LotsView::address));
     }
 
     @Override

@@ -1,12 +1,16 @@
 package dev.rensa.protocol.api.route;
 
+import dev.rensa.protocol.api.AccountList;
 import dev.rensa.protocol.api.AccountProofView;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.NodeParameters.AccountAddress;
+import dev.rensa.protocol.api.NodeParameters.AddressList;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -21,6 +25,11 @@ public interface AccountApi {
     @Path("accounts/{address}")
     @Operation(summary = "Balance and next nonce of an account, mined and pending")
     AccountView account(@PathParam("address") @AccountAddress String address);
+
+    @GET
+    @Path("accounts")
+    @Operation(summary = "Balances and next nonces of several accounts")
+    AccountList accounts(@QueryParam("addresses") @NotNull @AddressList String addresses);
 
     /** It also proves that an account does not exist. */
     @GET

@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api.route;
 
 import dev.rensa.protocol.api.NodeParameters.AccountAddress;
+import dev.rensa.protocol.api.NodeParameters.AddressList;
 import dev.rensa.protocol.api.NodeParameters.AfterShop;
 import dev.rensa.protocol.api.NodeParameters.AssetName;
 import dev.rensa.protocol.api.NodeParameters.FromDay;
@@ -11,6 +12,7 @@ import dev.rensa.protocol.api.NodeParameters.ToDay;
 import dev.rensa.protocol.api.asset.AssetDaysView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
+import dev.rensa.protocol.api.asset.LotsList;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
@@ -19,6 +21,7 @@ import dev.rensa.protocol.api.proof.LotProofView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -48,6 +51,9 @@ public interface AssetApi {
 
     /** The largest page of an account's lots and standings together. */
     int MAX_LOTS = 1_000;
+
+    /** The size of each page in {@link #lotsOfAccounts}. */
+    int LOTS_PER_ACCOUNT = 50;
 
     /** The largest page of sums per shop. */
     int MAX_SHOPS = 1_000;
@@ -143,6 +149,15 @@ public interface AssetApi {
                     @Nullable
                     String after,
             @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(MAX_LOTS) @PageSize int limit);
+
+    @GET
+    @Path("lots")
+    @Operation(summary = "The first " + LOTS_PER_ACCOUNT + " lots and standings of each of several accounts")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    LotsList lotsOfAccounts(
+            @QueryParam("addresses") @NotNull @AddressList String addresses,
+            @QueryParam("asset") @AssetName @Nullable String asset);
 
     /** It also proves that a lot does not exist. */
     @GET
