@@ -180,12 +180,22 @@ public class Database {
     }
 
     public <T> List<T> query(String statement, Sql.RowMapper<T> mapper, @Nullable Object... parameters) {
+        return read(sql -> sql.query(statement, mapper, parameters));
+    }
+
+    /** Whether this thread is inside {@link #inTransaction} or {@link #inSnapshot}. */
+    boolean isEnclosed() {
+        return enclosing.isBound();
+    }
+
+    /** Runs queries without starting a transaction. */
+    <T> T read(Call<T> call) {
         try {
             if (enclosing.isBound()) {
-                return enclosing.get().sql().query(statement, mapper, parameters);
+                return call.with(enclosing.get().sql());
             }
             try (Connection connection = source.getConnection()) {
-                return sql(connection).query(statement, mapper, parameters);
+                return call.with(sql(connection));
             }
         } catch (SQLException e) {
             throw readFailed(e);

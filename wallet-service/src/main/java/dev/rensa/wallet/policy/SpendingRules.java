@@ -26,18 +26,16 @@ public final class SpendingRules {
     private static final Duration DAY = Duration.ofDays(1);
 
     private final PolicyStore policies;
-    private final SharedPolicies shared;
     private final Clock clock;
 
     public SpendingRules(PolicyStore policies, Clock clock) {
         this.policies = policies;
-        this.shared = new SharedPolicies(policies);
         this.clock = clock;
     }
 
     /** Returns the current policy. Empty if none was ever set, in which case no approval is waiting. */
     public Optional<Policy> policy(String wallet) {
-        return shared.find(wallet);
+        return policies.find(wallet);
     }
 
     /** Rejects a payment that is forbidden even with approval. */

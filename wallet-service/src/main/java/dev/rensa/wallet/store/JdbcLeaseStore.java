@@ -10,7 +10,6 @@ import dev.rensa.wallet.transfer.ReplicaId;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -81,16 +80,18 @@ public final class JdbcLeaseStore implements LeaseStore {
 
     @Override
     public Set<PublicKey> claim(BlockHash network, ReplicaId replica, Collection<PublicKey> senders) {
-        String insert = Sql.insert("lane", "network, sender, holder") + " ON CONFLICT (network, sender) DO NOTHING";
         // A fixed order prevents deadlocks between replicas that claim the same senders.
-        List<PublicKey> sorted =
-                senders.stream().sorted(Comparator.comparing(PublicKey::toHex)).toList();
+        List<List<String>> rows = senders.stream()
+                .map(PublicKey::toHex)
+                .sorted()
+                .map(sender -> List.of(network.toHex(), sender, replica.value()))
+                .toList();
         return database.fence().writeAndGet(replica, sql -> {
             Set<PublicKey> claimed = new HashSet<>();
-            for (PublicKey sender : sorted) {
-                if (sql.update(insert, network.toHex(), sender.toHex(), replica.value()) == 1) {
-                    claimed.add(sender);
-                }
+            for (List<List<String>> chunk : Sql.chunks(rows)) {
+                String insert = Sql.insert("lane", "network, sender, holder") + ", (?, ?, ?)".repeat(chunk.size() - 1)
+                        + " ON CONFLICT (network, sender) DO NOTHING RETURNING sender";
+                claimed.addAll(sql.query(insert, row -> PublicKey.fromHex(row.getString(1)), chunk));
             }
             return claimed;
         });

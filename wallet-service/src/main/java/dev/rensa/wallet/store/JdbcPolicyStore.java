@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
@@ -18,22 +19,25 @@ import org.jspecify.annotations.Nullable;
 /** Policies, their recipients, and what was counted, in three tables. */
 public final class JdbcPolicyStore implements PolicyStore {
 
+    /** One statement, so that a concurrent change cannot mix the limits and recipients of two policies. */
+    private static final String SELECT = """
+            SELECT * FROM (
+                SELECT wallet_id, max_transfer, max_day, approval_above, assets, CAST(NULL AS CHAR(64)) AS public_key
+                FROM policy
+                UNION ALL SELECT wallet_id, NULL, NULL, NULL, NULL, public_key FROM policy_recipient) AS parts
+            """;
+
     private final Database database;
+    private final Lookup<Policy> byWallet;
 
     public JdbcPolicyStore(Database database) {
         this.database = database;
+        this.byWallet = new Lookup<>(database, SELECT, "wallet_id", JdbcPolicyStore::read);
     }
 
-    /** Uses one statement, so that a concurrent change cannot mix the limits and recipients of two policies. */
     @Override
     public Optional<Policy> find(String wallet) {
-        List<Policy> rows = database.query(
-                "SELECT max_transfer, max_day, approval_above, assets, NULL AS public_key FROM policy"
-                        + " WHERE wallet_id = ? UNION ALL SELECT NULL, NULL, NULL, NULL, public_key"
-                        + " FROM policy_recipient WHERE wallet_id = ?",
-                JdbcPolicyStore::read,
-                wallet,
-                wallet);
+        List<Policy> rows = byWallet.rows(wallet);
         Set<PublicKey> recipients =
                 rows.stream().flatMap(row -> row.recipients().stream()).collect(Collectors.toSet());
         return rows.stream()

@@ -2,6 +2,7 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
@@ -15,6 +16,7 @@ import dev.rensa.wallet.store.search.WalletSearch;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +36,16 @@ public final class JdbcWalletStore implements WalletStore {
             + " ON CONFLICT (public_key) DO UPDATE SET sealed = excluded.sealed";
 
     private final Database database;
+    private final Lookup<Wallet> byId;
+    private final Lookup<Account> accountsByWallet;
+    private final Lookup<String> keys;
 
     public JdbcWalletStore(Database database) {
         this.database = database;
+        this.byId = new Lookup<>(database, SELECT, "id", JdbcWalletStore::read);
+        this.accountsByWallet = new Lookup<>(database, SELECT_ACCOUNT, "wallet_id", JdbcWalletStore::readAccount);
+        this.keys = new Lookup<>(
+                database, "SELECT sealed, public_key FROM account_key", "public_key", row -> row.getString(1));
     }
 
     @Override
@@ -72,8 +81,7 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public Optional<Wallet> find(WalletId id) {
-        return database.first(SELECT + " WHERE id = ?", JdbcWalletStore::read, id.value())
-                .map(wallet -> withAccounts(List.of(wallet)).getFirst());
+        return byId.first(id.value()).map(wallet -> withAccounts(wallet, accountsByWallet.rows(id.value())));
     }
 
     @Override
@@ -119,8 +127,7 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public Optional<String> sealedKey(PublicKey account) {
-        return database.first(
-                "SELECT sealed FROM account_key WHERE public_key = ?", row -> row.getString(1), account.toHex());
+        return keys.first(account.toHex());
     }
 
     @Override
@@ -161,21 +168,26 @@ public final class JdbcWalletStore implements WalletStore {
     private List<Wallet> withAccounts(List<Wallet> wallets) {
         Map<WalletId, List<Account>> accounts = database
                 .query(
-                        SELECT_ACCOUNT + " WHERE wallet_id IN " + Sql.placeholders(wallets.size())
-                                + " ORDER BY wallet_id, account_index",
+                        SELECT_ACCOUNT + " WHERE wallet_id IN " + Sql.placeholders(wallets.size()),
                         JdbcWalletStore::readAccount,
                         wallets.stream().map(wallet -> wallet.id().value()).toList())
                 .stream()
                 .collect(Collectors.groupingBy(Account::wallet));
         return wallets.stream()
-                .map(wallet -> new Wallet(
-                        wallet.id(),
-                        wallet.label(),
-                        wallet.reference(),
-                        wallet.createdAtMillis(),
-                        wallet.watchOnly(),
-                        accounts.getOrDefault(wallet.id(), List.of())))
+                .map(wallet -> withAccounts(wallet, accounts.getOrDefault(wallet.id(), List.of())))
                 .toList();
+    }
+
+    private static Wallet withAccounts(Wallet wallet, List<Account> accounts) {
+        return new Wallet(
+                wallet.id(),
+                wallet.label(),
+                wallet.reference(),
+                wallet.createdAtMillis(),
+                wallet.watchOnly(),
+                accounts.stream()
+                        .sorted(Comparator.comparingInt(Account::index))
+                        .toList());
     }
 
     /** A second request with the same reference waits here for the commit of the first, also on another replica. */

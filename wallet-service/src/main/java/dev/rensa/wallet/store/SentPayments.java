@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Dialect;
+import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Row;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
@@ -70,9 +71,15 @@ final class SentPayments {
     private static final int MAX_TRANSFERS = 1_000;
 
     private final Database database;
+    private final Lookup<TransferEvent> events;
 
     SentPayments(Database database) {
         this.database = database;
+        this.events = new Lookup<>(
+                database,
+                "SELECT transfer_id, version, at, state, actor, cause FROM transfer_event",
+                "transfer_id",
+                row -> TransferRows.readEvent(Row.of(row)));
     }
 
     /** Turns some transfers into rows again, so that the caller's transaction can update them. */
@@ -108,10 +115,7 @@ final class SentPayments {
             for (List<RequestKey> chunk : Sql.chunks(List.copyOf(keys))) {
                 found.addAll(unpacked(network, chunk));
             }
-            for (Map.Entry<WalletId, List<String>> own : byWallet(keys).entrySet()) {
-                found.addAll(TransferRows.of(
-                        packed(sql).byKeys(network.toHex(), own.getKey().value(), own.getValue())));
-            }
+            found.addAll(TransferRows.of(packed(sql).byKeys(network.toHex(), keys)));
             return found;
         });
     }
@@ -162,20 +166,22 @@ final class SentPayments {
     }
 
     List<TransferEvent> history(TransferId id) {
+        List<TransferEvent> rows = events.rows(id.value());
+        List<TransferEvent> all = rows.isEmpty() ? packedHistory(id) : rows;
+        return all.stream()
+                .sorted(Comparator.comparingInt(TransferEvent::version))
+                .toList();
+    }
+
+    /** It reads the rows again, because the transfer may have been unpacked meanwhile. */
+    private List<TransferEvent> packedHistory(TransferId id) {
         return database.inSnapshot(sql -> {
-            List<TransferEvent> events = sql.query(
-                    "SELECT transfer_id, version, at, state, actor, cause FROM transfer_event WHERE transfer_id = ?",
-                    row -> TransferRows.readEvent(Row.of(row)),
-                    id.value());
-            if (events.isEmpty()) {
-                for (Row row :
-                        packed(sql).find(id.value()).map(PackedPayment::events).orElse(List.of())) {
-                    events.add(TransferRows.readEvent(row));
-                }
+            List<TransferEvent> found = new ArrayList<>();
+            for (Row row :
+                    packed(sql).find(id.value()).map(PackedPayment::events).orElse(List.of())) {
+                found.add(TransferRows.readEvent(row));
             }
-            return events.stream()
-                    .sorted(Comparator.comparingInt(TransferEvent::version))
-                    .toList();
+            return found.isEmpty() ? events.rows(id.value()) : found;
         });
     }
 

@@ -6,6 +6,8 @@ import static dev.rensa.wallet.store.packed.PaymentKind.TRANSFER;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.TransferStore.RequestKey;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,10 +18,12 @@ import java.util.Set;
 /** Finds the packed payments that the writer and the tracker ask for. All are final and on the current chain. */
 public final class PackedTransfers {
     private final Sql sql;
+    private final Dialect dialect;
     private final Segments segments;
 
     public PackedTransfers(Sql sql, Dialect dialect) {
         this.sql = sql;
+        this.dialect = dialect;
         this.segments = new Segments(sql, dialect);
     }
 
@@ -35,20 +39,30 @@ public final class PackedTransfers {
                 .toList();
     }
 
-    public List<PackedRow> byKeys(String network, String wallet, List<String> keys) throws SQLException {
-        Set<String> wanted = Set.copyOf(keys);
-        List<PackedPayment> found = new ArrayList<>();
-        for (List<Long> chunk : Sql.chunks(
-                wanted.stream().map(PackedPayment::fingerprint).distinct().toList())) {
-            // Only the index of keys has the sum, so no planner reads all transfers of the wallet.
-            found.addAll(segments.select(
-                    TRANSFER,
-                    "wallet + 0 = ? AND request_key IN " + Sql.placeholders(chunk.size()),
-                    fingerprint(wallet),
-                    chunk));
+    public List<PackedRow> byKeys(String network, Set<RequestKey> keys) throws SQLException {
+        List<List<Long>> pairs = keys.stream()
+                .map(each -> List.of(
+                        fingerprint(each.key()), fingerprint(each.wallet().value())))
+                .distinct()
+                .toList();
+        List<Segments.Entry> entries = new ArrayList<>();
+        // Only the index of keys has the sum, so no planner reads all transfers of a wallet.
+        if (dialect == Dialect.POSTGRESQL) {
+            for (List<List<Long>> chunk : Sql.chunks(pairs)) {
+                entries.addAll(segments.entries(
+                        TRANSFER,
+                        "request_key IS NOT NULL AND (request_key, wallet + 0) IN (VALUES (?, ?)"
+                                + ", (?, ?)".repeat(chunk.size() - 1) + ")",
+                        chunk));
+            }
+        } else {
+            for (List<Long> pair : pairs) {
+                entries.addAll(segments.entries(TRANSFER, "request_key IN (?) AND wallet + 0 = ?", pair));
+            }
         }
-        return rows(found, network, "wallet_id", wallet).stream()
-                .filter(row -> wanted.contains(row.text("idempotency_key")))
+        return rows(segments.load(TRANSFER, entries), network, "network", network).stream()
+                .filter(row ->
+                        keys.contains(new RequestKey(new WalletId(row.text("wallet_id")), row.text("idempotency_key"))))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.store.till;
 
 import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.card.Card;
 import dev.rensa.wallet.card.CardStore;
@@ -15,13 +16,15 @@ import java.util.Optional;
 @Singleton
 public final class JdbcCardStore implements CardStore {
 
-    private static final String SELECT = "SELECT id, wallet_id, created_at, revoked_at FROM card";
+    private static final String SELECT = "SELECT hash, id, wallet_id, created_at, revoked_at FROM card";
     private static final String REVOKE = "UPDATE card SET revoked_at = ? WHERE wallet_id = ? AND revoked_at IS NULL";
 
     private final Database database;
+    private final Lookup<Card> byHash;
 
     public JdbcCardStore(Database database) {
         this.database = database;
+        this.byHash = new Lookup<>(database, SELECT, "hash", JdbcCardStore::read);
     }
 
     @Override
@@ -36,7 +39,7 @@ public final class JdbcCardStore implements CardStore {
 
     @Override
     public Optional<Card> find(String hash) {
-        return database.first(SELECT + " WHERE hash = ?", JdbcCardStore::read, hash);
+        return byHash.first(hash);
     }
 
     @Override

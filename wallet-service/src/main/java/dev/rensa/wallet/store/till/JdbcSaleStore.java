@@ -2,6 +2,7 @@ package dev.rensa.wallet.store.till;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.sale.DayTotals;
@@ -28,9 +29,14 @@ public final class JdbcSaleStore implements SaleStore {
     private static final String TALLY = "shop, till, asset, day, kind";
 
     private final Database database;
+    private final Lookup<Sale> byId;
+    private final Lookup<Map.Entry<Integer, SaleRefund>> numberedRefunds;
 
     public JdbcSaleStore(Database database) {
         this.database = database;
+        this.byId = new Lookup<>(database, SaleRows.SALES, "sale.id", SaleRows::sale);
+        this.numberedRefunds = new Lookup<>(
+                database, SaleRows.REFUNDS, "sale_id", row -> Map.entry(row.getInt("number"), SaleRows.refund(row)));
     }
 
     @Override
@@ -58,8 +64,13 @@ public final class JdbcSaleStore implements SaleStore {
 
     @Override
     public Optional<Sale> find(String id) {
-        // With "= ?", SQLite would prepare this join again for each value.
-        return select(" WHERE sale.id IN (?)", id).stream().findFirst();
+        return byId.first(id)
+                .map(sale -> withRefunds(
+                        sale,
+                        numberedRefunds.rows(id).stream()
+                                .sorted(Map.Entry.comparingByKey())
+                                .map(Map.Entry::getValue)
+                                .toList()));
     }
 
     @Override
@@ -188,11 +199,11 @@ public final class JdbcSaleStore implements SaleStore {
                             .add(each.getValue()));
         }
         return sales.stream()
-                .map(each -> new Sale(
-                        each.terms(),
-                        each.spending(),
-                        each.earning(),
-                        refunds.getOrDefault(each.terms().id(), List.of())))
+                .map(each -> withRefunds(each, refunds.getOrDefault(each.terms().id(), List.of())))
                 .toList();
+    }
+
+    private static Sale withRefunds(Sale sale, List<SaleRefund> refunds) {
+        return new Sale(sale.terms(), sale.spending(), sale.earning(), refunds);
     }
 }

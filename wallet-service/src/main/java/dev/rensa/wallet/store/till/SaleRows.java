@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 final class SaleRows {
 
     static final String SALES =
-            "SELECT sale.network, sale.shop, till, order_number, sale.wallet_id, holder, sale.asset,"
+            "SELECT sale.id, sale.network, sale.shop, till, order_number, sale.wallet_id, holder, sale.asset,"
                     + " day, sale.at, spent, earned, spend_transfer, earn_transfer, earn_code, earn_reason, "
                     + columns("s")
                     + ", " + columns("e") + " FROM sale LEFT JOIN transfer AS s ON s.id = spend_transfer"
                     + " LEFT JOIN transfer AS e ON e.id = earn_transfer";
 
     static final String REFUNDS = "SELECT sale_id, sale_refund.id, sale_refund.day, sale_refund.at, request, refunded,"
-            + " taken_back, kept, transfer_id, " + columns("r")
+            + " taken_back, kept, number, transfer_id, " + columns("r")
             + " FROM sale_refund LEFT JOIN transfer AS r ON r.id = transfer_id";
 
     private SaleRows() {}
