@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.database.FirstStatistics;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
@@ -43,10 +44,12 @@ public final class JdbcTransferStore implements TransferStore {
 
     private final WalletDatabase database;
     private final SentPayments sent;
+    private final FirstStatistics statistics;
 
     public JdbcTransferStore(WalletDatabase database) {
         this.database = database;
         this.sent = new SentPayments(database);
+        this.statistics = new FirstStatistics(database, "received_payment");
     }
 
     @Override
@@ -89,6 +92,7 @@ public final class JdbcTransferStore implements TransferStore {
             JdbcReconciliationStore.write(
                     sql, network, forkHeight, FollowedBlockRows.tipHeight(forkHeight, connected), findings);
         });
+        statistics.added(income.payments().size());
     }
 
     @Override
@@ -99,6 +103,7 @@ public final class JdbcTransferStore implements TransferStore {
                         replica,
                         sql -> new IncomeWriter(sql, database.dialect(), network, found)
                                 .writeFound(tipHeight, progress));
+        statistics.added(found.payments().size());
     }
 
     @Override
