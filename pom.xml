@@ -89,10 +89,12 @@
         <argLine/>
         <!-- Most tests end before the optimising compiler pays off. The node's tests and the benchmarks switch it on. -->
         <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
+        <!-- See the profile huge-pages. -->
+        <test.jvm.pages/>
         <!-- JNI (secp256k1, RocksDB, SQLite) is ours to use; without these flags each test run warns about it. The simple
              collector leaves the cores to the tests, and the sizes spare it a full collection for each application that Quarkus
              loads. PostgreSQL's driver asserts that its connection lives, which tests end. -->
-        <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g ${test.jvm.compiler} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
+        <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g ${test.jvm.compiler} ${test.jvm.pages} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
 
         <test.timeout>10m</test.timeout>
         <!-- The JUnit tags that select *Test and *IT classes; see the profiles quick and rest. -->
@@ -602,6 +604,19 @@
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <!-- Page faults are slow in virtual machines. Only JVMs for Linux know this option, and they warn if the system has
+             switched huge pages off. -->
+        <profile>
+            <id>huge-pages</id>
+            <activation>
+                <os>
+                    <name>linux</name>
+                </os>
+            </activation>
+            <properties>
+                <test.jvm.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.pages>
+            </properties>
         </profile>
         <!-- ./rensa native -->
         <profile>

@@ -2,6 +2,8 @@
 
 # A build ends before the optimising compiler pays off. The sizes avoid most garbage collections.
 MAVEN_JVM='-XX:TieredStopAtLevel=1 -Xmn400m -XX:MetaspaceSize=1g'
+# The profile huge-pages in pom.xml has the reason.
+[ ! -d /sys/kernel/mm/transparent_hugepage ] || MAVEN_JVM="$MAVEN_JVM -XX:+UseTransparentHugePages -Xlog:pagesize=off"
 MAVEN_ATTEMPTS=3
 # What Maven and its wrapper write when another attempt may succeed.
 MAVEN_BROKEN_DOWNLOAD='^(\[(ERROR|FATAL)\].*(Could not transfer|failed to transfer|Could not acquire lock)|(wget|curl): Failed to fetch)'

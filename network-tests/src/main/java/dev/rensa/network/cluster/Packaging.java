@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,7 +92,9 @@ public enum Packaging {
                 "-XX:MaxInlineLevel=8",
                 "-XX:MetaspaceSize=128m",
                 "--enable-native-access=ALL-UNNAMED"));
-        Stream.ofNullable(System.getProperty("service.jvm.option")).forEach(command::add);
+        Stream.ofNullable(System.getProperty("service.jvm.option"))
+                .flatMap(Pattern.compile(" ")::splitAsStream)
+                .forEach(command::add);
         command.addAll(options);
         return command;
     }
