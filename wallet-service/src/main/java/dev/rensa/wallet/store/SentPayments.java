@@ -299,19 +299,28 @@ final class SentPayments {
     private <T> List<T> byNonces(
             BlockHash network, List<Transaction> transactions, String columns, Sql.RowMapper<T> mapper) {
         // One statement, so that a transfer is found also while it becomes final.
-        String query = """
-            SELECT %1$s FROM transfer WHERE network = ? AND sender = ?
-                AND nonce BETWEEN ? AND ? AND state IN ('reserved', 'signed', 'submitted', 'mined')
-            UNION ALL SELECT %1$s FROM transfer WHERE network = ? AND sender = ?
-                AND nonce BETWEEN ? AND ? AND state = 'final'
-            """.formatted(columns);
-        List<T> rows = new ArrayList<>();
+        String both = """
+            SELECT %1$s FROM %2$s WHERE network = ? AND sender = payer
+                AND nonce BETWEEN low AND high AND state IN ('reserved', 'signed', 'submitted', 'mined')
+            UNION ALL SELECT %1$s FROM %2$s WHERE network = ? AND sender = payer
+                AND nonce BETWEEN low AND high AND state = 'final'
+            """;
+        // Both forms force one lookup per sender. A free choice of the join could read every final transfer.
+        String query = database.dialect() == Dialect.POSTGRESQL
+                ? "SELECT found.* FROM wanted, LATERAL (" + both.formatted(columns, "transfer") + " OFFSET 0) found"
+                : both.formatted(columns, "wanted CROSS JOIN transfer");
+        List<List<Object>> ranges = new ArrayList<>();
         transactions.stream()
                 .collect(Collectors.groupingBy(Transaction::sender, Collectors.summarizingLong(Transaction::nonce)))
-                .forEach((sender, nonces) -> {
-                    List<Object> range = List.of(network.toHex(), sender.toHex(), nonces.getMin(), nonces.getMax());
-                    rows.addAll(database.query(query, mapper, range, range));
-                });
+                .forEach((sender, nonces) -> ranges.add(List.of(sender.toHex(), nonces.getMin(), nonces.getMax())));
+        List<T> rows = new ArrayList<>();
+        for (List<List<Object>> chunk : Sql.chunks(ranges)) {
+            String wanted = "WITH wanted (payer, low, high) AS (VALUES (?, ?, ?)"
+                    + ", (?, ?, ?)".repeat(chunk.size() - 1) + ") ";
+            // A plan that PostgreSQL stored while the table was small may use the wrong index.
+            rows.addAll(database.inSnapshot(
+                    sql -> sql.queryWithFreshPlan(wanted + query, mapper, chunk, network.toHex(), network.toHex())));
+        }
         return rows;
     }
 

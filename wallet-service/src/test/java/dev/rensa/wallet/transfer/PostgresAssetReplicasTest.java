@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
@@ -22,12 +23,15 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcPayoutStore;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +88,60 @@ class PostgresAssetReplicasTest {
                     .hasSize(2)
                     .doesNotContainNull()
                     .satisfies(ids -> assertThat(ids.getFirst()).isEqualTo(ids.getLast()));
+        }
+    }
+
+    @Test
+    void shouldKeepTheReservationsOfEachAccountApartInOneCommit(@TempDir Path directory) {
+        FakeChain chain = FakeChain.development();
+        List<FakeNode> nodes = List.of(new FakeNode("a", chain));
+        OutsideIssuer issuer = new OutsideIssuer(chain);
+        TestDatabase database = TestDatabase.postgresql();
+        try (WalletBench serving = new WalletBench(database, directory, chain, nodes);
+                WalletBench other = new WalletBench(database, directory, chain, nodes)) {
+            Account hanako =
+                    serving.wallets().create("hanako").wallet().accounts().getFirst();
+            Account taro = serving.wallets().create("taro").wallet().accounts().getFirst();
+            PublicKey friend = serving.faucet().key();
+            for (Account holder : List.of(hanako, taro)) {
+                chain.fund(holder.key(), 100);
+                issuer.issue(holder.key(), 100, Day.NEVER);
+            }
+            serving.round();
+            other.round();
+            LongFunction<AssetOperation> gift = points -> new Send(issuer.asset(), friend, Day.NEVER, points, "");
+            // Taro's payment is in a block, but still open. Hanako's transfers are in no block.
+            serving.pay(taro, friend, 95, "paid").join();
+            serving.lookUntil(() -> chain.mempoolSize() == 1);
+            chain.mine();
+            serving.pay(hanako, friend, 96, "coins").join();
+            new AssetClient(serving, hanako).request("points", gift.apply(60));
+            AssetClient hanakoElsewhere = new AssetClient(other, hanako, Amount.ofMon(5));
+            AssetClient taroElsewhere = new AssetClient(other, taro, Amount.ofMon(5));
+            List<TransferRequest> requests = List.of(
+                    hanakoElsewhere.prepare("too much", 0, gift.apply(41)),
+                    taroElsewhere.prepare("all", 0, gift.apply(100)),
+                    hanakoElsewhere.prepare("the rest", 0, gift.apply(40)));
+
+            TransferWriter writer = other.engine().writer();
+            CompletableFuture<Void> free = new CompletableFuture<>();
+            CompletableFuture<Void> busy = new CompletableFuture<>();
+            var _ = writer.submit(chain.network(), _ -> {
+                busy.complete(null);
+                return free.join();
+            });
+            busy.join();
+            List<CompletableFuture<Acceptance>> answers = requests.stream()
+                    .map(request -> writer.accept(
+                                    request, other.account(request.from().key()))
+                            .toCompletableFuture())
+                    .toList();
+            free.complete(null);
+
+            assertThatThrownBy(answers.getFirst()::join).hasMessageContaining("reserved");
+            // The wallet lowers its own fee only for an account whose free coins do not cover it.
+            assertThat(answers.get(1).join().transfer().order().fee()).isEqualTo(Amount.ofMon(5));
+            assertThat(answers.get(2).join().transfer().order().fee()).isEqualTo(Amount.ZERO);
         }
     }
 

@@ -16,7 +16,9 @@ import dev.rensa.wallet.transfer.TransferStore;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,15 +47,28 @@ final class TransferAdmission {
         this.store = store;
     }
 
+    /** Reads with one query what these requests need to know about the accounts that other replicas serve. */
+    ForeignTransfers readForeign(List<TransferRequest> requests) {
+        return readForeign(requests.stream()
+                .filter(request -> request.planning() != null)
+                .map(request -> request.from().key()));
+    }
+
+    private ForeignTransfers readForeign(Stream<PublicKey> senders) {
+        Set<PublicKey> foreign = senders.filter(sender -> !leases.holds(sender)).collect(Collectors.toSet());
+        return new ForeignTransfers(store.open(journal.network(), foreign));
+    }
+
     /**
      * Adds a request without committing.
      *
      * @param view the sender's account as a node sees it
+     * @param foreign was read for this request, after the last commit
      * @throws TransferRefusedException if the account cannot pay it, or too many are open
      */
-    Transfer request(TransferRequest request, AccountView view) {
+    Transfer request(TransferRequest request, AccountView view, ForeignTransfers foreign) {
         Transfer transfer = Transfer.requested(journal.nextId(), request, kindOf(request.order()), journal.now());
-        return admit(List.of(transfer), view, request.planning()).getFirst();
+        return admit(List.of(transfer), view, request.planning(), foreign).getFirst();
     }
 
     /**
@@ -74,7 +89,11 @@ final class TransferAdmission {
                     journal.now()));
             line += order.lines();
         }
-        return admit(lines, view, payout.planning());
+        ForeignTransfers foreign = readForeign(
+                payout.planning() == null
+                        ? Stream.empty()
+                        : Stream.of(payout.from().key()));
+        return admit(lines, view, payout.planning(), foreign);
     }
 
     private static String kindOf(Order order) {
@@ -84,7 +103,8 @@ final class TransferAdmission {
         };
     }
 
-    private List<Transfer> admit(List<Transfer> offered, AccountView view, @Nullable PlanningInput planning) {
+    private List<Transfer> admit(
+            List<Transfer> offered, AccountView view, @Nullable PlanningInput planning, ForeignTransfers foreign) {
         PublicKey sender = offered.getFirst().sender();
         boolean here = leases.holds(sender);
         AccountQueue queue = journal.open().queue(sender);
@@ -95,10 +115,16 @@ final class TransferAdmission {
         Funds.requireRoom(
                 journal.open().lines(),
                 offered.stream().mapToInt(each -> each.order().lines()).sum());
-        long reservedMon = here
-                ? queue.reservedMon(view.nextNonce())
-                : journal.foreignSpending()
-                        .reservedMon(sender, store.reservedMon(journal.network(), sender, view.nextNonce()));
+        long reservedMon;
+        if (here) {
+            reservedMon = queue.reservedMon(view.nextNonce());
+        } else {
+            // Coins need only a sum, and the database adds up a long queue faster than it sends the rows.
+            long stored = planning == null
+                    ? store.reservedMon(journal.network(), sender, view.nextNonce())
+                    : foreign.reservedMon(sender, view.nextNonce());
+            reservedMon = journal.foreignSpending().reservedMon(sender, stored);
+        }
         List<Transfer> requested =
                 planning == null ? offered : affordable(offered, view.balance() - reservedMon, planning.minimumFee());
         long cost = cost(requested);
@@ -109,7 +135,7 @@ final class TransferAdmission {
         List<Transfer> admitted = planning == null
                 ? requested
                 : new AssetAdmission(recognition, each -> refunds.excess(each, () -> openOf(sender)))
-                        .plan(requested, planning.state(), reservedLots(queue, planning.state()), isBehind);
+                        .plan(requested, planning.state(), reservedLots(queue, planning.state(), foreign), isBehind);
 
         if (here) {
             admitted.forEach(journal.open()::add);
@@ -129,6 +155,7 @@ final class TransferAdmission {
                 .toList();
     }
 
+    /** Reads afresh. A refund that was read before it got its transaction would count again once it is mined. */
     private Collection<Transfer> openOf(PublicKey sender) {
         return leases.holds(sender)
                 ? journal.open().all()
@@ -138,12 +165,12 @@ final class TransferAdmission {
                         .toList();
     }
 
-    private OpenOperations reservedLots(AccountQueue queue, PlanningState planningState) {
+    private OpenOperations reservedLots(AccountQueue queue, PlanningState planningState, ForeignTransfers foreign) {
         if (leases.holds(planningState.sender())) {
             return queue.reservedLots(planningState.nextNonce());
         }
         LotReservations reserved = new LotReservations();
-        store.open(journal.network(), planningState.sender()).forEach(reserved::add);
+        foreign.of(planningState.sender()).forEach(reserved::add);
         journal.foreignSpending().of(planningState.sender()).forEach(reserved::add);
         return reserved.from(planningState.nextNonce());
     }

@@ -363,12 +363,13 @@ public final class TransferWriter implements AutoCloseable {
         current.loader()
                 .claim(requests.stream().map(request -> request.from().key()).toList());
         IdempotencyKeys keys = new IdempotencyKeys(store, network, requests);
+        ForeignTransfers foreign = current.admission().readForeign(requests);
         List<Transition> requested = new ArrayList<>();
         Map<CompletableFuture<Acceptance>, Acceptance> answers = new HashMap<>();
         Map<CompletableFuture<Acceptance>, TransferRefusedException> refusals = new HashMap<>();
         for (WriterCommand.Accept accept : accepts) {
             try {
-                answers.put(accept.answer(), acceptOne(current, accept, requested, keys));
+                answers.put(accept.answer(), acceptOne(current, accept, requested, keys, foreign));
             } catch (TransferRefusedException e) {
                 // Wait for the commit. If it fails, this request is checked again alone and may be accepted.
                 refusals.put(accept.answer(), e);
@@ -382,7 +383,11 @@ public final class TransferWriter implements AutoCloseable {
     }
 
     private Acceptance acceptOne(
-            WriterState current, WriterCommand.Accept accept, List<Transition> requested, IdempotencyKeys keys) {
+            WriterState current,
+            WriterCommand.Accept accept,
+            List<Transition> requested,
+            IdempotencyKeys keys,
+            ForeignTransfers foreign) {
         TransferRequest request = accept.request();
         Optional<Transfer> earlier = keys.earlier(request);
         if (earlier.isPresent()) {
@@ -392,7 +397,7 @@ public final class TransferWriter implements AutoCloseable {
         if (approval != null && !store.isApproved(approval)) {
             throw new TransferRefusedException(WalletProblem.DECIDED, "this transfer was refused meanwhile");
         }
-        Transfer transfer = current.admission().request(request, accept.view());
+        Transfer transfer = current.admission().request(request, accept.view(), foreign);
         requested.add(Transition.accepted(transfer, request));
         keys.add(transfer);
         return new Acceptance(transfer, false);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.Suspension;
@@ -11,6 +12,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +68,28 @@ class ReplicasTest {
                     .containsExactlyInAnyOrderElementsOf(
                             LongStream.range(0, 100).boxed().toList());
             assertThat(chain.balance(RECIPIENT)).isEqualTo(100);
+        }
+    }
+
+    @Test
+    void shouldFindTheRequestsOfSeveralSendersByTheirOwnNonces() {
+        try (WalletBench wallet = bench(database)) {
+            Account faucet = wallet.faucet();
+            Account till = wallet.wallets().create("till").wallet().accounts().getFirst();
+            chain.fund(till.key(), 100);
+            wallet.round();
+            Transfer earlier =
+                    wallet.pay(faucet, RECIPIENT, 1, "earlier").join().transfer();
+            Transfer ended = wallet.pay(faucet, RECIPIENT, 2, "ended").join().transfer();
+            wallet.runUntil(() -> wallet.isIn(earlier, TransferState.FINAL) && wallet.isIn(ended, TransferState.FINAL));
+            Transfer open = wallet.pay(till, RECIPIENT, 3, "open").join().transfer();
+            wallet.lookUntil(() -> wallet.isIn(open, TransferState.SUBMITTED));
+            List<Transaction> wanted = Stream.of(ended, open)
+                    .map(each -> wallet.current(each).transaction())
+                    .toList();
+
+            assertThat(new JdbcReconciliationStore(wallet.database()).requestsOf(chain.network(), wanted))
+                    .containsOnlyKeys(wanted.stream().map(Transaction::id).toList());
         }
     }
 
