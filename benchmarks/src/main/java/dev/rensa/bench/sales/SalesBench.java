@@ -24,6 +24,9 @@ public final class SalesBench {
     private static final int BUSY_SHOP = 32;
     private static final int ROUNDS = 3;
 
+    /** It gets only half of the requests, and its compilers share the cores with a replica that is already fast. */
+    private static final int SECOND_REPLICA_WARM_UPS = 3;
+
     /**
      * The sizes of a run.
      *
@@ -66,16 +69,12 @@ public final class SalesBench {
             Tills tills = new Tills(network.network().nodes());
             List<LocalWallet> one = List.of(wallet);
             warmUp(tills, one, shops);
-            Rounds<Round> cards = atFullLoad("by card, " + database, tills, one, shops::charge);
+            atFullLoad("by card, " + database, tills, one, shops::charge);
             atFullLoad("by redemption, " + database, tills, one, shops::redemption);
             inBusyShop("by card, " + database, tills, one, shops::charge);
             inBusyShop("by redemption, " + database, tills, one, shops::redemption);
             if (!server.isEmpty()) {
-                try (LocalWallet second = new LocalWallet(network.network(), "second-wallet", settings)) {
-                    second.start();
-                    second.awaitReady();
-                    compareReplicas(tills, List.of(wallet, second), shops, cards);
-                }
+                compareReplicas(tills, wallet, new LocalWallet(network.network(), "second-wallet", settings), shops);
             }
             tills.requireEachSaleOnce();
         }
@@ -116,9 +115,17 @@ public final class SalesBench {
         report.add(Figure.of("t", BUSY_SHOP + " tills " + kind + ", p50", rounds.median(Round::p50Millis), "ms", note));
     }
 
-    private void compareReplicas(Tills tills, List<LocalWallet> both, Shops shops, Rounds<Round> alone) {
-        warmUp(tills, both, shops);
-        Rounds<Round> shared = atFullLoad("by card, two replicas", tills, both, shops::charge);
+    /** The first replica is measured alone once more at the end, when it is as warm as it was beside the second. */
+    private void compareReplicas(Tills tills, LocalWallet first, LocalWallet second, Shops shops) {
+        Rounds<Round> shared;
+        try (second) {
+            second.start();
+            second.awaitReady();
+            List<LocalWallet> both = List.of(first, second);
+            tills.sell(both, shops::charge, FULL_LOAD, plan.warmUp().multipliedBy(SECOND_REPLICA_WARM_UPS));
+            shared = atFullLoad("by card, two replicas", tills, both, shops::charge);
+        }
+        Rounds<Round> alone = atFullLoad("by card, one replica again", tills, List.of(first), shops::charge);
         double ratio = shared.median(Round::walletMicros) / alone.median(Round::walletMicros);
         report.add(Figure.of("t", "wallets' CPU time per sale, two replicas against one", ratio, "×", ""));
     }
