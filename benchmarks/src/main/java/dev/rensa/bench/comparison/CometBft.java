@@ -36,14 +36,14 @@ final class CometBft implements FinalChain {
 
     private CometBft() {}
 
-    /** Returns once all validators are connected and have a block. */
-    static CometBft start(Path directory, long spacingMillis) {
-        run("testnet", "--v", Integer.toString(VALIDATORS), "--o", directory.toString());
+    /** Takes a build of CometBFT. Returns once all validators are connected and have a block. */
+    static CometBft start(String program, Path directory, long spacingMillis) {
+        run(program, "testnet", "--v", Integer.toString(VALIDATORS), "--o", directory.toString());
         List<Integer> ports = LocalPorts.free(VALIDATORS);
         CometBft chain = new CometBft();
         try {
             for (int i = 0; i < VALIDATORS; i++) {
-                chain.validators.add(start(directory, i, ports, spacingMillis));
+                chain.validators.add(start(program, directory, i, ports, spacingMillis));
             }
             chain.validators.forEach(CometBft::awaitConsensus);
             return chain;
@@ -53,11 +53,15 @@ final class CometBft implements FinalChain {
         }
     }
 
-    private static RpcProcess start(Path directory, int number, List<Integer> ports, long spacingMillis) {
+    private static RpcProcess start(
+            String program, Path directory, int number, List<Integer> ports, long spacingMillis) {
         // Each dials only the earlier ones. Two that dial each other at once may drop both connections.
         String peers = IntStream.range(0, number)
-                .mapToObj(i ->
-                        run("show-node-id", "--home", home(directory, i).toString()) + "@127.0.0.1:" + ports.get(i))
+                .mapToObj(i -> run(
+                                program,
+                                "show-node-id",
+                                "--home",
+                                home(directory, i).toString()) + "@127.0.0.1:" + ports.get(i))
                 .collect(Collectors.joining(","));
         Path home = home(directory, number);
         // Go collects garbage less often with as much memory as a node of Rensa has.
@@ -66,7 +70,7 @@ final class CometBft implements FinalChain {
                 .forEach((name, value) ->
                         command.add("CMT_" + name.replace('.', '_').toUpperCase(Locale.ROOT) + "=" + value));
         command.addAll(List.of(
-                COMMAND,
+                program,
                 "start",
                 "--home=" + home,
                 "--p2p.laddr=tcp://127.0.0.1:" + ports.get(number),
@@ -110,24 +114,26 @@ final class CometBft implements FinalChain {
     }
 
     /** The version that the program reports. */
-    static String version() {
-        return run("version");
+    static String version(String program) {
+        return run(program, "version");
     }
 
-    private static String run(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(COMMAND));
-        command.addAll(List.of(arguments));
+    private static String run(String... command) {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (process.onExit().join().exitValue() != 0) {
-                throw new IllegalStateException(command + " failed: " + output);
+                throw new IllegalStateException(List.of(command) + " failed: " + output);
             }
             return output;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    RpcProcess first() {
+        return validators.getFirst();
     }
 
     @Override
@@ -154,9 +160,7 @@ final class CometBft implements FinalChain {
 
     @Override
     public List<byte[]> block(long height) {
-        return validators
-                .getFirst()
-                .call("block", Long.toString(height))
+        return first().call("block", Long.toString(height))
                 .at("/block/data/txs")
                 .valueStream()
                 .map(transaction -> Base64.getDecoder().decode(transaction.asText()))

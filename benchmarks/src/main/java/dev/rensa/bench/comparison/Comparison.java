@@ -6,9 +6,8 @@ import dev.rensa.bench.report.Report;
 import dev.rensa.bench.submission.MeasuredProgram;
 import dev.rensa.bench.submission.SingleRequestBench;
 import java.nio.file.Path;
-import java.util.function.Function;
 
-/** Measures Anvil and bitcoind where they are installed, and compares the node with them. */
+/** Measures Anvil, bitcoind and CometBFT where they are installed, and compares Rensa with them. */
 public final class Comparison {
 
     private final Report report;
@@ -23,19 +22,34 @@ public final class Comparison {
 
     /** Takes the warm rate of the node in the same run. */
     public void run(double nodePerSecond) {
-        compare(nodePerSecond, Anvil.COMMAND, Anvil::new);
-        compare(nodePerSecond, Bitcoind.COMMAND, Bitcoind::new);
+        if (isInstalled(Anvil.COMMAND)) {
+            compare("node", nodePerSecond, new Anvil(directory.resolve(Anvil.COMMAND)));
+        }
+        if (isInstalled(Bitcoind.COMMAND)) {
+            compare("node", nodePerSecond, new Bitcoind(directory.resolve(Bitcoind.COMMAND)));
+        }
+        if (isInstalled(CometCoins.COMMAND)) {
+            SingleRequestBench.Validators rensa = bench.measureValidators();
+            compare(
+                    "4 validators",
+                    rensa.perSecond(),
+                    new CometCoins(directory.resolve(CometCoins.COMMAND), rensa.spacingMillis()));
+        }
     }
 
-    private void compare(double nodePerSecond, String command, Function<Path, MeasuredProgram> start) {
-        if (!Programs.isInstalled(command)) {
-            report.progress(command + " is skipped: it is not on the PATH; see docs/benchmarks.md");
-            return;
+    private boolean isInstalled(String command) {
+        boolean installed = Programs.isInstalled(command);
+        if (!installed) {
+            report.progress(command + " is skipped: it is not on the PATH; see benchmarks/README.md");
         }
-        try (MeasuredProgram program = start.apply(directory.resolve(command))) {
-            double ratio = nodePerSecond / bench.measure(program);
-            report.add(Figure.of(
-                    "f", "single requests, node ÷ " + program.name(), ratio, "×", "both warm; " + program.version()));
+        return installed;
+    }
+
+    private void compare(String rensa, double rensaPerSecond, MeasuredProgram other) {
+        try (other) {
+            double ratio = rensaPerSecond / bench.measure(other);
+            String what = "single requests, " + rensa + " ÷ " + other.name();
+            report.add(Figure.of("f", what, ratio, "×", "both warm; " + other.version()));
         }
     }
 }

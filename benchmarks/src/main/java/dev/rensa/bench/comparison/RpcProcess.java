@@ -161,10 +161,15 @@ final class RpcProcess implements AutoCloseable {
 
     /** One call for each transaction. Its result must be a string, the transaction's id. */
     PostRequests submissions(String method, List<String> transactions) {
+        return submissions(method, transactions, "\"result\":\"");
+    }
+
+    /** One call for each transaction. Its answer must contain the text. */
+    PostRequests submissions(String method, List<String> transactions, String accepted) {
         List<PostRequests.Post> posts = transactions.stream()
                 .map(transaction -> new PostRequests.Post(headers, json(method, List.of(transaction))))
                 .toList();
-        return new PostRequests(url, posts, OK, "\"result\":\"");
+        return new PostRequests(url, posts, OK, accepted);
     }
 
     private static String json(String method, List<Object> parameters) {

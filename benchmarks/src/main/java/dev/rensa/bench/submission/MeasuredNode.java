@@ -2,6 +2,7 @@ package dev.rensa.bench.submission;
 
 import dev.rensa.bench.load.PostRequests;
 import dev.rensa.bench.load.SignedLoad;
+import dev.rensa.bench.network.DefaultNetwork;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** One packaged node with funded senders. */
+/** One packaged node with funded senders. It mines alone, or is the first of four validators. */
 final class MeasuredNode implements MeasuredProgram {
 
     /** The miner's default limit per second. A block on request takes only some milliseconds. */
@@ -24,14 +25,26 @@ final class MeasuredNode implements MeasuredProgram {
 
     private final List<FundedAccount> senders =
             IntStream.range(0, SENDERS).mapToObj(FundedAccount::new).toList();
-    private final Genesis genesis = TestGenesis.of("bench", HASHES_PER_BLOCK, BLOCK_BYTES, senders);
+    private final Genesis genesis;
     private final LocalNetwork network;
     private long countedHeight;
     private long confirmed;
 
     /** Does not start the node yet. */
     MeasuredNode(Path directory, Map<String, String> settings) {
+        this.genesis = TestGenesis.of("bench", HASHES_PER_BLOCK, BLOCK_BYTES, senders);
         this.network = new LocalNetwork(directory, 1, genesis, settings);
+    }
+
+    /** Validators with the default genesis. Does not start them yet. */
+    MeasuredNode(Path directory, int validators) {
+        DefaultNetwork prepared = new DefaultNetwork(directory, validators, senders, Map.of());
+        this.genesis = prepared.genesis();
+        this.network = prepared.network();
+    }
+
+    long spacingMillis() {
+        return genesis.spacingMillis();
     }
 
     LocalNode node() {
@@ -44,7 +57,7 @@ final class MeasuredNode implements MeasuredProgram {
 
     @Override
     public String name() {
-        return "node";
+        return genesis.quorum().isEmpty() ? "node" : network.nodes().size() + " validators";
     }
 
     @Override
@@ -60,15 +73,17 @@ final class MeasuredNode implements MeasuredProgram {
                 .toList();
         // The start comes after the signing, so that the first round meets a node that has just become ready.
         if (!node().isRunning()) {
-            network.start(1);
+            network.start(network.nodes().size());
         }
         return new PostRequests(node().url().resolve("/transactions"), posts, OK, "");
     }
 
     @Override
     public void mine() {
-        // The running miner can replace one block with an older template of the same height, but not two.
-        node().client().mine(2);
+        if (genesis.quorum().isEmpty()) {
+            // The running miner can replace one block with an older template of the same height, but not two.
+            node().client().mine(2);
+        }
     }
 
     @Override
@@ -91,7 +106,7 @@ final class MeasuredNode implements MeasuredProgram {
 
     @Override
     public Duration cpuTime() {
-        return node().cpuTime();
+        return network.nodes().stream().map(LocalNode::cpuTime).reduce(Duration.ZERO, Duration::plus);
     }
 
     @Override

@@ -15,6 +15,8 @@ public final class SingleRequestBench {
 
     private static final int WARM_ROUNDS = 3;
     private static final Duration MINING_BOUND = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final int VALIDATORS = 4;
 
     private final Report report;
     private final Path directory;
@@ -28,6 +30,9 @@ public final class SingleRequestBench {
      */
     private record Round(double perSecond, double cpuMicros, double wrkPercent) {}
 
+    /** The warm rate of four validators, and the least time between their blocks. */
+    public record Validators(double perSecond, long spacingMillis) {}
+
     /** Prepares rounds of {@code transfers} each. */
     public SingleRequestBench(Report report, Path directory, int transfers) {
         this.report = report;
@@ -39,6 +44,13 @@ public final class SingleRequestBench {
     public double measureNode() {
         try (MeasuredNode node = new MeasuredNode(directory.resolve("single"), Map.of())) {
             return measure(node);
+        }
+    }
+
+    /** Measures four new validators, of which the first gets all requests. */
+    public Validators measureValidators() {
+        try (MeasuredNode validators = new MeasuredNode(directory.resolve("validators"), VALIDATORS)) {
+            return new Validators(measure(validators), validators.spacingMillis());
         }
     }
 
@@ -90,7 +102,7 @@ public final class SingleRequestBench {
         Await.until(
                 program.name() + " has mined all transfers",
                 MINING_BOUND,
-                Duration.ZERO,
+                POLL,
                 () -> program.waiting() + " are waiting",
                 () -> {
                     program.mine();
