@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Sums the uncommitted spending of accounts that other replicas serve. It is not yet in a queue or in the database, and
@@ -42,5 +43,32 @@ final class ForeignSpending {
     void clear() {
         uncommittedMon.clear();
         transfers.clear();
+    }
+
+    /** The committed open transfers of some of these accounts. They are read again for each commit. */
+    static final class Stored {
+
+        private final Map<PublicKey, List<Transfer>> bySender;
+
+        Stored(List<Transfer> open) {
+            this.bySender = open.stream().collect(Collectors.groupingBy(Transfer::sender));
+        }
+
+        /** Oldest first. */
+        List<Transfer> of(PublicKey sender) {
+            return bySender.getOrDefault(sender, List.of());
+        }
+
+        /** Mon reserved by transfers that are unpaid at {@code chainNextNonce}, capped at 2⁶³ − 1. */
+        long reservedMon(PublicKey sender, long chainNextNonce) {
+            MonSum reserved = new MonSum();
+            for (Transfer transfer : of(sender)) {
+                Long nonce = transfer.nonce();
+                if (nonce == null || nonce >= chainNextNonce) {
+                    reserved.add(transfer.cost());
+                }
+            }
+            return reserved.mon();
+        }
     }
 }

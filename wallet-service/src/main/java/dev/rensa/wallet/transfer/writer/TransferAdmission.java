@@ -48,15 +48,15 @@ final class TransferAdmission {
     }
 
     /** Reads with one query what these requests need to know about the accounts that other replicas serve. */
-    ForeignTransfers readForeign(List<TransferRequest> requests) {
+    ForeignSpending.Stored readForeign(List<TransferRequest> requests) {
         return readForeign(requests.stream()
                 .filter(request -> request.planning() != null)
                 .map(request -> request.from().key()));
     }
 
-    private ForeignTransfers readForeign(Stream<PublicKey> senders) {
+    private ForeignSpending.Stored readForeign(Stream<PublicKey> senders) {
         Set<PublicKey> foreign = senders.filter(sender -> !leases.holds(sender)).collect(Collectors.toSet());
-        return new ForeignTransfers(store.open(journal.network(), foreign));
+        return new ForeignSpending.Stored(store.open(journal.network(), foreign));
     }
 
     /**
@@ -66,7 +66,7 @@ final class TransferAdmission {
      * @param foreign was read for this request, after the last commit
      * @throws TransferRefusedException if the account cannot pay it, or too many are open
      */
-    Transfer request(TransferRequest request, AccountView view, ForeignTransfers foreign) {
+    Transfer request(TransferRequest request, AccountView view, ForeignSpending.Stored foreign) {
         Transfer transfer = Transfer.requested(journal.nextId(), request, kindOf(request.order()), journal.now());
         return admit(List.of(transfer), view, request.planning(), foreign).getFirst();
     }
@@ -89,7 +89,7 @@ final class TransferAdmission {
                     journal.now()));
             line += order.lines();
         }
-        ForeignTransfers foreign = readForeign(
+        ForeignSpending.Stored foreign = readForeign(
                 payout.planning() == null
                         ? Stream.empty()
                         : Stream.of(payout.from().key()));
@@ -104,7 +104,10 @@ final class TransferAdmission {
     }
 
     private List<Transfer> admit(
-            List<Transfer> offered, AccountView view, @Nullable PlanningInput planning, ForeignTransfers foreign) {
+            List<Transfer> offered,
+            AccountView view,
+            @Nullable PlanningInput planning,
+            ForeignSpending.Stored foreign) {
         PublicKey sender = offered.getFirst().sender();
         boolean here = leases.holds(sender);
         AccountQueue queue = journal.open().queue(sender);
@@ -165,7 +168,8 @@ final class TransferAdmission {
                         .toList();
     }
 
-    private OpenOperations reservedLots(AccountQueue queue, PlanningState planningState, ForeignTransfers foreign) {
+    private OpenOperations reservedLots(
+            AccountQueue queue, PlanningState planningState, ForeignSpending.Stored foreign) {
         if (leases.holds(planningState.sender())) {
             return queue.reservedLots(planningState.nextNonce());
         }

@@ -363,7 +363,7 @@ public final class TransferWriter implements AutoCloseable {
         current.loader()
                 .claim(requests.stream().map(request -> request.from().key()).toList());
         IdempotencyKeys keys = new IdempotencyKeys(store, network, requests);
-        ForeignTransfers foreign = current.admission().readForeign(requests);
+        ForeignSpending.Stored foreign = current.admission().readForeign(requests);
         List<Transition> requested = new ArrayList<>();
         Map<CompletableFuture<Acceptance>, Acceptance> answers = new HashMap<>();
         Map<CompletableFuture<Acceptance>, TransferRefusedException> refusals = new HashMap<>();
@@ -387,7 +387,7 @@ public final class TransferWriter implements AutoCloseable {
             WriterCommand.Accept accept,
             List<Transition> requested,
             IdempotencyKeys keys,
-            ForeignTransfers foreign) {
+            ForeignSpending.Stored foreign) {
         TransferRequest request = accept.request();
         Optional<Transfer> earlier = keys.earlier(request);
         if (earlier.isPresent()) {
