@@ -3,12 +3,13 @@
 ARCHIVE_USAGE='archive [FOLDER] [--no-build]'
 # The commands that an unpacked archive refuses.
 ARCHIVE_SOURCE_COMMANDS='install images native kind publish test fuzz bench chart archive release'
-# Each path is named, because a checkout also holds keys and what the examples generate.
+# The examples are named by file, because they generate others.
 ARCHIVE_CONTENT=(rensa scripts LICENSE README.md README.ja.md CHANGELOG.md SECURITY.md docs
     compose.yaml helm/rensa k8s/{base,overlays/{kind,minikube},maintenance.yaml}
     examples/{README.md,cafe/{pom.xml,src},python/{pay.py,python-client.yaml,verify_receipt.py}}
-    examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json}
-    {node,wallet,explorer}-service/target/quarkus-app cli/target/rensa-cli/{rensa,lib})
+    examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json})
+# A service that was started in its folder has left its data there.
+ARCHIVE_PROGRAMS=({node,wallet,explorer}-service/target/quarkus-app/{quarkus-run.jar,app,lib,quarkus} cli/target/rensa-cli/{rensa,lib})
 
 archive_command() {
     local folder='' build=yes argument missing name partial
@@ -42,7 +43,8 @@ archive_command() {
 # Takes the folder to fill and the version.
 archive_collect() {
     local path
-    for path in "${ARCHIVE_CONTENT[@]}"; do
+    tracked_copy "$1" "${ARCHIVE_CONTENT[@]}" || return 1
+    for path in "${ARCHIVE_PROGRAMS[@]}"; do
         mkdir -p "$1/$(dirname "$path")" && cp -R "$root/$path" "$1/$path" || return 1
     done
     printf '%s\n' "$2" >"$1/VERSION" && chmod -R u+w,go-w,a+rX "$1" \

@@ -129,12 +129,12 @@ publish_digest() {
 publish_chart() {
     local node wallet explorer
     node=$(publish_digest node) wallet=$(publish_digest wallet) explorer=$(publish_digest explorer)
-    cp -R "$root/helm/rensa" "$2/rensa"
+    tracked_copy "$2" helm/rensa || fail "The chart could not be copied. The reason is above."
     sed -e "s|^  registry: \"\"|  registry: \"$1\"|" \
         -e "s|^\( *repository: \)rensa/|\1${images#"$1"/}|" \
         -e "/^node:/,/digest:/s|digest: \"\"|digest: $node|" \
         -e "/^wallet:/,/digest:/s|digest: \"\"|digest: $wallet|" \
-        -e "/^explorer:/,/digest:/s|digest: \"\"|digest: $explorer|" "$root/helm/rensa/values.yaml" >"$2/rensa/values.yaml"
-    "$helm" package "$2/rensa" --destination "$2" >/dev/null
-    rm -rf "$2/rensa"
+        -e "/^explorer:/,/digest:/s|digest: \"\"|digest: $explorer|" "$root/helm/rensa/values.yaml" >"$2/helm/rensa/values.yaml"
+    "$helm" package "$2/helm/rensa" --destination "$2" >/dev/null
+    rm -rf "$2/helm"
 }

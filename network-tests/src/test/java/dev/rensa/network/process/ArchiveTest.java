@@ -35,7 +35,7 @@ class ArchiveTest {
                 touch examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json}
                 touch cli/target/rensa-cli/{rensa,classes.jsa,lib/rensa-cli.jar}
                 for app in {node,wallet,explorer}-service/target/quarkus-app; do
-                    mkdir -p "$app" && (umask 077 && touch "$app/quarkus-run.jar")
+                    mkdir -p "$app"/{app,lib,quarkus} && (umask 077 && touch "$app/quarkus-run.jar")
                 done
                 echo 'appVersion: 7.1.0' >helm/rensa/Chart.yaml
                 """);
@@ -53,10 +53,28 @@ class ArchiveTest {
     }
 
     @Test
+    void shouldPackNoFileThatWasAddedToAGitCheckout() throws IOException {
+        var outcome = run("""
+                touch 'docs/使い方 1.md' {examples/cafe/src,k8s/{base,overlays/{kind,minikube}}}/file
+                git init --quiet && git add .
+                echo ignored.key >.gitignore
+                touch {docs,scripts,helm/rensa,k8s/base,node-service/target/quarkus-app}/{ignored,untracked}.key
+                """ + UNPACK + "find . -type f");
+
+        assertThat(outcome.output())
+                .contains("./helm/rensa/Chart.yaml", "./docs/使い方 1.md", "does not track it: docs/untracked.key")
+                .doesNotContainPattern("\\./.*\\.key");
+    }
+
+    @Test
+    void shouldWarnThatItCannotTellAddedFilesWithoutGit() throws IOException {
+        assertThat(run("./rensa archive --no-build").output()).contains("Check the result for keys", "The archive is");
+    }
+
+    @Test
     void shouldPackWhatItsDocumentsLinkToExceptThePagesForContributors() throws IOException {
         var deadLinks = ScriptParts.run(home, "archive", """
                 for path in "${ARCHIVE_CONTENT[@]}"; do
-                    [[ $path != */target/* ]] || continue
                     mkdir -p "$home/packed/$(dirname "$path")" && cp -R "$root/$path" "$home/packed/$path"
                 done
                 cd "$home/packed"
@@ -70,9 +88,10 @@ class ArchiveTest {
                         "CONTRIBUTING.md", "benchmarks/README.md", "protocol/src/test/resources/vectors/README.md");
     }
 
-    @Test
-    void shouldLeaveNothingAfterAFailure() throws IOException {
-        var outcome = run("rm LICENSE; ./rensa archive --no-build out");
+    @ParameterizedTest
+    @ValueSource(strings = {"rm LICENSE", "echo damaged >.git"})
+    void shouldLeaveNothingAfterAFailure(String fault) throws IOException {
+        var outcome = run(fault + "; ./rensa archive --no-build out");
 
         assertThat(outcome.output()).contains("could not be written");
         assertThat(outcome.succeeded()).isFalse();
@@ -118,7 +137,7 @@ class ArchiveTest {
 
     private RensaScript.Outcome run(String lines) throws IOException {
         return ScriptParts.run(home, "console", """
-                unset RENSA_HOME
+                unset RENSA_HOME "${!GIT_@}"
                 mkdir -p "$home/checkout"
                 cd "$home/checkout"
                 """ + lines);

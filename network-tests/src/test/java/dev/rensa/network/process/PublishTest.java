@@ -102,6 +102,19 @@ class PublishTest {
     }
 
     @Test
+    void shouldLeaveIgnoredFilesOutOfTheChart() throws IOException {
+        RensaScript.Outcome outcome = run("""
+                unset "${!GIT_@}"
+                cd "$root" && git init --quiet && echo owner.key >.gitignore && git add .
+                touch helm/rensa/owner.key
+                helm() { [ "$1" = push ] || ls "$2" >&2; }
+                publish registry.example
+                """);
+
+        assertThat(outcome.output()).contains("Chart.yaml", "Published").doesNotContain("owner.key");
+    }
+
+    @Test
     void shouldRefuseAPathBelowANamespaceOfDockerHub() throws IOException {
         assertThat(run("publish docker.io/me/chain").output()).startsWith("Docker Hub takes one namespace");
     }
@@ -119,6 +132,6 @@ class PublishTest {
     }
 
     private RensaScript.Outcome run(String lines) throws IOException {
-        return ScriptParts.run(home, "console images publish", TOOLS + lines);
+        return ScriptParts.run(home, "console images tracked publish", TOOLS + lines);
     }
 }
