@@ -26,8 +26,9 @@ install_command() {
 }
 
 # The URL may have no password, because logs and the list of processes show it.
+# Maven would take "srv" in file://srv/maven for a host, and write to /maven.
 install_check_repository() {
-    local form='^[A-Za-z0-9._-]+::(https?://[^/@[:space:]]+(/[^[:space:]]*)?|file:/.+)$'
+    local form='^[A-Za-z0-9._-]+::(https?://[^/@[:space:]]+(/[^[:space:]]*)?|file:(/|//(localhost)?/+)[^/].*)$'
     [[ $1 =~ $form ]] || fail "--maven-repository takes ID::URL, such as team::https://maven.example.com/releases or team::file:///srv/maven. The credentials belong to the server with that ID in ~/.m2/settings.xml."
 }
 

@@ -1,7 +1,7 @@
 # Runs Maven. The terminal shows its steps, the whole output goes to a log, and a broken download is tried again.
 
 # A build ends before the optimising compiler pays off. The sizes avoid most garbage collections.
-MAVEN_JVM='-XX:TieredStopAtLevel=1 -Xmn400m -XX:MetaspaceSize=1g'
+MAVEN_JVM='-XX:TieredStopAtLevel=1 -Xmn400m -XX:MetaspaceSize=1g -XX:ReservedCodeCacheSize=1g'
 # The profile huge-pages in pom.xml has the reason.
 [ ! -d /sys/kernel/mm/transparent_hugepage ] || MAVEN_JVM="$MAVEN_JVM -XX:+UseTransparentHugePages -Xlog:pagesize=off"
 MAVEN_ATTEMPTS=3
@@ -105,6 +105,8 @@ maven_explain() {
         say "The disk is full. Free 2 GB for this folder and ~/.m2, then repeat the command."
     elif grep -qE '^\[(ERROR|FATAL)\].*(PKIX|SSLHandshake)' "$log"; then
         say "The JDK does not trust the certificate of the Maven repository. Add your proxy's certificate to its cacerts with keytool."
+    elif grep -qE "$MAVEN_FAILED_UPLOAD.*[(]file:" "$log"; then
+        say "The repository's folder cannot be written. Check its path and its permissions."
     elif grep -qE "$MAVEN_FAILED_UPLOAD" "$log"; then
         say "The upload failed. Check the repository's address, and the status above:"
         say "  401 or 403: the credentials in ~/.m2/settings.xml are missing or wrong, or do not permit uploads."

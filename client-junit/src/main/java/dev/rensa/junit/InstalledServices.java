@@ -32,7 +32,7 @@ record InstalledServices(Path folder, Path java) {
             if (!Files.isRegularFile(jar(folder, service))) {
                 throw new IllegalStateException("Rensa's " + service + " is not installed in " + folder
                         + ". Run ./rensa install in a checkout of Rensa " + version()
-                        + ", or name its unpacked archive in the system property rensa.services.");
+                        + ", or name its unpacked archive in RENSA_SERVICES or the system property rensa.services.");
             }
         }
         List<Path> candidates = chosenJdk
@@ -46,7 +46,8 @@ record InstalledServices(Path folder, Path java) {
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("Rensa's services need Java " + JDK_RELEASE
                         + " or newer, which is not in " + candidates
-                        + ". Name such a JDK in the system property rensa.jdk, or run ./rensa install again."));
+                        + ". Name such a JDK in RENSA_JDK or the system property rensa.jdk,"
+                        + " or run ./rensa install again."));
         return new InstalledServices(
                 folder.toAbsolutePath(), jdk.toAbsolutePath().resolve("bin/java"));
     }

@@ -47,7 +47,7 @@ class ServiceJvmTest {
                     .resolve("quarkus-run.jar"));
         }
         assertThatThrownBy(() -> InstalledServices.find(folder, Optional.empty(), old))
-                .hasMessageContainingAll("Java 25", "rensa.jdk");
+                .hasMessageContainingAll("Java 25", "RENSA_JDK", "rensa.jdk");
 
         Files.writeString(folder.resolve("java-home"), OWN_JDK + "\n");
         assertThat(InstalledServices.find(folder, Optional.empty(), old).java()).isEqualTo(OWN_JDK.resolve("bin/java"));

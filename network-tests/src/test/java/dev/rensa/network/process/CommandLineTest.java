@@ -127,6 +127,7 @@ class CommandLineTest {
         install now                 | install has no argument 'now'
         install --maven-repository  | --maven-repository takes ID::URL
         install --maven-repository a::file:here               | --maven-repository takes ID::URL
+        install --maven-repository a::file://srv/maven        | --maven-repository takes ID::URL
         install --maven-repository a::https://me:pw@a.example | The credentials belong to the server
         kind of                     | Usage: ./rensa kind
         """)

@@ -73,6 +73,13 @@ class FirstBuildTest {
     }
 
     @Test
+    void shouldGiveNoAdviceAboutHttpForAFolder() throws IOException {
+        var outcome = build("echo '[ERROR] Failed to deploy artifacts: from/to team (file:///srv/maven)'; exit 1");
+
+        assertThat(outcome.output()).contains("permissions").doesNotContain("401");
+    }
+
+    @Test
     void shouldNotRepeatABuildWhoseSourcesAreWrong() throws IOException {
         var outcome = build("""
                 echo '[WARNING] A.java:[1,2] unused variable'
