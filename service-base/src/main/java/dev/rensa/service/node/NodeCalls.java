@@ -19,12 +19,14 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ public final class NodeCalls {
 
     private final URI url;
     private final Duration timeout;
+    private volatile boolean silent;
 
     /**
      * Prepares calls.
@@ -189,6 +192,11 @@ public final class NodeCalls {
         }
     }
 
+    /** Whether a call has timed out, and none has succeeded since. */
+    public boolean isSilent() {
+        return silent;
+    }
+
     /** Closes REST clients that {@link #client} has built. */
     public void close(Object... clients) {
         for (Object client : clients) {
@@ -206,6 +214,7 @@ public final class NodeCalls {
         if (answer == null) {
             throw new NodeUnavailableException("the node at " + url + " sent an empty response");
         }
+        silent = false;
         return answer;
     }
 
@@ -244,6 +253,10 @@ public final class NodeCalls {
     }
 
     private NodeUnavailableException unavailable(Exception failure) {
+        if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(TimeoutException.class::isInstance)) {
+            silent = true;
+        }
         return failure instanceof NodeUnavailableException known
                 ? known
                 : new NodeUnavailableException(describe(failure), failure);

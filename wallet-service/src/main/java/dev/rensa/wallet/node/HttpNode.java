@@ -76,6 +76,11 @@ public final class HttpNode extends RestNode implements Node {
     }
 
     @Override
+    public boolean isSilent() {
+        return calls.isSilent();
+    }
+
+    @Override
     public AccountView account(String address) {
         return accounts.read(address).orElseGet(() -> super.account(address));
     }

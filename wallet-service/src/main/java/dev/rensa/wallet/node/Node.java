@@ -28,6 +28,9 @@ public interface Node extends RemoteNode, RemoteAssets {
     /** Its base URL, which names it in logs and answers. */
     String url();
 
+    /** Whether a call has timed out, and none has succeeded since. This costs no request. */
+    boolean isSilent();
+
     /**
      * Up to {@link #MAX_BATCH} transactions that can be mined now, highest fee first.
      *

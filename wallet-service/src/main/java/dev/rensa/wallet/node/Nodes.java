@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -147,18 +148,22 @@ public final class Nodes {
                 .map(StatusView::ledger);
     }
 
-    /** The usable nodes, the best first. */
+    /**
+     * The usable nodes, the best first. A silent one comes last, because the next health check needs a timeout of its own
+     * to exclude it. It stays in the list, because it may be the only one.
+     */
     public List<Node> usable() {
         String first = preferred;
         Comparator<NodeHealth> order = Comparator.comparing(
                         (NodeHealth each) -> !each.url().equals(first))
                 .thenComparing(NodeHealth.BEST_FIRST);
-        return source.get().stream()
+        Map<Boolean, List<Node>> bySilence = source.get().stream()
                 .map(node -> new NodeRanking.Probe(node, healthOf(node)))
                 .filter(probe -> probe.health().usable())
                 .sorted(Comparator.comparing(NodeRanking.Probe::health, order))
                 .map(NodeRanking.Probe::node)
-                .toList();
+                .collect(Collectors.partitioningBy(Node::isSilent));
+        return Stream.of(false, true).map(bySilence::get).flatMap(List::stream).toList();
     }
 
     /** Returns a chain reader for one round that prefers the best node; empty if no node is usable. */
@@ -179,6 +184,12 @@ public final class Nodes {
                 .map(node -> healthOf(node).state())
                 .allMatch(state -> state == NodeState.OTHER_NETWORK || state == NodeState.SAME_NODE);
         return Optional.of(new CanonicalChain(usable.getFirst(), others, hasEveryNode));
+    }
+
+    /** Whether no known node is unreachable or silent. */
+    public boolean allAnswer() {
+        return source.get().stream()
+                .noneMatch(node -> node.isSilent() || healthOf(node).state() == NodeState.UNREACHABLE);
     }
 
     /** The result of the last request to a node. */
@@ -221,10 +232,12 @@ public final class Nodes {
 
     /**
      * Asks the {@link #SUBMISSION_COPIES} best nodes at once; a further one for each that does not answer. Empty when
-     * none answers.
+     * none answers. The call waits for all of them, so it asks silent nodes only if there are no others.
      */
     public <T> List<T> callSeveral(Function<Node, T> request) {
-        List<Node> candidates = usable();
+        List<Node> usable = usable();
+        List<Node> responsive = usable.stream().filter(node -> !node.isSilent()).toList();
+        List<Node> candidates = responsive.isEmpty() ? usable : responsive;
         List<T> answers = new ArrayList<>();
         for (int next = 0; next < candidates.size() && answers.size() < SUBMISSION_COPIES; ) {
             int end = Math.min(candidates.size(), next + SUBMISSION_COPIES - answers.size());

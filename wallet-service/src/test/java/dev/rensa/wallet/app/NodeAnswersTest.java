@@ -17,6 +17,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,11 +56,27 @@ class NodeAnswersTest {
     }
 
     @Test
+    void shouldCallANodeSilentFromATimeoutUntilItsNextAnswer() {
+        server.createContext("/status", _ -> {});
+        server.createContext("/headers", exchange -> {
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("{\"headers\":[]}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        Node node = node(Duration.ofSeconds(1));
+
+        assertThatThrownBy(node::status).hasMessageContaining("gave no answer");
+        assertThat(node.isSilent()).isTrue();
+
+        Awaitility.await().ignoreExceptions().until(() -> node.hashAt(7).isEmpty());
+        assertThat(node.isSilent()).isFalse();
+        node.close();
+    }
+
+    @Test
     void shouldTellANodeThatLacksSomethingFromAProxyWhoseNodeIsAway() {
-        Node node = new HttpNode(
-                URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
-                config.connectTimeout(),
-                config.requestTimeout());
+        Node node = node(config.requestTimeout());
         type = "application/problem+json";
         answer = "{\"type\":\"urn:rensa:problem:not-found\",\"title\":\"Not"
                 + " found\",\"status\":404,\"code\":\"not-found\"}";
@@ -71,6 +89,12 @@ class NodeAnswersTest {
 
         assertThatThrownBy(() -> node.block(7)).isInstanceOf(NodeUnavailableException.class);
         assertThatThrownBy(() -> node.blockOf(TRANSACTION)).isInstanceOf(NodeUnavailableException.class);
+        assertThat(node.isSilent()).isFalse();
         node.close();
+    }
+
+    private Node node(Duration timeout) {
+        URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        return new HttpNode(url, config.connectTimeout(), timeout);
     }
 }

@@ -41,6 +41,28 @@ class NodesTest {
         assertThat(nodes.usable()).hasSize(2);
     }
 
+    @Test
+    void shouldReadTheChainFromAnotherNodeAfterATimeoutWithoutWaitingForAHealthCheck() {
+        Nodes nodes = nodes(first, second);
+
+        first.setSilent(true);
+
+        assertThat(nodes.chain().orElseThrow().status().name()).isEqualTo("http://second");
+        assertThat(nodes.usable()).containsExactly(second, first);
+        assertThat(nodes.allAnswer()).isFalse();
+    }
+
+    @Test
+    void shouldSubmitToASilentNodeOnlyIfThereIsNoOther() {
+        Nodes nodes = nodes(first, second);
+
+        first.setSilent(true);
+        assertThat(nodes.callSeveral(Node::url)).containsExactly("http://second");
+
+        second.setSilent(true);
+        assertThat(nodes.callSeveral(Node::url)).containsExactly("http://first", "http://second");
+    }
+
     /** A client reports an interruption either as a cause or in the thread's flag. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -5,7 +5,6 @@ import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
-import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.ReceivedStore;
@@ -150,8 +149,7 @@ public final class Tracker {
     private void track(Network network, CanonicalChain chain) {
         Session parts = sessionOf(network);
         ChainFollower current = parts.follower();
-        boolean allNodesAnswer = nodes.health().stream().noneMatch(node -> node.state() == NodeState.UNREACHABLE);
-        boolean onChain = current.follow(chain, allNodesAnswer);
+        boolean onChain = current.follow(chain, nodes.allAnswer());
         height = current.height();
         if (onChain) {
             checkTransfers(network, chain, parts);
