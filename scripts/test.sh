@@ -22,9 +22,9 @@ test_command() {
         tools) clienttools_find && say "$clienttools" ;;
         java) other_java_find "$@" ;;
         cluster | native | upgrade) "${what}_test" "$@" ;;
-        quick) test_prepare && test_run "$TEST_QUICK_PERCENT" -Dunchecked -Pquick verify "$@" ;;
+        quick) test_prepare && test_run "$TEST_QUICK_PERCENT" -Dunchecked -Pquick verify "$(test_exclusions quick)" "$@" ;;
         all) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks verify "$@" ;;
-        rest) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks,rest verify "$@" ;;
+        rest) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks,rest verify "$(test_exclusions rest)" "$@" ;;
         checks) test_checks "$@" ;;
         *) test_named "$what" "$@" ;;
     esac
@@ -34,6 +34,21 @@ test_prepare() {
     jdk_use
     build_prepare
 }
+
+# Quarkus builds an application for a @QuarkusTest before JUnit reads its tags. This option of Maven spares a run, quick
+# or rest, the classes that surely belong to the other one. The tags still select among all others.
+test_exclusions() (
+    cd "$root" || exit
+    # The option replaces Surefire's own exclusion of nested classes.
+    printf '%s' '-Dsurefire.excludes=**/*$*'
+    grep -rlx --include '*.java' @QuarkusTest ./*/src/test/java | while read -r file; do
+        case $1 in
+            quick) grep -qE '^@Tag\("(postgres|browser|system|slow)"\)' "$file" ;;
+            rest) ! grep -qE '@Tag|@Nested|Test +(extends|implements)|^ *(extends|implements)' "$file" ;;
+        esac || continue
+        printf ',%s' "${file#*/src/test/java/}"
+    done
+)
 
 # Checks the scripts, and prepares the checks of the Java code. Maven does not compile again when only the compiler's options
 # change, so classes of an unchecked build would pass unseen.

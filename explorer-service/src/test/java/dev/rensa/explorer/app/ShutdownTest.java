@@ -10,8 +10,6 @@ import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
-import io.quarkus.test.junit.TestProfile;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
@@ -33,16 +31,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of clients when the process is told to end. The profile gives it an application that may end. */
+/** What becomes of clients when the process is told to end. It has an application of its own, which may end. */
 @QuarkusTest
 @WithTestResource(value = SleepingNode.class, scope = TestResourceScope.RESTRICTED_TO_CLASS)
-@TestProfile(ShutdownTest.OwnApplication.class)
 class ShutdownTest {
 
     private static final String HOLD = "X-Test-Hold";
-
-    /** Nothing differs but that no other test needs it afterwards. */
-    public static final class OwnApplication implements QuarkusTestProfile {}
 
     /** Keeps requests with a header of this test from being answered. */
     @Singleton

@@ -19,7 +19,8 @@ class TestCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --seed 7                          | -Dseed=7 -Dsimulation.percent=15 -Dunchecked -Pquick verify
-            rest --seed 7 -Dkills=50          | -Dseed=7 -Dsimulation.percent=100 -Pbenchmarks,rest verify -Dkills=50
+            rest --seed 7                     | -Dseed=7 -Dsimulation.percent=100 -Pbenchmarks,rest verify
+            rest -Dkills=50                   | -Dkills=50
             wallet.PayTest#shouldPay -Dseed=7 | -Dseed=7 -Dunchecked -Pbenchmarks -pl test-fixtures,wallet-service
             wallet.PayTest#shouldPay          | -Dtest=wallet/PayTest#shouldPay
             PayIT --strict                    | -Dit.test=PayIT
@@ -30,6 +31,22 @@ class TestCommandTest {
     void shouldSelectTestsAndSeeds(String arguments, String expected) throws IOException {
         assertThat(run("test_tools_install() { :; }\ntest_command " + arguments).output())
                 .contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"quick, SlowTest", "rest, PlainTest"})
+    void shouldExcludeOnlyQuarkusTestsThatSurelyBelongToTheOtherRun(String tier, String excluded) throws IOException {
+        var outcome = run("""
+                write() { printf '%s\\n' @QuarkusTest "${@:2}" >"$tests/$1.java"; }
+                write PlainTest 'class PlainTest {'
+                write SlowTest '@Tag("slow")' 'class SlowTest {'
+                write MixedTest 'class MixedTest {' '    @Tag("slow")'
+                write PageTest 'class PageTest extends Tagged {'
+                write SeededTest '@Tag("simulation")' 'class SeededTest {'
+                test_tools_install() { :; }
+                """ + "test_command " + tier);
+
+        assertThat(outcome.output()).endsWith("excludes=**/*$*,dev/rensa/wallet/" + excluded + ".java\n");
     }
 
     @Test

@@ -19,8 +19,6 @@ import dev.rensa.protocol.quorum.Validators;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
-import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.ValidatableResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,15 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The lab of a network's only validator. */
 @QuarkusTest
 @QuarkusTestResource(value = LabValidatorApiTest.OneValidator.class, restrictToAnnotatedClass = true)
-@TestProfile(LabValidatorApiTest.WithLab.class)
 class LabValidatorApiTest {
-
-    public static final class WithLab implements QuarkusTestProfile {
-        @Override
-        public Map<String, String> getConfigOverrides() {
-            return Map.of("rensa.lab.enabled", "true");
-        }
-    }
 
     public static final class OneValidator implements QuarkusTestResourceLifecycleManager {
 
@@ -66,6 +56,7 @@ class LabValidatorApiTest {
                         "rensa.data-dir", directory.resolve("data").toString(),
                         "rensa.genesis-file", genesis.toString(),
                         "rensa.key-file", key.toString(),
+                        "rensa.lab.enabled", "true",
                         "rensa.peer.port", "0");
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

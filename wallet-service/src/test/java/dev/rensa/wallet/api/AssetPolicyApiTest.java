@@ -18,7 +18,6 @@ import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** A café whose till has limits for its points. In bodies a single quote stands for a double one. */
 @QuarkusTest
-@TestProfile(GuardedAccessTest.Guarded.class)
 @WithTestResource(FakeNetwork.class)
 @WithTestResource(GuardedSettings.class)
 @Tag("slow")

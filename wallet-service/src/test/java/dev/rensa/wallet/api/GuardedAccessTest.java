@@ -22,8 +22,6 @@ import dev.rensa.wallet.fixture.GuardedSettings;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
-import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
@@ -52,7 +50,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-@TestProfile(GuardedAccessTest.Guarded.class)
 @WithTestResource(FakeNetwork.class)
 @WithTestResource(GuardedSettings.class)
 public class GuardedAccessTest {
@@ -476,7 +473,4 @@ public class GuardedAccessTest {
                 .body("code", equalTo(code))
                 .body("status", equalTo(status));
     }
-
-    /** Its own start of the service, since access is settled at the start. */
-    public static final class Guarded implements QuarkusTestProfile {}
 }

@@ -12,7 +12,6 @@ import dev.rensa.wallet.fixture.OpenApiRequests;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.TestProfile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** Calls every operation that the service says it has, with what its own description lets one make up. */
 @QuarkusTest
-@TestProfile(GuardedAccessTest.Guarded.class)
 @QuarkusTestResource(value = FakeNetwork.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = GuardedSettings.class, restrictToAnnotatedClass = true)
 @Tag("slow")

@@ -14,7 +14,6 @@ import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.Policy;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** The faucet's wallet serves as one that has funds; what is counted for its day stays, so the tests that count have an order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @QuarkusTest
-@TestProfile(GuardedAccessTest.Guarded.class)
 @WithTestResource(FakeNetwork.class)
 @WithTestResource(GuardedSettings.class)
 class PolicyApiTest {

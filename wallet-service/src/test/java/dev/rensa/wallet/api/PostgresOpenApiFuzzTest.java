@@ -31,6 +31,6 @@ class PostgresOpenApiFuzzTest extends OpenApiFuzzTest {
         return 3;
     }
 
-    /** Its own start of the service, since the database is settled at the start. */
+    /** Tests of one profile are beans, and this one would make its superclass ambiguous. */
     public static final class OnPostgres implements QuarkusTestProfile {}
 }

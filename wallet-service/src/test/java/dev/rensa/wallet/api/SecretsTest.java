@@ -21,7 +21,6 @@ import dev.rensa.wallet.key.Wallets;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -49,7 +48,6 @@ import org.junit.jupiter.api.Test;
 
 /** Uses every way in which a secret enters or leaves, wrongly too, and then looks for them wherever something stays. */
 @QuarkusTest
-@TestProfile(GuardedAccessTest.Guarded.class)
 @WithTestResource(FakeNetwork.class)
 @WithTestResource(GuardedSettings.class)
 class SecretsTest {

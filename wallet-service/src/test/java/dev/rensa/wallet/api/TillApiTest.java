@@ -15,7 +15,6 @@ import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** A shop's day with the keys of an enroller and a till. In bodies a single quote stands for a double one. */
 @QuarkusTest
-@TestProfile(GuardedAccessTest.Guarded.class)
 @WithTestResource(FakeNetwork.class)
 @WithTestResource(GuardedSettings.class)
 @Tag("slow")

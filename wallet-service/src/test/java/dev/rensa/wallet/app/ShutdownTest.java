@@ -11,8 +11,6 @@ import io.quarkus.runtime.shutdown.ShutdownRecorder;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
-import io.quarkus.test.junit.TestProfile;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpMethod;
 import jakarta.enterprise.event.Observes;
@@ -37,16 +35,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of clients when the process is told to end. The profile gives it an application that may end. */
+/** What becomes of clients when the process is told to end. It has an application of its own, which may end. */
 @QuarkusTest
-@QuarkusTestResource(FakeNetwork.class)
-@TestProfile(ShutdownTest.OwnApplication.class)
+@QuarkusTestResource(value = FakeNetwork.class, restrictToAnnotatedClass = true)
 class ShutdownTest {
 
     private static final String RECIPIENT = new Address("rns", PublicKey.fromHex("11".repeat(32))).toString();
-
-    /** Nothing differs but that no other test needs it afterwards. */
-    public static final class OwnApplication implements QuarkusTestProfile {}
 
     /** Counts payments that the server has begun to serve. */
     @Singleton

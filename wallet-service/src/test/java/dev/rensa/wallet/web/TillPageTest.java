@@ -15,7 +15,6 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.api.GuardedAccessTest;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeNetwork;
@@ -23,7 +22,6 @@ import dev.rensa.wallet.fixture.GuardedSettings;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
@@ -42,7 +40,6 @@ import org.junit.jupiter.api.Test;
 
 /** A shop's day at the till, with the connection cut at each step of a sale. */
 @QuarkusTest
-@TestProfile(GuardedAccessTest.Guarded.class)
 @WithTestResource(FakeNetwork.class)
 @WithTestResource(GuardedSettings.class)
 class TillPageTest extends PageTestBase {
