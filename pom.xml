@@ -92,9 +92,9 @@
         <!-- See the profile huge-pages. -->
         <test.jvm.pages/>
         <!-- JNI (secp256k1, RocksDB, SQLite) is ours to use; without these flags each test run warns about it. The simple
-             collector leaves the cores to the tests, and the sizes spare it a full collection for each application that Quarkus
-             loads. PostgreSQL's driver asserts that its connection lives, which tests end. -->
-        <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g ${test.jvm.compiler} ${test.jvm.pages} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
+             collector leaves the cores to the tests. The sizes spare it a full collection whenever classes or compiled code have
+             grown, which stops a test for a second. PostgreSQL's driver asserts that its connection lives, which tests end. -->
+        <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g -XX:ReservedCodeCacheSize=1g ${test.jvm.compiler} ${test.jvm.pages} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
 
         <test.timeout>10m</test.timeout>
         <!-- The JUnit tags that select *Test and *IT classes; see the profiles quick and rest. -->
@@ -367,7 +367,8 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>${surefire-plugin.version}</version>
                     <configuration>
-                        <argLine>@{argLine} ${test.jvm.arguments}</argLine>
+                        <!-- The services of the process tests still verify their bytecode. -->
+                        <argLine>@{argLine} ${test.jvm.arguments} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
                         <groups>${test.tags}</groups>
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <!-- A failing test must show its seed and its whole cause. -->

@@ -47,7 +47,7 @@
                     <forkCount>${network.forks}</forkCount>
                     <systemPropertyVariables>
                         <!-- The services of a test end before the optimising compiler pays off. -->
-                        <service.jvm.option>-XX:TieredStopAtLevel=1 ${test.jvm.pages}</service.jvm.option>
+                        <service.jvm.option>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${test.jvm.pages}</service.jvm.option>
                         <service.cache>${service.cache}</service.cache>
                     </systemPropertyVariables>
                 </configuration>
