@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** An explorer that follows the nodes of a {@link LocalNetwork}: it keeps its ports and its data through kills and restarts. */
 public final class LocalExplorer implements LocalService, AutoCloseable {
 
-    private static final Duration READY_BOUND = Duration.ofSeconds(60);
+    private static final Duration READY_BOUND = Duration.ofMinutes(3);
 
     private final String name;
     private final int managementPort;

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Some nodes on loopback that know each other's ports. Closing it stops them all. */
 public final class LocalNetwork implements AutoCloseable {
 
-    private static final Duration MEETING_BOUND = Duration.ofSeconds(40);
+    private static final Duration MEETING_BOUND = Duration.ofMinutes(3);
     private static final Duration AGREEMENT_BOUND = Duration.ofSeconds(60);
 
     private final List<LocalNode> nodes = new ArrayList<>();

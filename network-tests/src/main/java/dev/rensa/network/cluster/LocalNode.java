@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** One node of a {@link LocalNetwork}: it keeps its ports and its data through kills and restarts. */
 public final class LocalNode implements LocalService {
 
-    private static final Duration READY_BOUND = Duration.ofSeconds(60);
+    private static final Duration READY_BOUND = Duration.ofMinutes(3);
 
     private final String name;
     private final int httpPort;

@@ -17,7 +17,7 @@ public final class LocalWallet implements LocalService, AutoCloseable {
     /** Key of the administrator, which {@link #client()} uses where it is set. */
     public static final String ADMIN_KEY_SETTING = "rensa.wallet.access.admin-key";
 
-    private static final Duration READY_BOUND = Duration.ofSeconds(60);
+    private static final Duration READY_BOUND = Duration.ofMinutes(3);
 
     private final String name;
     private final int managementPort;

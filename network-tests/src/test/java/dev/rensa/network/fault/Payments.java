@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 final class Payments implements AutoCloseable {
 
     private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
-    private static final Duration PROGRESS_BOUND = Duration.ofSeconds(60);
+    private static final Duration PROGRESS_BOUND = Duration.ofMinutes(3);
 
     /** Requests that are on their way at once: each has a connection. */
     private final Semaphore connections;

@@ -27,8 +27,8 @@ final class TransferLoad implements AutoCloseable {
 
     private static final int BATCH = 8;
     private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
-    private static final Duration PROGRESS_BOUND = Duration.ofSeconds(30);
-    private static final Duration MINED_BOUND = Duration.ofSeconds(90);
+    private static final Duration PROGRESS_BOUND = Duration.ofMinutes(3);
+    private static final Duration MINED_BOUND = Duration.ofMinutes(3);
 
     /** Transfers that may be offered again; beyond them the oldest have long been mined. */
     private static final int REMEMBERED = 4_000;

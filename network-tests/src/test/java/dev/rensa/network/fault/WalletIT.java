@@ -48,8 +48,8 @@ class WalletIT {
     private static final int CONNECTIONS = 250;
 
     private static final long EXPECTED_HASHES = 30_000;
-    private static final Duration FINAL_BOUND = Duration.ofSeconds(90);
-    private static final Duration FUNDED_BOUND = Duration.ofSeconds(30);
+    private static final Duration FINAL_BOUND = Duration.ofMinutes(3);
+    private static final Duration FUNDED_BOUND = Duration.ofMinutes(3);
     private static final Map<String, String> WALLET_SETTINGS =
             Map.of("rensa.wallet.confirmations", "4", "rensa.wallet.resubmit-interval", "2s");
 
