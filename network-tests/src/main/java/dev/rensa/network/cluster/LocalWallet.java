@@ -41,7 +41,7 @@ public final class LocalWallet implements LocalService, AutoCloseable {
         String key = settings.get(ADMIN_KEY_SETTING);
         // Tests see every failure of the wallet, so the client repeats nothing.
         Rensa.Builder builder =
-                Rensa.builder(url.toString()).retryTime(Duration.ZERO).timeout(READY_BOUND);
+                Rensa.builder(url.toString()).retryTime(Duration.ZERO).timeout(Duration.ofMinutes(1));
         this.client = (key == null ? builder : builder.apiKey(key)).build();
         this.settings = new HashMap<>(settings);
         this.settings.putIfAbsent(

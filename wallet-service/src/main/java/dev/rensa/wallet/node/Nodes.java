@@ -232,12 +232,18 @@ public final class Nodes {
 
     /**
      * Asks the {@link #SUBMISSION_COPIES} best nodes at once; a further one for each that does not answer. Empty when
-     * none answers. The call waits for all of them, so it asks silent nodes only if there are no others.
+     * none answers. The call waits for all of them, so it asks silent nodes only if no other one has answered.
      */
     public <T> List<T> callSeveral(Function<Node, T> request) {
         List<Node> usable = usable();
         List<Node> responsive = usable.stream().filter(node -> !node.isSilent()).toList();
-        List<Node> candidates = responsive.isEmpty() ? usable : responsive;
+        List<Node> silent =
+                usable.stream().filter(node -> !responsive.contains(node)).toList();
+        List<T> answers = callFirstOf(responsive, request);
+        return answers.isEmpty() ? callFirstOf(silent, request) : answers;
+    }
+
+    private <T> List<T> callFirstOf(List<Node> candidates, Function<Node, T> request) {
         List<T> answers = new ArrayList<>();
         for (int next = 0; next < candidates.size() && answers.size() < SUBMISSION_COPIES; ) {
             int end = Math.min(candidates.size(), next + SUBMISSION_COPIES - answers.size());

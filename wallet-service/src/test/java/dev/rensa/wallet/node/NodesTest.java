@@ -53,14 +53,14 @@ class NodesTest {
     }
 
     @Test
-    void shouldSubmitToASilentNodeOnlyIfThereIsNoOther() {
+    void shouldSubmitToASilentNodeOnlyIfNoOtherAnswers() {
         Nodes nodes = nodes(first, second);
 
         first.setSilent(true);
         assertThat(nodes.callSeveral(Node::url)).containsExactly("http://second");
 
-        second.setSilent(true);
-        assertThat(nodes.callSeveral(Node::url)).containsExactly("http://first", "http://second");
+        second.setDown(true);
+        assertThat(nodes.callSeveral(node -> node.status().name())).containsExactly("http://first");
     }
 
     /** A client reports an interruption either as a cause or in the thread's flag. */

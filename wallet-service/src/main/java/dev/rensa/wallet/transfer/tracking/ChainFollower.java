@@ -172,7 +172,7 @@ final class ChainFollower {
     /**
      * Catches up with the best node.
      *
-     * @param allNodesAnswer whether no known node is unreachable
+     * @param allNodesAnswer whether no known node is unreachable or silent
      * @return whether the node is on the chain followed; if not, nothing should be sent to it for now
      */
     boolean follow(CanonicalChain chain, boolean allNodesAnswer) {
