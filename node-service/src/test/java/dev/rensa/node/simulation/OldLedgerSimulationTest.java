@@ -11,6 +11,7 @@ import dev.rensa.node.maintenance.ChainRestore;
 import dev.rensa.node.maintenance.FinalChain;
 import dev.rensa.node.maintenance.ProgressBar;
 import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.simulation.MaliciousValidator.Mood;
 import dev.rensa.node.snapshot.SyncMode;
@@ -40,6 +41,7 @@ class OldLedgerSimulationTest {
 
     private static final Optional<Duration> WINDOW = Optional.of(Duration.ofSeconds(10));
     private static final Optional<Duration> FOR_EVER = Optional.empty();
+    private static final long OPERATOR_MILLIS = 30_000;
 
     @TempDir
     private Path directory;
@@ -171,6 +173,7 @@ class OldLedgerSimulationTest {
             }
             // The validators would wait for one that is silent.
             malicious.become(List.of(Mood.values()).get(1 + random.nextInt(Mood.values().length - 1)));
+            restored.forEach(node -> resumeIfLate(world, node, point));
             world.await("the ledger goes on", () -> restored.getFirst().height() > point.height());
             assertThat(restored).allMatch(node -> node.chain().baseHeight() > 0 || node.height() == 0);
             world.await(
@@ -279,6 +282,20 @@ class OldLedgerSimulationTest {
         world.nodes().forEach(node -> world.order(node, () -> node.rulesSwitch().arm(RulesVersion.REFUNDS, false)));
         malicious.arm();
         world.await("the rules switch", () -> world.nodes().getFirst().rules() == RulesVersion.REFUNDS);
+    }
+
+    /**
+     * Acts as the operator of docs/backup.md. A validator that catches up after the first slot of the restored ledger
+     * waits for two more slots, which the malicious one can then prevent. The first slot must end without this help.
+     */
+    private static void resumeIfLate(World world, SimulatedNode node, TrustedBlock point) {
+        if (node.isUp() && node.slot() > point.slot() + 1) {
+            QuorumNode quorum = node.quorum().orElseThrow();
+            if (quorum.role().problem().orElse("").contains("anywhere, call POST /validators/resume")) {
+                node.run(quorum::permitVoting);
+            }
+        }
+        world.schedule().after(OPERATOR_MILLIS, () -> resumeIfLate(world, node, point));
     }
 
     private static void awaitBase(World world, List<SimulatedNode> nodes, long height) {
