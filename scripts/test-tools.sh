@@ -4,7 +4,8 @@
 test_tools_install() {
     local missing=
     [ -x /usr/sbin/dnsmasq ] || missing="$missing dnsmasq-base"
-    [ -n "${RENSA_CHROMIUM:-}" ] || [ -x /usr/bin/chromium ] || missing="$missing chromium"
+    [ -n "${RENSA_CHROMIUM:-}" ] || [ -x /usr/bin/chromium-headless-shell ] || [ -x /usr/bin/chromium ] \
+        || missing="$missing chromium-headless-shell"
     command -v wrk >/dev/null || missing="$missing wrk"
     command -v rclone >/dev/null || missing="$missing rclone"
     command -v shellcheck >/dev/null || missing="$missing shellcheck"

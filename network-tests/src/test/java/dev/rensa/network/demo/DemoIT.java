@@ -24,7 +24,9 @@ class DemoIT {
         rensa = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home);
-        var up = rensa.run("up", "--no-build", "--port-offset", PORT_OFFSET);
+        // These processes end before the optimising compiler pays off.
+        var up = rensa.with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
+                .run("up", "--no-build", "--port-offset", PORT_OFFSET);
         System.out.println(up.output());
         assertThat(up.exitCode()).isZero();
     }
