@@ -34,11 +34,13 @@ install_check_repository() {
 
 # Uploads the two artifacts, their sources and their parent, after all of them are built.
 install_deploy() {
+    local advice=" Maven takes the credentials from the server '${1%%::*}' in ~/.m2/settings.xml."
+    case ${1#*::} in file:*) advice= ;; esac
     jdk_use
     say "Deploying …"
     build_maven -Dmaven.test.skip -Dunchecked -Pinstall -pl client,client-junit -am deploy \
         -Dmaven.install.skip -DdeployAtEnd "-DaltDeploymentRepository=$1" \
-        || fail "The library could not be deployed. Maven takes the credentials from the server '${1%%::*}' in ~/.m2/settings.xml."
+        || fail "The library could not be deployed.$advice"
     say "dev.rensa:rensa-client and dev.rensa:rensa-client-junit $(RENSA_TAG='' images_tag) are in ${1#*::}."
     say "The extension also needs the archive of this version. See docs/client.md."
 }

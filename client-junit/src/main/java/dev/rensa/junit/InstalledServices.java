@@ -46,8 +46,7 @@ record InstalledServices(Path folder, Path java) {
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("Rensa's services need Java " + JDK_RELEASE
                         + " or newer, which is not in " + candidates
-                        + ". Name such a JDK in RENSA_JDK or the system property rensa.jdk,"
-                        + " or run ./rensa install again."));
+                        + ". Name such a JDK in RENSA_JDK or the system property rensa.jdk."));
         return new InstalledServices(
                 folder.toAbsolutePath(), jdk.toAbsolutePath().resolve("bin/java"));
     }

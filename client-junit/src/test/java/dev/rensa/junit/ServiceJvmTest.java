@@ -47,7 +47,9 @@ class ServiceJvmTest {
                     .resolve("quarkus-run.jar"));
         }
         assertThatThrownBy(() -> InstalledServices.find(folder, Optional.empty(), old))
-                .hasMessageContainingAll("Java 25", "RENSA_JDK", "rensa.jdk");
+                .hasMessageContainingAll("Java 25", "RENSA_JDK", "rensa.jdk")
+                // An archive has no such command.
+                .hasMessageNotContaining("./rensa install");
 
         Files.writeString(folder.resolve("java-home"), OWN_JDK + "\n");
         assertThat(InstalledServices.find(folder, Optional.empty(), old).java()).isEqualTo(OWN_JDK.resolve("bin/java"));

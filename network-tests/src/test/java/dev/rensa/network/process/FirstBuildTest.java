@@ -14,6 +14,7 @@ import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.InputSource;
 
@@ -77,6 +78,18 @@ class FirstBuildTest {
         var outcome = build("echo '[ERROR] Failed to deploy artifacts: from/to team (file:///srv/maven)'; exit 1");
 
         assertThat(outcome.output()).contains("permissions").doesNotContain("401");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"https://maven.example, true", "file:///srv/maven, false"})
+    void shouldNameTheCredentialsOnlyIfTheRepositoryNeedsThem(String url, boolean isNamed) throws IOException {
+        var outcome = ScriptParts.run(checkout, "console install", """
+                jdk_use() { :; }
+                build_maven() { false; }
+                install_deploy team::""" + url);
+
+        assertThat(outcome.output()).contains("could not be deployed");
+        assertThat(outcome.output().contains("the server 'team'")).isEqualTo(isNamed);
     }
 
     @Test
