@@ -59,6 +59,13 @@ node:
     digest: ""
   # -- Further settings of a node (docs/operations-node.md), such as `rensa.mempool.max-bytes: 134217728`
   config: {}
+  discovery:
+    dns:
+      # -- Whether nodes find each other by the DNS records of the headless Service (docs/discovery.md)
+      enabled: true
+    probe:
+      # -- Pod ranges in which nodes look for each other by TCP probes of port 7400, such as `[10.244.0.0/24]`; empty for no probing. Ask the cluster's owners first, because it looks like a port scan
+      cidrs: []
   history:
     # -- How long the nodes of a quorum network keep blocks, in days such as `30d`; empty for ever. Older blocks are deleted under rules 3 (docs/sizing.md)
     window: ""

@@ -1,6 +1,4 @@
 {{- define "rensa.node.properties" -}}
-{{- /* The first pod omits the seed, which is itself: some networks drop a pod's connections to its own Service. */}}
-{{- $peers := printf "_peer._tcp.%s" (include "rensa.peersName" .) }}
 {{- $set := dict
   "quarkus.http.host" "0.0.0.0"
   "quarkus.http.port" 8080
@@ -9,8 +7,6 @@
   "rensa.data-dir" "/var/lib/rensa"
   "rensa.peer.host" "0.0.0.0"
   "rensa.peer.port" 7400
-  "rensa.discovery.dns.names" (printf "${chart.dns-names.${rensa.name}:%s,%s}" $peers (include "rensa.seedName" .))
-  (printf "chart.dns-names.%s-node-0" (include "rensa.fullname" .)) $peers
   "rensa.mining.enabled" .Values.node.mining.enabled
   "rensa.mining.mode" .Values.node.mining.mode
   "rensa.mining.max-hashes-per-second" .Values.node.mining.maxHashesPerSecond
@@ -32,6 +28,7 @@
 {{- $_ := set $set "quarkus.http.ssl-port" 8443 }}
 {{- include "rensa.serverCertificate" (dict "set" $set "folder" "/etc/rensa/api-tls") }}
 {{- end }}
+{{- include "rensa.discoverySettings" (dict "root" . "set" $set) }}
 {{- include "rensa.historySettings" (dict "root" . "set" $set) }}
 {{- include "rensa.logSettings" (dict "root" . "set" $set) }}
 {{- include "rensa.properties" (dict "set" $set "more" .Values.node.config "where" "node.config") }}
