@@ -58,8 +58,12 @@ final class NetworkWatch implements NetworkReport {
     public List<PeerView> peers() {
         Map<NodeKey, PeerTip> tips = node.logic.core.peers().stream()
                 .collect(Collectors.toMap(peer -> peer.link().key(), Function.identity(), (first, second) -> second));
+        Map<NodeKey, List<String>> sources = node.peers.search.sourcesOfPeers();
         return node.peers.transport.peers().stream()
-                .map(peer -> view(peer, tips.get(peer.info().key())))
+                .map(peer -> view(
+                        peer,
+                        tips.get(peer.info().key()),
+                        sources.getOrDefault(peer.info().key(), List.of())))
                 .toList();
     }
 
@@ -68,7 +72,7 @@ final class NetworkWatch implements NetworkReport {
         return node.peers.search.candidates().stream().map(this::view).toList();
     }
 
-    private static PeerView view(PeerStatus peer, @Nullable PeerTip tip) {
+    private static PeerView view(PeerStatus peer, @Nullable PeerTip tip, List<String> foundBy) {
         return new PeerView(
                 peer.info().key().toString(),
                 peer.info().name(),
@@ -82,7 +86,8 @@ final class NetworkWatch implements NetworkReport {
                 peer.bytesIn(),
                 peer.bytesOut(),
                 peer.score(),
-                peer.encrypted());
+                peer.encrypted(),
+                foundBy);
     }
 
     private CandidateView view(Candidate candidate) {

@@ -18,12 +18,14 @@ import dev.rensa.node.discovery.TransportNetwork;
 import dev.rensa.node.peer.HostLookups;
 import dev.rensa.node.peer.PeerTransport;
 import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
 import io.vertx.core.Vertx;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -32,6 +34,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +71,9 @@ final class PeerSearch implements AutoCloseable {
 
     /** Whether no peer has sent addresses since this node last had no peer. */
     private final AtomicBoolean joining = new AtomicBoolean(true);
+
+    /** Whether a slow source has a result that no run has dialled yet. */
+    private final AtomicBoolean hasLateResult = new AtomicBoolean();
 
     /** These three belong to the thread of the schedule. */
     private final SearchPauses pauses;
@@ -108,6 +114,11 @@ final class PeerSearch implements AutoCloseable {
         this.pauses = new SearchPauses(intervalMillis);
         this.firstPeer = new FirstPeer(
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), this::isConnected, discovery::candidates);
+        discovery.onLateResult(() -> {
+            if (!hasLateResult.getAndSet(true)) {
+                schedule.execute(this::dialLateResults);
+            }
+        });
     }
 
     private List<CandidateSource> sources(
@@ -179,9 +190,20 @@ final class PeerSearch implements AutoCloseable {
 
     /** Searches once. Does nothing before the start, during another search or after shutdown. */
     private void run() {
+        start(discovery::run);
+    }
+
+    /** During another search this does nothing, and {@link #searched} calls it again. */
+    private void dialLateResults() {
+        if (!discovery.isRunning() && hasLateResult.getAndSet(false)) {
+            start(discovery::dialFound);
+        }
+    }
+
+    private void start(Supplier<CompletionStage<Void>> search) {
         try {
             if (active) {
-                var _ = discovery.run().thenRunAsync(this::searched, schedule);
+                var _ = search.get().thenRunAsync(this::searched, schedule);
             }
         } catch (RuntimeException e) {
             LOG.error("Peer discovery failed; the next run is in " + intervalMillis + " ms", e);
@@ -198,7 +220,9 @@ final class PeerSearch implements AutoCloseable {
         if (discovery.isComplete()) {
             firstPeer.searched();
         }
-        if (repeat) {
+        if (hasLateResult.get()) {
+            dialLateResults();
+        } else if (repeat) {
             runOrRepeat();
         } else if (isConnected()) {
             pauses.reset();
@@ -235,6 +259,10 @@ final class PeerSearch implements AutoCloseable {
 
     List<Candidate> candidates() {
         return discovery.candidates();
+    }
+
+    Map<NodeKey, List<String>> sourcesOfPeers() {
+        return discovery.sourcesOfPeers();
     }
 
     /** A node that joins dials the first addresses at once. Later ones wait, so peers cannot cause constant searches. */

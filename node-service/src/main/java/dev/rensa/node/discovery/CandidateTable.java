@@ -6,6 +6,7 @@ import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
@@ -53,6 +55,9 @@ final class CandidateTable {
 
     /** The entries that come only from other nodes or the address book, in the same order. */
     private final Set<PeerAddress> unsure = new LinkedHashSet<>();
+
+    /** All of the operator's sources that have named an entry. */
+    private final Map<PeerAddress, Set<String>> namedBy = new HashMap<>();
 
     private record Entry(
             String source,
@@ -142,6 +147,9 @@ final class CandidateTable {
         } else if (entries.size() < MAX_CANDIDATES || makesRoomFor(source)) {
             put(address, Entry.fresh(source, nowMillis));
         }
+        if (!UNSURE.contains(source)) {
+            namedBy.computeIfAbsent(address, _ -> new TreeSet<>()).add(source);
+        }
     }
 
     private void put(PeerAddress address, Entry entry) {
@@ -160,6 +168,7 @@ final class CandidateTable {
                 (unsure.isEmpty() ? entries.keySet() : unsure).iterator().next();
         entries.remove(oldest);
         unsure.remove(oldest);
+        namedBy.remove(oldest);
         return true;
     }
 
@@ -168,10 +177,19 @@ final class CandidateTable {
         return entries.containsKey(address) && !unsure.contains(address);
     }
 
-    /** Whether the source can omit the address, because it is connected or in backoff. */
+    /**
+     * Whether the source can omit the address, because it is connected or in backoff. Each of the operator's sources
+     * names a connected address once, so that {@link #sourcesOfPeers} does not depend on which node was faster.
+     */
     synchronized boolean canSkip(PeerAddress address, String source, Connected connected, long nowMillis) {
         Entry entry = entries.get(address);
-        return connected.byAddress().containsKey(address)
+        boolean isLinked = connected.byAddress().containsKey(address);
+        boolean isNewSource = !UNSURE.contains(source)
+                && !namedBy.getOrDefault(address, Set.of()).contains(source);
+        if (isNewSource && (isLinked || (entry != null && isConnected(address, entry, connected)))) {
+            return false;
+        }
+        return isLinked
                 || (entry != null && !entry.isConfirmedBy(source) && !isDue(address, entry, connected, nowMillis));
     }
 
@@ -260,6 +278,28 @@ final class CandidateTable {
                         && nowMillis >= each.getValue().nextAttemptMillis()
                         && !isConnected(each.getKey(), each.getValue(), connected));
         unsure.retainAll(entries.keySet());
+        namedBy.keySet().retainAll(entries.keySet());
+    }
+
+    /** Peers and the book soon know every node, so they count only where none of the operator's sources has found it. */
+    synchronized Map<NodeKey, List<String>> sourcesOfPeers(Connected connected) {
+        Map<NodeKey, Set<String>> all = new HashMap<>();
+        entries.forEach((address, entry) -> keyAt(address, entry, connected)
+                .filter(connected.keys()::contains)
+                .ifPresent(key -> all.computeIfAbsent(key, _ -> new TreeSet<>())
+                        .addAll(namedBy.getOrDefault(address, Set.of(entry.source())))));
+        Map<NodeKey, List<String>> shown = new HashMap<>();
+        all.forEach((key, names) -> {
+            if (!UNSURE.containsAll(names)) {
+                names.removeAll(UNSURE);
+            }
+            shown.put(key, List.copyOf(names));
+        });
+        return shown;
+    }
+
+    private static Optional<NodeKey> keyAt(PeerAddress address, Entry entry, Connected connected) {
+        return Optional.ofNullable(connected.byAddress().get(address)).or(entry::nodeKey);
     }
 
     /** The state of each candidate. {@code noPlace} is the reason for undialled ones while all slots are in use. */
@@ -271,8 +311,7 @@ final class CandidateTable {
 
     private static Candidate candidate(
             PeerAddress address, Entry entry, Connected connected, Optional<Rejection> noPlace, long nowMillis) {
-        Optional<NodeKey> key =
-                Optional.ofNullable(connected.byAddress().get(address)).or(entry::nodeKey);
+        Optional<NodeKey> key = keyAt(address, entry, connected);
         if (isConnected(address, entry, connected)) {
             return new Candidate(
                     address,

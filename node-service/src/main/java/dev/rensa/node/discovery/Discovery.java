@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
@@ -53,7 +54,7 @@ public final class Discovery {
     /** How long an address whose node proved its key need not be probed again. */
     static final long PROVED_MILLIS = 3_600_000;
 
-    /** How long a run waits for its sources. Later results are dialled by the next run. */
+    /** How long a run waits for its sources. Later results are left to {@link #dialFound}. */
     static final long SOURCE_TIMEOUT_MILLIS = 3_000;
 
     private static final Logger LOG = Logger.getLogger(Discovery.class);
@@ -68,6 +69,11 @@ public final class Discovery {
     private final CandidateTable table;
     private final AtomicInteger dialsInFlight = new AtomicInteger();
     private volatile boolean complete;
+
+    /** Whether a run still waits for its sources, and will therefore dial what they report now. */
+    private volatile boolean waiting;
+
+    private volatile Runnable onLateResult = () -> {};
 
     /** Nodes that were dialled at an address from peers or the book. It may be that of a relay, which can starve a link. */
     private final Set<NodeKey> doubtful = ConcurrentHashMap.newKeySet();
@@ -140,26 +146,43 @@ public final class Discovery {
      * @return completes when the run is over, never with a failure; at once while {@link #isRunning()}
      */
     public CompletionStage<Void> run() {
+        return runAfter(this::askSources);
+    }
+
+    /** A run that asks no source, and dials the addresses that were found so far. */
+    public CompletionStage<Void> dialFound() {
+        return runAfter(() -> CompletableFuture.completedFuture(null));
+    }
+
+    /** Sets what happens when a source reports an address, or ends its search, after the run has stopped waiting. */
+    public void onLateResult(Runnable listener) {
+        onLateResult = listener;
+    }
+
+    private CompletionStage<Void> askSources() {
+        waiting = true;
+        sources.forEach(
+                source -> searches.compute(source, (_, last) -> last == null || last.isDone() ? search(source) : last));
+        return CompletableFuture.allOf(searches.values().toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, SOURCE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .thenRun(() -> waiting = false);
+    }
+
+    private CompletionStage<Void> runAfter(Supplier<CompletionStage<Void>> preparation) {
         Object run = new Object();
         if (!running.compareAndSet(null, run)) {
             return CompletableFuture.completedFuture(null);
         }
         Runnable admitNextRun = () -> running.compareAndSet(run, null);
-        CompletableFuture<?>[] answers = sources.stream()
-                .map(source ->
-                        searches.compute(source, (_, last) -> last == null || last.isDone() ? search(source) : last))
-                .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture<Void> searched = CompletableFuture.allOf(answers);
-        CompletableFuture<Void> inTime = searched.isDone()
-                ? searched
-                : searched.copy().completeOnTimeout(null, SOURCE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-        return inTime.thenCompose(_ -> dialDue(admitNextRun))
+        CompletionStage<Void> prepared = preparation.get();
+        List<CompletableFuture<?>> begun = List.copyOf(searches.values());
+        return prepared.thenCompose(_ -> dialDue(admitNextRun))
                 .handleAsync(
                         (_, failure) -> {
                             if (failure != null) {
                                 LOG.error("a discovery run failed; the next one runs as scheduled", failure);
                             }
-                            complete |= searched.isDone();
+                            complete |= begun.stream().allMatch(CompletableFuture::isDone);
                             table.endRun(connected(), clock.millis());
                             book.save();
                             admitNextRun.run();
@@ -186,24 +209,37 @@ public final class Discovery {
         return table.candidates(connected(), network.noPlace(), clock.millis());
     }
 
+    /** The names of the sources that have found each connected node. A node that only dialled this one is missing. */
+    public Map<NodeKey, List<String>> sourcesOfPeers() {
+        return table.sourcesOfPeers(connected());
+    }
+
     private CompletableFuture<Void> search(CandidateSource source) {
         Connected connected = connected();
         Predicate<PeerAddress> canSkip = address -> table.canSkip(address, source.name(), connected, clock.millis());
-        CompletionStage<List<PeerAddress>> answer;
+        CompletionStage<Void> answer;
         try {
-            answer = source.find(canSkip);
+            answer = source.findEach(canSkip, address -> {
+                table.found(address, source.name(), clock.millis());
+                if (!waiting) {
+                    onLateResult.run();
+                }
+            });
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedStage(e);
         }
-        return answer.handle((found, failure) -> {
-                    if (failure != null) {
-                        LOG.debugf(failure, "discovery by %s failed in this run", source.name());
-                    } else {
-                        found.forEach(address -> table.found(address, source.name(), clock.millis()));
-                    }
-                    return (Void) null;
-                })
-                .toCompletableFuture();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        var _ = answer.whenComplete((_, failure) -> {
+            if (failure != null) {
+                LOG.debugf(failure, "discovery by %s failed in this run", source.name());
+            }
+            boolean isLate = !waiting;
+            ended.complete(null);
+            if (isLate) {
+                onLateResult.run();
+            }
+        });
+        return ended;
     }
 
     /** Begins all due dials beside those of earlier runs if they fit into the free slots. Otherwise it waits for them. */

@@ -14,7 +14,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,15 @@ public final class ProbeSource implements CandidateSource, AutoCloseable {
 
     /** Concurrent probes, few enough for a small machine's network stack and its neighbours. */
     static final int MAX_IN_FLIGHT = 256;
+
+    /** Consecutive addresses that form a batch: about the pod range of one machine. */
+    private static final int BATCH_SIZE = 256;
+
+    /**
+     * On a bridge, each unused address fills an entry of Linux's ARP table for 3 s. All containers of a machine share
+     * 1,024 entries, so four nodes that probed their whole range at once would leave none for real connections.
+     */
+    static final int MAX_IN_FLIGHT_PER_BATCH = 32;
 
     private final HostResolver names;
     private final ProbePlan plan;
@@ -58,22 +69,32 @@ public final class ProbeSource implements CandidateSource, AutoCloseable {
     @Override
     public CompletionStage<List<PeerAddress>> find(Predicate<PeerAddress> leaveOut) {
         Queue<PeerAddress> open = new ConcurrentLinkedQueue<>();
-        Multi<PeerAddress> targets = Multi.createFrom().iterable(() -> targets(leaveOut));
-        return ParallelTasks.run(
-                        targets,
-                        MAX_IN_FLIGHT,
-                        address -> answers(address).thenAccept(answered -> {
-                            if (answered) {
-                                open.add(address);
-                            }
-                        }))
-                .thenApply(_ -> List.copyOf(open));
+        return findEach(leaveOut, open::add).thenApply(_ -> List.copyOf(open));
     }
 
-    private Iterator<PeerAddress> targets(Predicate<PeerAddress> leaveOut) {
+    @Override
+    public CompletionStage<Void> findEach(Predicate<PeerAddress> leaveOut, Consumer<PeerAddress> found) {
+        Multi<List<PeerAddress>> batches = Multi.createFrom().iterable(() -> batches(leaveOut));
+        return ParallelTasks.run(batches, MAX_IN_FLIGHT / MAX_IN_FLIGHT_PER_BATCH, batch -> probe(batch, found));
+    }
+
+    private CompletionStage<Void> probe(List<PeerAddress> batch, Consumer<PeerAddress> found) {
+        return ParallelTasks.run(
+                Multi.createFrom().iterable(batch),
+                MAX_IN_FLIGHT_PER_BATCH,
+                address -> answers(address).thenAccept(answered -> {
+                    if (answered) {
+                        found.accept(address);
+                    }
+                }));
+    }
+
+    private Iterator<List<PeerAddress>> batches(Predicate<PeerAddress> leaveOut) {
         Stream<PeerAddress> every =
                 plan.hosts().stream().flatMap(host -> plan.ports().stream().map(port -> new PeerAddress(host, port)));
-        return every.filter(isSelf.or(leaveOut).negate()).iterator();
+        return every.filter(isSelf.or(leaveOut).negate())
+                .gather(Gatherers.windowFixed(BATCH_SIZE))
+                .iterator();
     }
 
     private CompletionStage<Boolean> answers(PeerAddress address) {

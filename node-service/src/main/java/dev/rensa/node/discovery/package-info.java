@@ -19,7 +19,7 @@
 /// configures.
 ///
 /// **A search starts to dial after 3 s with the candidates found so far.** An unreachable name server or a
-/// silent port range must not delay it.
+/// silent port range must not delay it. Later results are dialled when they arrive.
 ///
 /// **Why there are no bucket tables as in Bitcoin.** Limits per source and per network stop the same floods,
 /// and the saved file stays readable.

@@ -5,6 +5,7 @@ import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.peer.HostLookups;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.PeerAddress;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.vertx.core.Vertx;
@@ -13,6 +14,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PeerSearchTest {
 
     private final Vertx vertx = Vertx.vertx();
+    private final HostLookups names = new HostLookups();
 
     @TempDir
     private Path directory;
@@ -61,6 +64,31 @@ class PeerSearchTest {
         }
     }
 
+    @Test
+    void shouldDialTheResultOfASlowSourceWithoutAnotherSearch() {
+        // The search shares this look-up, so it gets its answer when the test gives one.
+        CompletableFuture<List<PeerAddress>> answer = new CompletableFuture<>();
+        var _ = names.ask("services _peer._tcp.rensa.test", answer::get);
+        try (PeerNode node = PeerNode.start(vertx, 1);
+                PeerNode first = PeerNode.start(vertx, 2);
+                PeerNode late = PeerNode.start(vertx, 3);
+                PeerSearch search = search(
+                        node,
+                        Map.of(
+                                "rensa.discovery.static",
+                                first.address().toString(),
+                                "rensa.discovery.dns.names",
+                                "_peer._tcp.rensa.test"))) {
+            search.active = true;
+            search.searchNow().toCompletableFuture().join();
+            PeerNode.await("the search has stopped waiting", () -> isConnected(node, first));
+
+            answer.complete(List.of(late.address()));
+
+            PeerNode.await("a link to the late address", () -> isConnected(node, late));
+        }
+    }
+
     private static boolean isConnected(PeerNode node, PeerNode other) {
         return node.transport().links().stream().map(PeerLink::key).anyMatch(other.key()::equals);
     }
@@ -82,6 +110,6 @@ class PeerSearchTest {
                 clock,
                 new Random(1),
                 vertx,
-                new HostLookups());
+                names);
     }
 }

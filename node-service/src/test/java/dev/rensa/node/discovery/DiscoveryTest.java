@@ -285,6 +285,32 @@ class DiscoveryTest {
     }
 
     @Test
+    void shouldNameEverySourceOfAPeerThatConnectedFirst() {
+        links.add(new FakeLink(KEY, HERE, false));
+        network = _ -> refused(RejectionReason.ALREADY_CONNECTED, KEY);
+        Discovery discovery = discovery(
+                source("probe", HERE),
+                new StaticSource(List.of(HERE)),
+                source("dns", new PeerAddress("node.example", 7400)),
+                source("exchange", THERE));
+        assertThat(discovery.sourcesOfPeers()).isEmpty();
+
+        discovery.run();
+
+        assertThat(discovery.sourcesOfPeers().get(KEY)).containsExactly("dns", "probe", "static");
+    }
+
+    @Test
+    void shouldNameOtherPeersAsTheSourceIfThereIsNoOther() {
+        links.add(new FakeLink(KEY, HERE, true));
+        Discovery discovery = discovery(source("exchange", HERE));
+
+        runs(discovery, 2);
+
+        assertThat(discovery.sourcesOfPeers().get(KEY)).containsExactly("exchange");
+    }
+
+    @Test
     void shouldDialABoundedNumberAtATime() {
         PeerAddress[] many = IntStream.range(0, 100)
                 .mapToObj(i -> new PeerAddress("10.0.1." + i, 7400))

@@ -3,6 +3,7 @@ package dev.rensa.node.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.peer.HostLookups;
+import dev.rensa.node.peer.HostResolver;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,26 @@ class LoopbackDiscoveryTest {
                     .contains(RejectionReason.WRONG_GENESIS);
             assertThat(self.transport().links()).hasSize(2);
         }
+    }
+
+    @Test
+    void shouldProbeFewAddressesOfOneRangeAtATime() {
+        Thread caller = Thread.currentThread();
+        List<String> begunAtOnce = new ArrayList<>();
+        HostResolver silent = name -> {
+            if (Thread.currentThread().equals(caller)) {
+                begunAtOnce.add(name);
+            }
+            return new CompletableFuture<>();
+        };
+        List<String> hosts =
+                IntStream.range(0, 512).mapToObj(i -> "pod-" + i + ".test").toList();
+
+        try (ProbeSource probe = new ProbeSource(VERTX, silent, new ProbePlan(hosts, List.of(7_400)), _ -> false)) {
+            probe.find(_ -> false);
+        }
+
+        assertThat(begunAtOnce).contains("pod-0.test", "pod-256.test").hasSize(2 * ProbeSource.MAX_IN_FLIGHT_PER_BATCH);
     }
 
     @Test

@@ -22,6 +22,8 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
      * @param work its cumulative work, a decimal number
      * @param latencyMillis last round trip, absent before the first
      * @param encrypted whether the link uses TLS; absent in the answers of releases before 0.4
+     * @param foundBy the sources that have found it, named as in {@link CandidateView}; empty if it has connected to this
+     *     node and no source has found it; absent in the answers of releases before 0.4
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record PeerView(
@@ -37,7 +39,8 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
             long bytesIn,
             long bytesOut,
             int score,
-            @Nullable Boolean encrypted) {
+            @Nullable Boolean encrypted,
+            @Nullable List<String> foundBy) {
 
         /** A peer as releases before 0.4 describe it. */
         public PeerView(
@@ -66,6 +69,7 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
                     bytesIn,
                     bytesOut,
                     score,
+                    null,
                     null);
         }
     }
