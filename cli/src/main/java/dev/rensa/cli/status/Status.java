@@ -16,10 +16,11 @@ import java.util.Optional;
 public final class Status {
     private Status() {}
 
-    /** Prints one line a node, then the verdict. */
+    /** Prints one line a node, how the nodes found each other, and the verdict. */
     public static void print(List<URI> nodes, PrintStream out) {
         List<StatusView> answers = new ArrayList<>();
         List<String> problems = new ArrayList<>();
+        List<String> discoveries = new ArrayList<>();
         for (int index = 0; index < nodes.size(); index++) {
             String name = NetworkSettings.nodeName(index);
             try {
@@ -29,6 +30,7 @@ public final class Status {
                         ? Optional.empty()
                         : Optional.ofNullable(node.validators().problem());
                 problem.ifPresent(reason -> problems.add("No block becomes final on %s: %s".formatted(name, reason)));
+                discoveries.addAll(PeerSources.sentences(name, node.peers().peers()));
                 answers.add(status);
                 out.printf("  %-10s %s%n", name, line(status));
             } catch (UnansweredException e) {
@@ -36,6 +38,10 @@ public final class Status {
             } catch (RefusedException e) {
                 out.printf("  %-10s answers with an error: %s%n", name, e.getMessage());
             }
+        }
+        if (!discoveries.isEmpty()) {
+            out.println();
+            discoveries.forEach(sentence -> out.printf("  %s%n", sentence));
         }
         out.printf("%n  %s%n", verdict(answers));
         problems.forEach(problem -> out.printf("  %s%n", problem));

@@ -16,9 +16,28 @@ import org.junit.jupiter.api.Test;
 class StatusTest {
     @Test
     void shouldNameValidatorsAndSayWhyNoBlockBecomesFinal() throws IOException {
+        assertThat(statusWithPeers(""))
+                .contains("mempool  validator", "No block becomes final on node-1: It reaches 2 of 4 validators.")
+                .doesNotContain("mine");
+    }
+
+    @Test
+    void shouldSayHowEachPeerWasFound() throws IOException {
+        String output = statusWithPeers("""
+            {"name": "node-3", "foundBy": ["dns", "probe"]}, {"name": "node-2", "foundBy": ["dns", "probe"]},
+            {"name": "caller", "foundBy": []}, {"name": "unexplained"}
+            """);
+
+        assertThat(output)
+                .contains("node-1 found node-2, node-3 by DNS and by TCP probing.", "node-1 was found by caller.")
+                .doesNotContain("unexplained");
+    }
+
+    private static String statusWithPeers(String peers) throws IOException {
         HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         answer(node, "/status", "{\"tip\":\"0123456789abcdef\",\"role\":\"validator\",\"mining\":{\"running\":false}}");
         answer(node, "/validators", "{\"problem\":\"It reaches 2 of 4 validators.\"}");
+        answer(node, "/peers", "{\"peers\":[" + peers + "]}");
         node.start();
         ByteArrayOutputStream output = new ByteArrayOutputStream();
 
@@ -30,9 +49,7 @@ class StatusTest {
             node.stop(0);
         }
 
-        assertThat(output.toString(StandardCharsets.UTF_8))
-                .contains("mempool  validator", "No block becomes final on node-1: It reaches 2 of 4 validators.")
-                .doesNotContain("mine");
+        return output.toString(StandardCharsets.UTF_8);
     }
 
     private static void answer(HttpServer node, String path, String json) {

@@ -26,8 +26,8 @@ public final class LinkRegistry extends NodeReportCache<LinkRegistry.Peers> {
     /** Nodes choose their names themselves, and a peer's is passed on unchecked. */
     private static final int MAX_NAME_CHARACTERS = 200;
 
-    /** The connections of one node, and the names of its peers by key. */
-    public record Peers(List<Link> links, Map<String, String> names) {}
+    /** The connections of one node, the names of its peers by key, and how it has found them. */
+    public record Peers(List<Link> links, Map<String, String> names, List<FoundPeers> found) {}
 
     public LinkRegistry(LongSupplier clock) {
         super(clock, POLL_INTERVAL_MILLIS);
@@ -42,7 +42,8 @@ public final class LinkRegistry extends NodeReportCache<LinkRegistry.Peers> {
         List<Link> links = peers.stream()
                 .map(peer -> Link.between(node.identity(), peer.nodeKey(), peer.latencyMillis()))
                 .toList();
-        return Optional.of(new Peers(links, names(peers)));
+        Map<String, String> names = names(peers);
+        return Optional.of(new Peers(links, names, FoundPeers.of(peers, names)));
     }
 
     /** Every connection of a reachable node, once, in the order of the keys. */

@@ -31,7 +31,7 @@ class Pictures {
     }
 
     NodeMap map() {
-        return NodeMap.of(network.nodes(), links.links());
+        return NodeMap.of(network.nodes(), links);
     }
 
     ChainPicture newest(List<ChainPicture.Coin> coins) {

@@ -16,6 +16,7 @@ import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.startsWith;
 
+import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.SplitNetwork;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
@@ -46,6 +47,16 @@ class PagesTest {
                 .contains("<svg")
                 .contains("/block/" + ABANDONED.tip().hash())
                 .contains("nowhere.invalid");
+    }
+
+    @Test
+    void shouldSayHowEachPeerWasFound() {
+        Eventually.until(
+                "the first node's peers are shown",
+                () -> page("/")
+                        .replaceAll("(<[^>]*>|\\s)+", " ")
+                        .contains("Peers found by DNS + TCP probing node-2 , node-3"));
+        Eventually.until("inbound peers are shown", () -> page("/?lang=ja").contains("相手から接続してきたピア"));
     }
 
     @Test

@@ -1,0 +1,51 @@
+package dev.rensa.cli.status;
+
+import dev.rensa.protocol.api.PeersView.PeerView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Says how a node has found its peers. */
+final class PeerSources {
+
+    private static final Map<String, String> PHRASES = Map.of(
+            "dns", "by DNS",
+            "probe", "by TCP probing",
+            "static", "in its configured list",
+            "multicast", "by multicast",
+            "exchange", "through another peer",
+            "remembered", "at a saved address");
+
+    private PeerSources() {}
+
+    /** One sentence for all peers with the same sources. Releases before 0.4 name no sources, and get no sentence. */
+    static List<String> sentences(String node, List<PeerView> peers) {
+        Map<String, List<String>> namesByPhrase = new TreeMap<>();
+        for (PeerView peer : peers) {
+            List<String> sources = peer.foundBy();
+            if (sources != null) {
+                namesByPhrase
+                        .computeIfAbsent(phrase(sources), _ -> new ArrayList<>())
+                        .add(peer.name());
+            }
+        }
+        return namesByPhrase.entrySet().stream()
+                .map(group -> sentence(node, group.getValue(), group.getKey()))
+                .toList();
+    }
+
+    private static String phrase(List<String> sources) {
+        return sources.stream()
+                .map(source -> PHRASES.getOrDefault(source, "by " + source))
+                .collect(Collectors.joining(" and "));
+    }
+
+    private static String sentence(String node, List<String> peers, String phrase) {
+        String names = peers.stream().sorted().collect(Collectors.joining(", "));
+        return phrase.isEmpty()
+                ? "%s was found by %s.".formatted(node, names)
+                : "%s found %s %s.".formatted(node, names, phrase);
+    }
+}
