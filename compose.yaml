@@ -5,8 +5,7 @@
 #   curl http://127.0.0.1:8081/status                   node-1; the others at 8082 and 8083
 #   http://127.0.0.1:8070                               the explorer's page
 #
-# There is no name that stands for all nodes here, so they find each other by probing addresses. The whole of 172.16.0.0/16 could
-# be probed as well; a round would take some four minutes instead of a second.
+# There is no name that stands for all nodes here, so they find each other by probing addresses. See docs/discovery.md.
 
 x-service: &service
   restart: unless-stopped
