@@ -142,7 +142,7 @@ node:
   affinity: {}
   # -- Priority class
   priorityClassName: ""
-  # -- Additional environment variables. Those that the chart sets are refused
+  # -- Additional environment variables. They override `config`. Variables that the chart sets are refused
   extraEnv: []
   # -- Additional sources of environment variables
   extraEnvFrom: []
@@ -194,7 +194,7 @@ wallet:
     enabled: false
     # -- JDBC address
     url: jdbc:postgresql://postgresql:5432/rensa_wallet
-    # -- Port of that address, for the NetworkPolicy
+    # -- Port of the database's pods. The NetworkPolicy opens it, and the ports in the address
     port: 5432
     # -- User
     username: rensa_wallet
@@ -235,7 +235,7 @@ wallet:
   affinity: {}
   # -- Priority class
   priorityClassName: ""
-  # -- Additional environment variables. Those that the chart sets are refused
+  # -- Additional environment variables. They override `config`. Variables that the chart sets are refused
   extraEnv: []
   # -- Additional sources of environment variables
   extraEnvFrom: []
@@ -273,7 +273,7 @@ explorer:
     enabled: false
     # -- JDBC address
     url: jdbc:postgresql://postgresql:5432/rensa_explorer
-    # -- Port of that address, for the NetworkPolicy
+    # -- Port of the database's pods. The NetworkPolicy opens it, and the ports in the address
     port: 5432
     # -- User
     username: rensa_explorer
@@ -316,7 +316,7 @@ explorer:
   affinity: {}
   # -- Priority class
   priorityClassName: ""
-  # -- Additional environment variables. Those that the chart sets are refused
+  # -- Additional environment variables. They override `config`. Variables that the chart sets are refused
   extraEnv: []
   # -- Additional sources of environment variables
   extraEnvFrom: []

@@ -2,7 +2,8 @@
 {{- if .Values.fullnameOverride }}
 {{- .Values.fullnameOverride | trunc 40 | trimSuffix "-" }}
 {{- else }}
-{{- $name := default .Chart.Name .Values.nameOverride }}
+{{- /* The name of a subchart is its alias, which may have characters that Kubernetes refuses. */}}
+{{- $name := default (.Chart.Name | lower | replace "_" "-") .Values.nameOverride }}
 {{- if contains $name .Release.Name }}
 {{- .Release.Name | trunc 40 | trimSuffix "-" }}
 {{- else }}
@@ -20,14 +21,29 @@ app.kubernetes.io/component: {{ . }}
 {{- end }}
 {{- end }}
 
-{{- define "rensa.labels" -}}
+{{- define "rensa.ownLabels" -}}
 {{ include "rensa.selector" . }}
 app.kubernetes.io/part-of: rensa
 app.kubernetes.io/version: {{ .root.Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .root.Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .root.Chart.Name .root.Chart.Version | replace "+" "_" | trunc 63 }}
-{{- with .root.Values.commonLabels }}
-{{ toYaml . }}
+{{- end }}
+
+{{/* Each label once. Takes what rensa.selector does, and optionally labels that rank "below" or "above" the usual ones. */}}
+{{- define "rensa.labels" -}}
+{{- if or .below .root.Values.commonLabels .above }}
+{{- $labels := dict }}
+{{- range list .below (include "rensa.ownLabels" . | fromYaml) .root.Values.commonLabels .above | compact }}
+{{- range $key, $value := . }}{{ $_ := set $labels $key $value }}{{ end }}
+{{- end }}
+{{- range $key, $value := include "rensa.selector" . | fromYaml }}
+{{- if and $.component (ne (toString $value) (get $labels $key | toString)) }}
+{{- fail (printf "%s in commonLabels would hide the pods from the chart's selectors: remove it." $key) }}
+{{- end }}
+{{- end }}
+{{- toYaml $labels }}
+{{- else }}
+{{- include "rensa.ownLabels" . }}
 {{- end }}
 {{- end }}
 
@@ -41,15 +57,14 @@ helm.sh/chart: {{ printf "%s-%s" .root.Chart.Name .root.Chart.Version | replace 
 
 {{/*
 The seed for a wallet or an explorer, unless the user names the nodes. It is a variable, because older images refuse a file with
-this setting. Takes (dict "root" $ "component" "wallet" "values" .Values.wallet).
+this setting. Takes (dict "root" $ "component" "wallet").
 */}}
 {{- define "rensa.seedEnv" -}}
 {{- /* The seed has no TLS, so it would stand in for nodes whose certificate is wrong. */}}
 {{- $named := not (empty (include "rensa.nodeApiSecret" .root)) }}
 {{- range $setting := list "dns-names" "fallback-dns-names" }}
 {{- $key := printf "rensa.%s.%s" $.component $setting }}
-{{- if not (kindIs "invalid" (index (default dict $.values.config) $key)) }}{{ $named = true }}{{ end }}
-{{- range $.values.extraEnv }}{{ if eq .name (regexReplaceAll "[.-]" $key "_" | upper) }}{{ $named = true }}{{ end }}{{ end }}
+{{- if include "rensa.override" (list $.root $.component $key) | fromJson }}{{ $named = true }}{{ end }}
 {{- end }}
 {{- if not $named -}}
 - name: RENSA_{{ upper .component }}_FALLBACK_DNS_NAMES
@@ -92,7 +107,7 @@ lifecycle:
 
 {{/*
 Lines of application.properties: what the chart sets, and over it what the user does.
-Takes (dict "set" (dict …) "more" .Values.node.config "where" "node.config").
+Takes (dict "root" $ "component" "node" "set" (dict …)).
 */}}
 {{- define "rensa.properties" -}}
 {{- $reserved := list "quarkus.http.host" "quarkus.http.port" "quarkus.management.host" "quarkus.management.port" "rensa.data-dir"
@@ -101,14 +116,16 @@ Takes (dict "set" (dict …) "more" .Values.node.config "where" "node.config").
   "rensa.wallet.access.admin-key" "rensa.wallet.access.admin-key-file" "rensa.lab.enabled" "rensa.explorer.lab.node-admin-key" "rensa.explorer.admin-key"
   "rensa.wallet.postgresql.enabled" "rensa.wallet.postgresql.url" "rensa.wallet.postgresql.username" "rensa.wallet.postgresql.password"
   "rensa.explorer.postgresql.enabled" "rensa.explorer.postgresql.url" "rensa.explorer.postgresql.username" "rensa.explorer.postgresql.password" }}
-{{- range $key, $_ := .more }}
+{{- $more := (index .root.Values .component).config }}
+{{- range $key, $_ := $more }}
 {{- if has $key $reserved }}
-{{- fail (printf "%s in %s is set by the chart, because its ports, volumes and Secrets depend on it. Use the chart's own value instead." $key $.where) }}
+{{- fail (printf "%s in %s.config is set by the chart, because its ports, volumes and Secrets depend on it. Use the chart's own value instead." $key $.component) }}
 {{- end }}
 {{- end }}
+{{- include "rensa.checkOverrides" . }}
 {{- /* Not by merge, which takes false, 0 and "" for missing values. */}}
 {{- $all := deepCopy .set }}
-{{- range $key, $value := .more }}{{ if not (kindIs "invalid" $value) }}{{ $_ := set $all $key $value }}{{ end }}{{ end }}
+{{- range $key, $value := $more }}{{ if not (kindIs "invalid" $value) }}{{ $_ := set $all $key $value }}{{ end }}{{ end }}
 {{- range $key := keys $all | sortAlpha }}
 {{- $value := get $all $key }}
 {{- /* Numbers of YAML are floating-point: as text 134217728 would be 1.34217728e+08. */}}
@@ -320,14 +337,4 @@ Takes (dict "root" $ "component" "wallet").
   configMap:
     name: {{ $name }}
   {{- end }}
-{{- end }}
-
-{{- define "rensa.claim" -}}
-accessModes: [ReadWriteOnce]
-resources:
-  requests:
-    storage: {{ .size }}
-{{- with .storageClass }}
-storageClassName: {{ . }}
-{{- end }}
 {{- end }}

@@ -15,7 +15,9 @@ template:
     {{- end }}
   spec:
     {{- /* A restored volume must be where a node may run. The nodes' rules about other pods do not apply. */}}
-    {{- include "rensa.podBase" (dict "root" .root "values" (set (omit $v.node "affinity") "affinity" (pick (default dict $v.node.affinity) "nodeAffinity"))) | nindent 4 }}
+    {{- $affinity := pick (default dict $v.node.affinity) "nodeAffinity" }}
+    {{- $_ := set $affinity "podAffinity" (include "rensa.besideBackupJobs" .root | fromYaml) }}
+    {{- include "rensa.podBase" (dict "root" .root "values" (set (omit $v.node "affinity") "affinity" $affinity)) | nindent 4 }}
     restartPolicy: Never
     containers:
       - name: {{ first .args }}
@@ -31,9 +33,9 @@ template:
           - name: RENSA_GENESIS_FILE
             value: {{ include "rensa.genesisFile" .root }}
           {{- end }}
-          {{- with get (default dict $v.node.config) "rensa.trusted-block" }}
+          {{- with include "rensa.override" (list .root "node" "rensa.trusted-block") | fromJson }}
           - name: RENSA_TRUSTED_BLOCK
-            value: {{ . | trim | quote }}
+            {{- omit . "where" | toYaml | nindent 12 }}
           {{- end }}
           {{- if has "--hold" .args }}
           - name: RENSA_ADMIN_KEY
@@ -92,6 +94,8 @@ metadata:
   name: {{ $claim }}
   labels:
     {{- include "rensa.selector" (dict "root" .root "component" "node") | nindent 4 }}
+  annotations:
+    {{- include "rensa.notPruned" . | nindent 4 }}
 spec:
   {{- include "rensa.claim" .root.Values.node.persistence | nindent 2 }}
 ---
@@ -99,6 +103,8 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ $name }}-{{ .job }}
+  annotations:
+    {{- include "rensa.notPruned" . | nindent 4 }}
 spec:
   {{- $data := dict "persistentVolumeClaim" (dict "claimName" $claim) }}
   {{- include "rensa.backupJob" (dict "root" .root "args" .args "data" $data) | nindent 2 }}
@@ -139,6 +145,8 @@ spec:
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
+      # A week. A large ledger takes long, but a run that never ends would block all later ones.
+      activeDeadlineSeconds: 604800
       {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $scratch) | nindent 6 }}
 {{- end }}
 ---
@@ -155,6 +163,8 @@ data:
     kind: Job
     metadata:
       name: {{ $name }}-verify
+      annotations:
+        {{- include "rensa.notPruned" . | nindent 8 }}
     spec:
       {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $scratch) | nindent 6 }}
   restore: |

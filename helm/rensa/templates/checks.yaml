@@ -1,5 +1,8 @@
 {{- /* Rejects combinations of values that cannot work, and says what to change. Renders nothing. */ -}}
 {{- $v := .Values }}
+{{- if eq (toString $v.enabled) "false" }}
+{{- fail (printf "enabled is false, but Helm would install this chart: add \"condition: %s.enabled\" to the dependency in the parent's Chart.yaml, or remove the value." .Chart.Name) }}
+{{- end }}
 {{- if and $v.genesis.document $v.genesis.existingConfigMap }}
 {{- fail "genesis.document and genesis.existingConfigMap are both set: choose one." }}
 {{- end }}
@@ -24,8 +27,8 @@
 {{- fail "node.history.window is only for quorum networks, and the development network mines: leave it empty." }}
 {{- end }}
 {{- range include "rensa.keepAll" . | fromJsonArray }}
-{{- if index (default dict $v.node.config) "rensa.history.window" }}
-{{- fail "rensa.history.window in node.config would also delete the blocks of the pods in node.history.keepAll: use node.history.window instead." }}
+{{- with include "rensa.overriddenAt" (list $ "node" "rensa.history.window") }}
+{{- fail (printf "%s would also delete the blocks of the pods in node.history.keepAll: use node.history.window instead." .) }}
 {{- end }}
 {{- if ge (int .) (int $v.node.replicas) }}
 {{- fail (printf "node.history.keepAll names pod %s, but the numbers of the %d pods begin with 0: correct it, or raise node.replicas." . (int $v.node.replicas)) }}
@@ -65,7 +68,9 @@
 {{- if and $v.wallet.enabled $v.wallet.postgresql.enabled (not $v.wallet.masterSecret.existingSecret) }}
 {{- fail "wallet.postgresql.enabled is true: all replicas need the same master secret. Name its Secret in wallet.masterSecret.existingSecret." }}
 {{- end }}
-{{- if and $v.wallet.enabled $v.networkPolicy.walletClients (not $v.wallet.admin.existingSecret) (not (index $v.wallet.config "quarkus.oidc.tenant-enabled")) }}
+{{- $tokens := include "rensa.override" (list $ "wallet" "quarkus.oidc.tenant-enabled") | fromJson }}
+{{- $hasTokens := and $tokens (ne (get $tokens "value") "false") }}
+{{- if and $v.wallet.enabled $v.networkPolicy.walletClients (not $v.wallet.admin.existingSecret) (not $hasTokens) }}
 {{- fail "networkPolicy.walletClients is set, but a wallet without a key refuses all these clients: create a Secret (kubectl create secret generic NAME --from-literal=admin-key=$(openssl rand -hex 32)) and name it in wallet.admin.existingSecret, or configure tokens (quarkus.oidc.… in wallet.config)." }}
 {{- end }}
 {{- range $kind := list "ingress" "httpRoute" }}
@@ -73,6 +78,10 @@
 {{- if $entry.enabled }}
 {{- if not (or $entry.hosts.explorer $entry.hosts.wallet $entry.hosts.node) }}
 {{- fail (printf "%s.enabled is true, but there is no host: set %s.hosts.explorer, .wallet or .node." $kind $kind) }}
+{{- end }}
+{{- $hosts := values $entry.hosts | compact }}
+{{- if ne (len $hosts) (len (uniq $hosts)) }}
+{{- fail (printf "%s.hosts has one host for two services, so only one of them could be reached: give each its own." $kind) }}
 {{- end }}
 {{- range $component := list "explorer" "wallet" "node" }}
 {{- if and (index $entry.hosts $component) $v.networkPolicy.enabled (not (index $v.networkPolicy (printf "%sClients" $component))) }}
@@ -90,19 +99,29 @@
 {{- if and $v.httpRoute.enabled (not (.Capabilities.APIVersions.Has "gateway.networking.k8s.io/v1")) }}
 {{- fail "httpRoute.enabled is true, but the cluster does not support gateway.networking.k8s.io/v1: install the Gateway API, or use ingress (with helm template: --api-versions gateway.networking.k8s.io/v1)." }}
 {{- end }}
-{{- /* Helm 4 fails on a variable that is set twice, and with Helm 3 the second one replaces the first without a word. */}}
-{{- range $component, $file := dict "node" "statefulset" "wallet" "deployment" "explorer" "deployment" }}
-{{- if (index $v $component).extraEnv }}
-{{- $workload := include (printf "%s/%s/%s.yaml" $.Template.BasePath $component $file) $ | fromYaml }}
-{{- $names := list }}
-{{- range dig "spec" "template" "spec" "containers" list $workload }}
-{{- range .env }}
-{{- if has .name $names }}
-{{- $instead := eq .name "JAVA_TOOL_OPTIONS" | ternary (printf "add its options to %s.jvmOptions" $component) "use the chart's own value" }}
-{{- fail (printf "%s in %s.extraEnv is already set: remove it, and %s." .name $component $instead) }}
+{{- if and ($v.backup).verifySchedule (not (include "rensa.backupClaim" .)) }}
+{{- fail "backup.verifySchedule is set, but there is no backup: name its claim in backup.existingClaim." }}
 {{- end }}
-{{- $names = append $names .name }}
+{{- $walletClaim := default (printf "%s-wallet" (include "rensa.fullname" .)) $v.wallet.persistence.existingClaim }}
+{{- if and (eq (include "rensa.wallet.backupClaim" .) $walletClaim) (not $v.wallet.postgresql.enabled) }}
+{{- fail "wallet.backup.existingClaim is the wallet's own claim, so both would be lost together: create another claim." }}
+{{- end }}
+{{- $mayHaveOldBlocks := or ($v.node.history).keepAll $v.networkPolicy.outsidePeers (not $v.networkPolicy.enabled) }}
+{{- if and (include "rensa.window" .) (eq (toString ($v.node.sync).mode) "full") (not $mayHaveOldBlocks) }}
+{{- fail "node.sync.mode=full needs all blocks, but every pod deletes them after node.history.window: set the mode to auto, or name a pod in node.history.keepAll." }}
+{{- end }}
+{{- /* A service does not start with two sources of one secret. */}}
+{{- range list
+  (list "node" "rensa.admin-key-file" "node.admin.existingSecret" $v.node.admin.existingSecret)
+  (list "node" "rensa.admin-key" "node.validators.ownAdminKeys" (include "rensa.ownAdminKeys" .))
+  (list "wallet" "rensa.wallet.passphrase" "wallet.masterSecret.existingSecret" (and $v.wallet.enabled $v.wallet.masterSecret.existingSecret))
+  (list "wallet" "rensa.wallet.access.admin-key-file" "wallet.admin.existingSecret" (and $v.wallet.enabled $v.wallet.admin.existingSecret)) }}
+{{- $where := include "rensa.overriddenAt" (list $ (index . 0) (index . 1)) }}
+{{- if and $where (last .) }}
+{{- fail (printf "%s and %s provide the same secret: choose one." $where (index . 2)) }}
 {{- end }}
 {{- end }}
-{{- end }}
+{{- $lab := include "rensa.override" (list $ "node" "rensa.lab.enabled") | fromJson }}
+{{- if and $v.production (eq (get $lab "value") "true") }}
+{{- fail (printf "%s and production exclude each other: remove the setting." $lab.where) }}
 {{- end }}

@@ -28,6 +28,19 @@
       protocol: TCP
 {{- end }}
 {{- end }}
+{{- /* A Service may forward the port in the address to another one, so both are open. Takes .Values.wallet.postgresql. */}}
+{{- define "rensa.postgresqlEgress" -}}
+{{- $ports := list (int .port) }}
+{{- range regexFind "//[^/?]*" .url | splitList "," }}
+{{- with regexFind ":[0-9]+$" . }}{{ $ports = append $ports (trimPrefix ":" . | atoi) }}{{ end }}
+{{- end -}}
+# To any address, because the chart does not know the database's.
+- ports:
+    {{- range uniq $ports }}
+    - port: {{ . }}
+      protocol: TCP
+    {{- end }}
+{{- end }}
 {{- define "rensa.nodesEgress" -}}
 - to:
     {{- include "rensa.pods" (dict "root" . "component" "node") | nindent 4 }}
@@ -129,10 +142,7 @@ spec:
     {{- include "rensa.nodesEgress" $ | nindent 4 }}
     {{- $postgresql := (index $.Values $component).postgresql }}
     {{- if $postgresql.enabled }}
-    # To any address, because the chart does not know the database's.
-    - ports:
-        - port: {{ $postgresql.port }}
-          protocol: TCP
+    {{- include "rensa.postgresqlEgress" $postgresql | nindent 4 }}
     {{- end }}
     {{- if eq $component "wallet" }}
     {{- with $.Values.networkPolicy.walletEgress }}

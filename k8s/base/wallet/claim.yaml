@@ -11,6 +11,9 @@ metadata:
     app.kubernetes.io/part-of: rensa
     app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: kustomize
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
 spec:
   accessModes: [ReadWriteOnce]
   resources:

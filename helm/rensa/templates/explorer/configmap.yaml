@@ -12,7 +12,7 @@
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "explorer" "values" .Values.explorer) }}
 {{- with .Values.explorer.window }}{{ $_ := set $set "rensa.explorer.window" . }}{{ end }}
 {{- include "rensa.logSettings" (dict "root" . "set" $set) }}
-{{- include "rensa.properties" (dict "set" $set "more" .Values.explorer.config "where" "explorer.config") }}
+{{- include "rensa.properties" (dict "root" . "component" "explorer" "set" $set) }}
 {{- end }}
 {{- if .Values.explorer.enabled }}
 apiVersion: v1

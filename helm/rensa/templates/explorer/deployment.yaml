@@ -18,10 +18,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- with .Values.explorer.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-        {{- include "rensa.labels" (dict "root" $ "component" "explorer") | nindent 8 }}
+        {{- include "rensa.labels" (dict "root" $ "component" "explorer" "below" .Values.explorer.podLabels) | nindent 8 }}
       annotations:
         checksum/config: {{ include "rensa.explorer.properties" . | sha256sum }}
         {{- with .Values.explorer.podAnnotations }}
@@ -59,7 +56,7 @@ spec:
                   key: {{ .Values.node.admin.key }}
             {{- end }}
             {{- include "rensa.postgresqlEnv" (dict "component" "explorer" "values" .Values.explorer) | nindent 12 }}
-            {{- include "rensa.seedEnv" (dict "root" $ "component" "explorer" "values" .Values.explorer) | nindent 12 }}
+            {{- include "rensa.seedEnv" (dict "root" $ "component" "explorer") | nindent 12 }}
             {{- include "rensa.env" .Values.explorer | nindent 12 }}
           {{- with .Values.explorer.extraEnvFrom }}
           envFrom:

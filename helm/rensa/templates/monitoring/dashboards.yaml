@@ -6,10 +6,7 @@ kind: ConfigMap
 metadata:
   name: {{ include "rensa.fullname" $ }}-dashboard-{{ base $path | trimSuffix ".json" }}
   labels:
-    {{- include "rensa.labels" (dict "root" $) | nindent 4 }}
-    {{- with $.Values.monitoring.dashboards.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "rensa.labels" (dict "root" $ "above" $.Values.monitoring.dashboards.labels) | nindent 4 }}
 data:
   {{ base $path }}: |
     {{- $.Files.Get $path | nindent 4 }}

@@ -1,7 +1,9 @@
 {{- if and .Values.monitoring.rules.enabled (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1") }}
 {{- $left := .Values.monitoring.rules.disabled }}
-{{- /* With manual mining, missing blocks are no alarm. */ -}}
-{{- if or (eq .Values.node.mining.mode "manual") (not .Values.node.mining.enabled) }}
+{{- /* With manual mining, missing blocks are no alarm. Validators make blocks without mining. */ -}}
+{{- $mode := include "rensa.override" (list $ "node" "rensa.mining.mode") | fromJson | dig "value" .Values.node.mining.mode }}
+{{- $mines := include "rensa.override" (list $ "node" "rensa.mining.enabled") | fromJson | dig "value" .Values.node.mining.enabled }}
+{{- if and (not (include "rensa.validatorsSecret" .)) (or (eq $mode "manual") (eq (toString $mines) "false")) }}
 {{- $left = append $left "RensaChainStalled" }}
 {{- end }}
 {{- /* Others may have claims with similar names in the namespace. */}}
@@ -19,10 +21,7 @@ kind: PrometheusRule
 metadata:
   name: {{ include "rensa.fullname" . }}
   labels:
-    {{- include "rensa.labels" (dict "root" $) | nindent 4 }}
-    {{- with .Values.monitoring.rules.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "rensa.labels" (dict "root" $ "above" .Values.monitoring.rules.labels) | nindent 4 }}
 spec:
   groups:
     {{- range ($alerts | fromYaml).groups }}

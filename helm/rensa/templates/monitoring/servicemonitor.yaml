@@ -4,10 +4,7 @@ kind: ServiceMonitor
 metadata:
   name: {{ include "rensa.fullname" . }}
   labels:
-    {{- include "rensa.labels" (dict "root" $) | nindent 4 }}
-    {{- with .Values.monitoring.serviceMonitor.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "rensa.labels" (dict "root" $ "above" .Values.monitoring.serviceMonitor.labels) | nindent 4 }}
 spec:
   selector:
     matchLabels:

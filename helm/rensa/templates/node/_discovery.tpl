@@ -14,6 +14,30 @@
 {{- with ((.root.Values.node.discovery).probe).cidrs }}
 {{- include "rensa.checkProbedAddresses" . }}
 {{- $_ := set $.set "rensa.discovery.probe.hosts" (join "," .) }}
+{{- include "rensa.checkProbeSettings" $.root }}
+{{- else }}
+{{- include "rensa.checkOtherSources" .root }}
+{{- end }}
+{{- end }}
+
+{{- define "rensa.checkOtherSources" -}}
+{{- $hasSource := or (include "rensa.node.usesDns" .) .Values.node.extraEnvFrom }}
+{{- range list "static" "dns.names" "probe.hosts" "multicast.enabled" }}
+{{- $source := include "rensa.override" (list $ "node" (printf "rensa.discovery.%s" .)) | fromJson }}
+{{- $hasSource = or $hasSource $source.valueFrom (not (has (get $source "value") (list "" "false"))) }}
+{{- end }}
+{{- if and (gt (int .Values.node.replicas) 1) (not $hasSource) }}
+{{- fail "node.discovery.dns.enabled is false, and the nodes have no other way to find each other: name the pod ranges in node.discovery.probe.cidrs, or enable DNS." }}
+{{- end }}
+{{- end }}
+
+{{- define "rensa.checkProbeSettings" -}}
+{{- $enabled := include "rensa.override" (list $ "node" "rensa.discovery.probe.enabled") | fromJson }}
+{{- if eq (get $enabled "value") "false" }}
+{{- fail (printf "%s switches off the probing of node.discovery.probe.cidrs: remove one of them." $enabled.where) }}
+{{- end }}
+{{- with include "rensa.overriddenAt" (list $ "node" "rensa.discovery.probe.ports") }}
+{{- fail (printf "%s contradicts node.discovery.probe.cidrs, which probes port 7400: remove it, or name the ranges in rensa.discovery.probe.hosts instead." .) }}
 {{- end }}
 {{- end }}
 

@@ -31,7 +31,7 @@
 {{- include "rensa.discoverySettings" (dict "root" . "set" $set) }}
 {{- include "rensa.historySettings" (dict "root" . "set" $set) }}
 {{- include "rensa.logSettings" (dict "root" . "set" $set) }}
-{{- include "rensa.properties" (dict "set" $set "more" .Values.node.config "where" "node.config") }}
+{{- include "rensa.properties" (dict "root" . "component" "node" "set" $set) }}
 {{- end }}
 apiVersion: v1
 kind: ConfigMap

@@ -13,6 +13,7 @@ metadata:
     {{- include "rensa.labels" (dict "root" $ "component" "node") | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
+    {{- include "rensa.notPruned" . | nindent 4 }}
 data:
   {{- $network := sha256sum (printf "%s %s" $validators .Values.genesis.networkHash) }}
   {{- $kept := default dict (dig "data" dict $earlier) }}

@@ -23,10 +23,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- with .Values.node.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-        {{- include "rensa.labels" (dict "root" $ "component" "node") | nindent 8 }}
+        {{- include "rensa.labels" (dict "root" $ "component" "node" "below" .Values.node.podLabels) | nindent 8 }}
       annotations:
         checksum/config: {{ include "rensa.node.properties" . | sha256sum }}
         checksum/genesis: {{ .Values.genesis.document | sha256sum }}
@@ -84,6 +81,8 @@ spec:
             # A pod without this file is a follower, and has its key in its volume.
             - name: RENSA_KEY_FILE
               value: /etc/rensa/validators/node-$(POD_INDEX).key
+            {{- /* Argo CD renders every sync as a first installation, so the user's own setting must hold. */}}
+            {{- if not (include "rensa.override" (list $ "node" "rensa.new-network") | fromJson) }}
             # It is true after the first installation, and false after a later one. The pod has no copy of it, so its change restarts none.
             - name: RENSA_NEW_NETWORK
               valueFrom:
@@ -91,6 +90,7 @@ spec:
                   name: {{ include "rensa.fullname" . }}-installation
                   key: new-network
                   optional: true
+            {{- end }}
             {{- end }}
             {{- if $ownAdminKeys }}
             - name: RENSA_ADMIN_KEY_FILE

@@ -13,7 +13,7 @@ env:
         key: {{ $.Values.wallet.admin.key }}
   {{- end }}
   {{- include "rensa.postgresqlEnv" (dict "component" "wallet" "values" .Values.wallet) | nindent 2 }}
-  {{- include "rensa.seedEnv" (dict "root" $ "component" "wallet" "values" .Values.wallet) | nindent 2 }}
+  {{- include "rensa.seedEnv" (dict "root" $ "component" "wallet") | nindent 2 }}
   {{- include "rensa.env" .Values.wallet | nindent 2 }}
 {{- with .Values.wallet.extraEnvFrom }}
 envFrom:

@@ -8,6 +8,8 @@
 {{- $selector := include "rensa.selector" (dict "root" .root "component" "wallet") | fromYaml }}
 {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" $selector) }}
 {{- $_ := set $affinity "podAffinity" (dict "requiredDuringSchedulingIgnoredDuringExecution" (list $term)) }}
+{{- else if eq $wallet.backup.existingClaim (include "rensa.backupClaim" .root) }}
+{{- $_ := set $affinity "podAffinity" (include "rensa.besideBackupJobs" .root | fromYaml) }}
 {{- end -}}
 backoffLimit: {{ ternary 2 0 $writes }}
 template:
@@ -84,6 +86,8 @@ data:
     kind: Job
     metadata:
       name: {{ include "rensa.fullname" . }}-wallet-restore
+      annotations:
+        {{- include "rensa.notPruned" . | nindent 8 }}
     spec:
       {{- include "rensa.wallet.job" (dict "root" $ "command" "restore" "options" (list)) | nindent 6 }}
 {{- if .Values.networkPolicy.enabled }}
@@ -101,9 +105,7 @@ spec:
   policyTypes: [Ingress, Egress]
   {{- if .Values.wallet.postgresql.enabled }}
   egress:
-    - ports:
-        - port: {{ .Values.wallet.postgresql.port }}
-          protocol: TCP
+    {{- include "rensa.postgresqlEgress" .Values.wallet.postgresql | nindent 4 }}
     {{- include "rensa.dnsEgress" . | nindent 4 }}
   {{- end }}
 {{- end }}

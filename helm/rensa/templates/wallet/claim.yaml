@@ -25,6 +25,7 @@ metadata:
     {{- include "rensa.labels" (dict "root" $ "component" "wallet") | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
+    {{- include "rensa.notPruned" . | nindent 4 }}
 spec:
   {{- include "rensa.claim" $persistence | nindent 2 }}
 {{- end }}

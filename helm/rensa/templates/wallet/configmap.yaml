@@ -14,7 +14,7 @@
 {{- include "rensa.tlsSettings" (dict "set" $set "values" .Values.wallet) }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "wallet" "values" .Values.wallet) }}
 {{- include "rensa.logSettings" (dict "root" . "set" $set) }}
-{{- include "rensa.properties" (dict "set" $set "more" .Values.wallet.config "where" "wallet.config") }}
+{{- include "rensa.properties" (dict "root" . "component" "wallet" "set" $set) }}
 {{- end }}
 {{- if .Values.wallet.enabled }}
 apiVersion: v1

@@ -18,10 +18,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- with .Values.wallet.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-        {{- include "rensa.labels" (dict "root" $ "component" "wallet") | nindent 8 }}
+        {{- include "rensa.labels" (dict "root" $ "component" "wallet" "below" .Values.wallet.podLabels) | nindent 8 }}
       annotations:
         checksum/config: {{ include "rensa.wallet.properties" . | sha256sum }}
         {{- with .Values.wallet.podAnnotations }}

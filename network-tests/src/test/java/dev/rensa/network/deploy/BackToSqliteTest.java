@@ -106,8 +106,12 @@ class BackToSqliteTest {
     private Path chartOfTheClaim() throws IOException {
         Path chart = directory.resolve("chart");
         Files.createDirectories(chart.resolve("templates/wallet"));
-        for (String file :
-                List.of("Chart.yaml", "values.yaml", "templates/_helpers.tpl", "templates/wallet/claim.yaml")) {
+        for (String file : List.of(
+                "Chart.yaml",
+                "values.yaml",
+                "templates/_helpers.tpl",
+                "templates/_claims.tpl",
+                "templates/wallet/claim.yaml")) {
             Files.copy(KubeTools.CHART.resolve(file), chart.resolve(file));
         }
         return chart;

@@ -192,6 +192,56 @@ class ChartQuorumTest {
         assertThat(QUORUM.object("ConfigMap", "rensa-node").tree().toString()).doesNotContain("arm-rules");
     }
 
+    @Test
+    void shouldLetTheUserSayThatTheNetworkIsNotNew() {
+        List<Manifest> objects = QUORUM.render("--set", "node.config.rensa\\.new-network=false");
+
+        assertThat(Scenario.find(objects, "StatefulSet", "rensa-node").pod().findValuesAsText("name"))
+                .as("a variable would override the setting")
+                .contains("RENSA_KEY_FILE")
+                .doesNotContain("RENSA_NEW_NETWORK");
+    }
+
+    @Test
+    void shouldKeepArgoFromPruningWhatHelmKeepsAndWhatARestoreCreates() {
+        Stream<Manifest> kept = QUORUM.objects().stream()
+                .filter(object -> object.at("/metadata/annotations").has("helm.sh/resource-policy"));
+
+        assertThat(Stream.concat(kept, offered(QUORUM.objects())))
+                .hasSize(6)
+                .map(object -> object.at("/metadata/annotations/argocd.argoproj.io~1sync-options")
+                        .asText())
+                .containsOnly("Prune=false,Delete=false");
+    }
+
+    @Test
+    void shouldBringAllJobsThatShareAClaimToOneMachine() {
+        List<Manifest> objects = QUORUM.render(
+                "--set", "node.history.keepAll={4},wallet.backup.existingClaim=points-backup",
+                "--set", "wallet.postgresql.enabled=true,wallet.postgresql.existingSecret=database");
+        List<JsonNode> pods = Stream.concat(objects.stream(), offered(objects))
+                .map(Manifest::pod)
+                .filter(pod -> pod.findValuesAsText("claimName").contains("points-backup"))
+                .toList();
+        List<JsonNode> components = pods.stream()
+                .map(pod -> pod.at("/metadata/labels/app.kubernetes.io~1component"))
+                .toList();
+
+        assertThat(pods)
+                .hasSize(7)
+                .allSatisfy(pod -> assertThat(
+                                elements(pod.at("/spec/affinity/podAffinity").findPath("values")))
+                        .containsAll(components));
+    }
+
+    /** The objects that an operator creates from the ConfigMaps of both backups. */
+    private static Stream<Manifest> offered(List<Manifest> objects) {
+        return Stream.of("rensa-backup", "rensa-wallet-backup")
+                .flatMap(name ->
+                        elements(Scenario.find(objects, "ConfigMap", name).at("/data")))
+                .flatMap(text -> Manifest.allOf(text.asText()).stream());
+    }
+
     private static JsonNode named(JsonNode list, String name) {
         return elements(list)
                 .filter(element -> element.path("name").asText().equals(name))

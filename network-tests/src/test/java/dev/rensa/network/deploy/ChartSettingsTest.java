@@ -90,6 +90,33 @@ class ChartSettingsTest {
     }
 
     @Test
+    void shouldProbeOnlyOnRequest() {
+        var objects = Scenario.DEFAULT.render(
+                "--set", "node.discovery.dns.enabled=false,node.discovery.probe.cidrs={10.244.0.0/24,10.244.1.0/24}");
+
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-node").settings())
+                .containsEntry("rensa.discovery.probe.hosts", "10.244.0.0/24,10.244.1.0/24")
+                .doesNotContainKey("rensa.discovery.dns.names");
+        assertThat(Scenario.DEFAULT.object("ConfigMap", "rensa-node").settings())
+                .containsKey("rensa.discovery.dns.names")
+                .doesNotContainKey("rensa.discovery.probe.hosts");
+    }
+
+    @Test
+    void shouldFitPoliciesAndAlertsToTheUsersSettings() {
+        var objects = Scenario.PRODUCTION.render(
+                "--set", "wallet.postgresql.url=jdbc:postgresql://pool:6432/wallet",
+                "--set", "node.config.rensa\\.mining\\.mode=manual");
+
+        assertThat(Scenario.find(objects, "NetworkPolicy", "rensa-wallet")
+                        .tree()
+                        .findValuesAsText("port"))
+                .contains("5432", "6432");
+        assertThat(Scenario.find(objects, "PrometheusRule", "rensa").tree().findValuesAsText("alert"))
+                .doesNotContain("RensaChainStalled");
+    }
+
+    @Test
     void shouldOmitTheSeedWhereTheUserNamesTheNodes() {
         var objects = Scenario.DEFAULT.render("--set", "wallet.config.rensa\\.wallet\\.dns-names=");
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -126,12 +128,76 @@ class ChartTest {
         explorer.enabled=false,networkPolicy.enabled=false,ingress.enabled=true,ingress.hosts.explorer=e.org | explorer.enabled is false
         httpRoute.enabled=true,httpRoute.hosts.node=n.org,networkPolicy.enabled=false | httpRoute.parentRefs is empty
         httpRoute.enabled=true,httpRoute.hosts.node=n.org,networkPolicy.enabled=false,httpRoute.parentRefs[0].name=g | install the Gateway API
+        enabled=false                                      | condition: rensa.enabled
+        node.discovery.dns.enabled=false                   | no other way to find each other
+        node.discovery.probe.cidrs={10.244.0.0}            | does not match pattern
+        node.discovery.probe.cidrs={10.1.0.0/16,10.2.0.0/24} | more than the 65,536 addresses
+        node.discovery.probe.cidrs={10.244.0.0/24},node.jvmOptions=-Drensa.discovery.probe.enabled=false | in node.jvmOptions switches off the probing
+        node.discovery.probe.cidrs={10.244.0.0/24},node.extraEnv[0].name=RENSA_DISCOVERY_PROBE_PORTS,node.extraEnv[0].value=1 | which probes port 7400
+        wallet.extraEnv[0].name=QUARKUS_HTTP_PORT,wallet.extraEnv[0].value=80 | QUARKUS_HTTP_PORT in wallet.extraEnv contradicts the ports
+        explorer.window=9d,explorer.config.rensa\\.explorer\\.window=1d | in explorer.config contradicts explorer.window
+        node.history.keepAll[0]=2,node.extraEnv[0].name=RENSA_HISTORY_WINDOW,node.extraEnv[0].value=1d | use node.history.window instead
+        genesis.existingConfigMap=g,node.history.window=9d,node.sync.mode=full | set the mode to auto
+        node.extraEnv[0].name=RENSA_DATA_DIR,node.extraEnv[0].value=/data | outside the pod's volumes
+        node.admin.existingSecret=a,node.config.rensa\\.admin-key-file=/k | provide the same secret
+        production=true,genesis.existingConfigMap=g,wallet.enabled=false,node.extraEnv[0].name=RENSA_LAB_ENABLED,node.extraEnv[0].value=true | and production exclude each other
+        node.extraVolumes[0].name=tmp                      | rename the one in node.extraVolumes
+        wallet.extraVolumeMounts[0].name=data,wallet.extraVolumeMounts[0].mountPath=/tmp | already has a volume at /tmp
+        node.extraVolumeMounts[0].name=a,node.extraVolumeMounts[0].mountPath=/a | add it to node.extraVolumes
+        commonLabels.app\\.kubernetes\\.io/name=shop       | hide the pods from the chart's selectors
+        ingress.enabled=true,ingress.hosts.node=a.org,ingress.hosts.wallet=a.org | one host for two services
+        backup.verifySchedule=@weekly                      | there is no backup
+        wallet.backup.existingClaim=rensa-wallet,wallet.backup.existingSecret=s | the wallet's own claim
         """)
     void shouldRefuseWithASentence(String values, String sentence) {
         var answer = helm("template", "rensa", CHART.toString(), "--set", values);
 
         assertThat(answer.exitCode()).isNotZero();
         assertThat(answer.errors()).contains(sentence);
+    }
+
+    @Test
+    void shouldWorkAsASubchartUnderSeveralNames(@TempDir Path parent) throws IOException {
+        helm(
+                        "package",
+                        CHART.toString(),
+                        "--destination",
+                        parent.resolve("charts").toString())
+                .orFail();
+        Files.writeString(parent.resolve("Chart.yaml"), """
+            apiVersion: v2
+            name: shop
+            version: 1.0.0
+            dependencies:
+              - {name: rensa, version: ">=0.0.0-0", alias: points, condition: points.enabled}
+              - {name: rensa, version: ">=0.0.0-0", alias: giftCards}
+              - {name: rensa, version: ">=0.0.0-0", alias: unused, condition: unused.enabled}
+            """);
+
+        List<Manifest> objects = Scenario.DEFAULT.renderFrom(
+                parent, "--set", "points.enabled=true,unused.enabled=false,global.team=shop");
+
+        assertThat(objects)
+                .map(Manifest::toString)
+                .doesNotHaveDuplicates()
+                .contains("StatefulSet rensa-points-node", "StatefulSet rensa-giftcards-node")
+                .noneMatch(name -> name.contains("unused"));
+    }
+
+    @Test
+    void shouldWriteEachLabelOnce() {
+        String nodes = helm(
+                        "template",
+                        "rensa",
+                        CHART.toString(),
+                        "--show-only=templates/node/statefulset.yaml",
+                        "--set=commonLabels.app\\.kubernetes\\.io/part-of=shop,commonLabels.team=all",
+                        "--set=node.podLabels.team=nodes,node.podLabels.tier=ledger")
+                .orFail();
+
+        assertThat(nodes)
+                .contains("part-of: shop", "team: all", "tier: ledger")
+                .doesNotContain("part-of: rensa", "team: nodes");
     }
 
     @Test
@@ -148,8 +214,8 @@ class ChartTest {
         Set<String> known = new TreeSet<>();
         JsonNode schema = Manifest.YAML.readTree(Files.readString(CHART.resolve("values.schema.json")));
         collectSchema(schema, "", known);
-        // Helm's own.
-        known.remove("global");
+        // A parent chart sets these.
+        known.removeAll(Set.of("global", "enabled"));
 
         assertThat(known).isEqualTo(values);
     }
