@@ -31,7 +31,7 @@ class ClusterDiscoveryIT {
             Installation network = install(namespace, probing);
             awaitPeersFoundBy("probe", network);
 
-            namespace.kubectl("delete", "pod", "rensa-node-1");
+            network.deletePods("statefulset.kubernetes.io/pod-name=rensa-node-1");
 
             network.awaitReadyPods(NODES);
             awaitPeersFoundBy("probe", network);
@@ -45,6 +45,7 @@ class ClusterDiscoveryIT {
         Installation network = new Installation(namespace);
         network.install(
                 files.values(),
+                Installation.SHORT_LIVED,
                 "--values=" + Files.writeString(directory.resolve("discovery.yaml"), values),
                 "--set=wallet.enabled=false,explorer.enabled=false",
                 "--set=node.config.rensa\\.discovery\\.exchange-enabled=false",

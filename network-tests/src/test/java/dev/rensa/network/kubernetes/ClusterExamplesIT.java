@@ -82,7 +82,7 @@ class ClusterExamplesIT {
                 .body();
         String key = nodeKey(0);
 
-        namespace.kubectl("delete", "pods", "--all");
+        network.deletePods("app.kubernetes.io/name");
 
         network.awaitAgreement(3);
         assertThat(nodeKey(0)).isEqualTo(key);
@@ -229,7 +229,7 @@ class ClusterExamplesIT {
         JsonNode before = network.askNode(0, "/status");
 
         namespace.kubectl("delete", "pvc", "data-rensa-node-1", "--wait=false");
-        namespace.kubectl("delete", "pods", "--selector=" + Installation.NODES);
+        network.deletePods(Installation.NODES);
         network.awaitAgreement(5);
 
         assertThat(network.helmTest()).contains("Every node has the new final block.");

@@ -232,7 +232,7 @@ class ClusterIT {
     }
 
     private static void deleteAllPods() {
-        namespace.kubectl("delete", "pods", "--selector=" + Installation.PODS);
+        network.deletePods(Installation.PODS);
         network.awaitReadyPods(5);
         network.awaitAgreement(3);
         assertThat(namespace.ofPods(Installation.PODS, ".status.containerStatuses[0].restartCount"))

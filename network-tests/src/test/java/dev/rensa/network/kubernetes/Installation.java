@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,6 +21,11 @@ final class Installation {
     static final String PODS = "app.kubernetes.io/component in (node,wallet,explorer)";
     static final String NODES = "app.kubernetes.io/component=node";
     static final String KEY = UUID.randomUUID().toString();
+
+    /** The option of Helm for pods that end before the optimising compiler pays off. */
+    static final String SHORT_LIVED = Stream.of("node", "wallet", "explorer")
+            .map(service -> service + ".jvmOptions=-XX:TieredStopAtLevel=1")
+            .collect(Collectors.joining(",", "--set=", ""));
 
     /** Called with {@code off} or {@code on} and a machine's name. Setting it declares the cluster disposable. */
     static final String POWER = System.getenv().getOrDefault("RENSA_CLUSTER_POWER", "");
@@ -149,7 +155,20 @@ final class Installation {
     /** Deletes the claim and the pod of a node, which then starts with an empty volume. */
     void deleteVolume(int ordinal) {
         namespace.kubectl("delete", "pvc", "data-rensa-node-" + ordinal, "--wait=false");
-        namespace.kubectl("delete", "pod", "rensa-node-" + ordinal);
+        deletePods("statefulset.kubernetes.io/pod-name=rensa-node-" + ordinal);
+    }
+
+    /**
+     * Deletes the pods with these labels, and waits until they are gone. The wait of kubectl itself can hang, because a
+     * StatefulSet gives the new pod the same name.
+     */
+    void deletePods(String selector) {
+        List<String> deleted = namespace.ofPods(selector, ".metadata.uid");
+        assertThat(deleted).as("pods with %s", selector).isNotEmpty();
+        namespace.kubectl("delete", "pods", "--selector=" + selector, "--wait=false");
+        await(
+                "the deleted pods are gone",
+                () -> Collections.disjoint(deleted, namespace.ofPods(selector, ".metadata.uid")));
     }
 
     void await(String what, BooleanSupplier condition) {
