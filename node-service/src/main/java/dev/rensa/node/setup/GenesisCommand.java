@@ -153,7 +153,7 @@ final class GenesisCommand implements Callable<Integer> {
         if (!RulesVersion.isKnown(rules)) {
             throw new SetupException("--rules must be 1 to " + RulesVersion.NEWEST + ", not " + rules + ".");
         }
-        NetworkFolder folder = new NetworkFolder(directory);
+        NetworkFolder folder = new NetworkFolder(directory, forTests);
         Optional<InstallationSecrets> secrets = isGiven("--validator-key") ? Optional.empty() : Optional.of(newKeys());
         List<PublicKey> keys =
                 secrets.map(InstallationSecrets::validators).orElseGet(() -> ValidatorKeyText.readAll(validatorKeys));

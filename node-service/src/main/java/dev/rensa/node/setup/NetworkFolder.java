@@ -37,13 +37,16 @@ final class NetworkFolder {
         """;
 
     private final OutputFolder folder;
+    private final boolean forTests;
 
     /**
      * Checks the folder.
      *
+     * @param forTests whether the network has the faucet, which a node in production refuses
      * @throws SetupException if it has files of another network
      */
-    NetworkFolder(Path directory) {
+    NetworkFolder(Path directory, boolean forTests) {
+        this.forTests = forTests;
         this.folder = new OutputFolder(directory, GENESIS, PARTS, SECRETS, VALUES, WORDS);
     }
 
@@ -107,13 +110,13 @@ final class NetworkFolder {
         return "  existingConfigMap: " + name + "\n  parts: " + parts.size() + "\n";
     }
 
-    private static String values(Genesis genesis, String hash, String source, Optional<String> ofSecrets) {
+    private String values(Genesis genesis, String hash, String source, Optional<String> ofSecrets) {
         String values = """
             # Values for the Helm chart.
-            production: true
+            production: %s
             genesis:
               networkHash: "%s"
-            """.formatted(hash) + source;
+            """.formatted(!forTests, hash) + source;
         // An entry of an asset takes twice the text of an account.
         if (genesis.allocations().size() + 2 * genesis.assetEntries().size() <= ACCOUNTS_IN_DEFAULT_MEMORY) {
             return values + ofSecrets.orElse("");

@@ -33,7 +33,7 @@ class NetworkFolderTest {
     void shouldCutALargeGenesisIntoConfigMapsThatANodeJoinsAgain(@TempDir Path mounted) throws IOException {
         Genesis genesis = withAccounts(30_000);
 
-        List<String> said = new NetworkFolder(directory)
+        List<String> said = new NetworkFolder(directory, false)
                 .write(genesis, Optional.of(new InstallationSecrets(1, new SecureRandom())), Optional.empty());
 
         assertThat(said.getLast()).contains("kubectl create -f " + directory.resolve("genesis-parts.yaml"));

@@ -68,8 +68,15 @@ class SetupCommandsTest {
         assertThat(genesis.quorum().orElseThrow().validators().keys()).containsExactlyElementsOf(keys("network"));
         assertThat(genesis.allocations()).containsExactly(new Allocation(owner("network"), Amount.ofCoins("2500.5")));
         assertThat(Files.readString(directory.resolve("network/values.yaml")))
-                .contains("replicas: 3")
+                .contains("replicas: 3", "production: true")
                 .containsPattern("existingSecret: caf-points-[0-9a-f]{8}-validators");
+    }
+
+    @Test
+    void shouldNotDeclareANetworkForTestsToBeInProduction() {
+        run("genesis", "--name", "Trial", "--for-tests");
+
+        assertThat(directory.resolve("network/values.yaml")).content().contains("production: false");
     }
 
     @Test
