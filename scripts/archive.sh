@@ -2,7 +2,7 @@
 
 ARCHIVE_USAGE='archive [FOLDER] [--no-build]'
 # The commands that an unpacked archive refuses.
-ARCHIVE_SOURCE_COMMANDS='install images native kind publish test fuzz bench chart archive release'
+ARCHIVE_SOURCE_COMMANDS='install images native kind minikube publish test fuzz bench chart archive release'
 # The examples are named by file, because they generate others.
 ARCHIVE_CONTENT=(rensa scripts LICENSE README.md README.ja.md CHANGELOG.md SECURITY.md docs
     compose.yaml helm/rensa k8s/{base,overlays/{kind,minikube},maintenance.yaml}

@@ -2,7 +2,7 @@
 
 CLI_COMMANDS='wallet pay payout move-in redeem faucet balance history statement payment receipt asset issue freeze unfreeze admit reclaim revoke guardian card charge earn refund sales contact key approval validators clock completion'
 # The other commands of ./rensa, for completion.
-CLI_OTHER_COMMANDS='up demo logs kill start down reset genesis validator-key verify backup restore node images native kind publish install test fuzz bench chart archive release jdk help'
+CLI_OTHER_COMMANDS='up demo logs kill start down reset genesis validator-key verify backup restore node images native kind minikube publish install test fuzz bench chart archive release jdk help'
 
 # Whether these arguments of ./rensa are for the command line.
 cli_owns() {

@@ -36,19 +36,18 @@ cluster_test() {
         say "The tests of upgrades are skipped: this checkout lacks commit $CLUSTER_RELEASED. Use git fetch --unshallow."
         tests='Cluster*IT,!ClusterUpgradeIT,!ClusterKeysIT#*ByAnUpgrade'
     fi
-    cluster_load "${images[@]}"
+    images_load "$RENSA_CLUSTER_LOAD" "${images[@]}"
     cluster_run "$tests" \
         "-Dcluster.tag=$CLUSTER_TAG" "-Dcluster.released.tag=$CLUSTER_RELEASED" \
         "-Dcluster.released.chart=$released/helm/rensa" "-Dcluster.quorum.chart=$released_quorum/helm/rensa" \
         "-Dcluster.quorum.tag=$CLUSTER_RELEASED_QUORUM" "-Dreleased.quorum.checkout=$released_quorum" "$@"
 }
 
-# Installs the chart, runs helm test, deletes all pods, and looks for the keys of other validators.
+# Runs the shared part of ./rensa kind and ./rensa minikube, and both kinds of discovery.
 cluster_test_short() {
     RENSA_TAG=$CLUSTER_TAG images_build --own-base --no-aot
-    cluster_load rensa/{node,wallet,explorer}:"$CLUSTER_TAG"
-    cluster_run 'ClusterIT#shouldPassHelmTest*+shouldKeepItsIdentityWhenAllPodsAreDeleted,ClusterKeysIT#shouldShow*' \
-        "-Dcluster.tag=$CLUSTER_TAG" "$@"
+    images_load "$RENSA_CLUSTER_LOAD" rensa/{node,wallet,explorer}:"$CLUSTER_TAG"
+    test_packaged ClusterQuickStartIT,ClusterDiscoveryIT -Dit.tags=cluster "-Dcluster.tag=$CLUSTER_TAG" "$@"
 }
 
 # One class runs at a time, because some tests disturb the whole cluster.
@@ -119,26 +118,11 @@ cluster_build_on() {
     rm -rf "$2"
 }
 
-# One archive holds all images, so that their common layers are copied once.
-cluster_load() {
-    local image archive=$home/images.tar save=(save)
-    [ "$container_program" = docker ] || save+=(--multi-image-archive)
-    for image in "$@"; do
-        "$container_program" tag "$image" "docker.io/$image"
-    done
-    rm -f "$archive"
-    # The command has arguments of its own.
-    # shellcheck disable=SC2086
-    "$container_program" "${save[@]}" --output "$archive" "${@/#/docker.io/}" && $RENSA_CLUSTER_LOAD "$archive" \
-        || fail "The images could not be loaded into the cluster."
-    rm -f "$archive"
-}
-
 # Runs the tests on native images, except for the upgrade.
 cluster_test_native() {
     local CLUSTER_TAG=$CLUSTER_TAG-native
     RENSA_TAG=$CLUSTER_TAG images_build --own-base --native
     cluster_build_postgresql
-    cluster_load rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG"
+    images_load "$RENSA_CLUSTER_LOAD" rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG"
     cluster_run ClusterIT,ClusterExamplesIT "-Dcluster.tag=$CLUSTER_TAG" -Dcluster.values=native "$@"
 }

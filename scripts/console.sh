@@ -21,3 +21,15 @@ confirm() {
         *) return 1 ;;
     esac
 }
+
+# Prints a command so that a person can paste it into a shell.
+quoted() {
+    local word separator=''
+    for word in "$@"; do
+        case $word in
+            '' | *[!A-Za-z0-9_./:=,@+-]*) word="'$(printf '%s' "$word" | sed "s/'/'\\\\''/g")'" ;;
+        esac
+        printf '%s%s' "$separator" "$word"
+        separator=' '
+    done
+}

@@ -40,8 +40,7 @@ genesis_prepare() {
     folder=$(genesis_folder)
     [ -n "$quorum$genesis" ] && [ -z "$(genesis_file)" ] || return 0
     if [ -n "$quorum" ]; then
-        genesis_run genesis --name 'Rensa quorum network' --symbol RNS --validators "$quorum" --for-tests \
-            ${rules:+--rules "$rules"} --directory "$folder" >/dev/null
+        genesis_for_tests "$folder" ${rules:+--rules "$rules"}
     else
         source=$(dirname "$genesis")
         mkdir -p "$folder"
@@ -57,6 +56,11 @@ genesis_prepare() {
         # Keys that were made just now have never voted.
         [ -z "$quorum" ] || : >"$home/node-$number/first-start"
     done
+}
+
+# Takes a folder and further options. The network has a faucet, and as many validators as --quorum names.
+genesis_for_tests() {
+    genesis_run genesis --name 'Rensa quorum network' --symbol RNS --validators "$quorum" --for-tests --directory "$@" >/dev/null
 }
 
 # The version of the rules at block 0. A document names it only from 2 on.

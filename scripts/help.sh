@@ -19,7 +19,7 @@ help_command() {
         install) help_short "install $INSTALL_OPTIONS" "Installs the Java library and its JUnit extension for your own Maven projects. See docs/client.md." \
             "--maven-repository deploys them to that repository instead. ID names its server in ~/.m2/settings.xml." ;;
         native) help_short 'native [node] [wallet] [explorer]' "Builds native programs, with GRAALVM_HOME or in a container." ;;
-        kind) help_short kind "Creates a cluster with kind, installs the chart and makes a test payment." ;;
+        kind | minikube) help_local_cluster "$1" ;;
         publish) help_short "publish REGISTRY $PUBLISH_OPTIONS" "Pushes the images, and the chart with their digests." \
             "The images are for x86-64 and ARM. With --aot they start faster, but are only for this machine's architecture." \
             "--plain-http is for a registry without TLS. ./rensa images --help explains the other options." ;;
@@ -73,6 +73,9 @@ Usage: ./rensa test [WHAT] [options]
   (nothing)                   the tests that need only a JDK, in less than ten minutes
   all                         also the static checks, PostgreSQL, the browser, other releases of Java, more processes and seeds
   rest                        only these additions
+  ci                          the additional tests that .ci/run performs
+  long                        the other additional tests, and all seeds
+  images                      build the container images, and start them
   checks                      only the static checks
   CLASS[#METHOD]              one class or one test
   cluster                     the chart, on the cluster that KUBECONFIG names; see CONTRIBUTING.md
@@ -111,6 +114,22 @@ They get an AOT cache, which shortens their start, unless you name services or s
   --no-aot                    leave the cache out, which saves three minutes
   --native                    build images of native programs
   -DSETTING=VALUE             goes to Maven
+TEXT
+}
+
+help_local_cluster() {
+    cat <<TEXT
+Usage: ./rensa $1 [options]
+
+Creates the cluster rensa with $1, builds and loads the images, installs the chart, and makes a test payment.
+It needs $1, helm, kubectl, and docker or podman with 4 GB of memory. Run it again to install your changes; the ledger stays.
+
+  --quorum N                  N validators (1 to 9) instead of three nodes that mine; later runs keep them
+  --native                    native images; their build takes 15 to 45 minutes and 8 GB of memory
+  --no-aot                    leave the AOT cache out, which saves three minutes
+  --own-base                  use this machine's JDK and libraries as the images' base, which needs no registry
+
+All other options go to helm upgrade, such as --set node.replicas=5 or --values FILE. Repeat them in each run.
 TEXT
 }
 

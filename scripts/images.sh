@@ -1,4 +1,4 @@
-# Builds the images of the services, and a cluster of containers to run them on.
+# Builds the images of the services, and hands them to a cluster.
 
 # The tag is the chart's, so that what is built is what is installed, or the one that compose.yaml is given too.
 # With the argument native, it is the tag of the native images.
@@ -122,58 +122,21 @@ images_revision() {
     [ -z "$(git -C "$root" status --porcelain 2>/dev/null)" ] && git -C "$root" rev-parse HEAD 2>/dev/null
 }
 
-# A cluster of containers with the chart on it; run again, it takes the newest images there.
-kind_up() {
-    [ $# -eq 0 ] || fail "Usage: ./rensa kind"
-    command -v kind >/dev/null 2>&1 \
-        || fail "kind is missing. https://kind.sigs.k8s.io explains how to install it."
-    kind_tools
-    images_build "$@"
-    [ "$container_program" = docker ] || export KIND_EXPERIMENTAL_PROVIDER=$container_program
-    kind get clusters 2>/dev/null | grep -qx rensa \
-        || kind create cluster --config "$root/k8s/overlays/kind/cluster.yaml" --wait 180s || fail "The cluster could not be created."
-    kind_load
-    "$kubectl" --context kind-rensa apply --filename "$root/k8s/overlays/kind/namespace.yaml"
-    kind_key
-    "$helm" upgrade rensa "$root/helm/rensa" --install --kube-context kind-rensa --namespace rensa \
-        --values "$root/k8s/overlays/kind/values.yaml" --wait --timeout 10m \
-        || fail "The network did not become ready. Look at its pods: kubectl --context kind-rensa --namespace rensa get pods"
-    # A tag that stays names a new image now and then.
-    "$kubectl" --context kind-rensa --namespace rensa rollout restart statefulset,deployment
-    "$kubectl" --context kind-rensa --namespace rensa rollout status statefulset/rensa-node --timeout 10m
-    "$kubectl" --context kind-rensa --namespace rensa rollout status deployment/rensa-wallet --timeout 5m
-    "$helm" test rensa --kube-context kind-rensa --namespace rensa --logs || fail "The test payment failed. The reason is above."
-    say "The network is running. To open the explorer: kubectl --context kind-rensa --namespace rensa port-forward service/rensa-explorer 8070"
-    say "To delete everything: kind delete cluster --name rensa"
-}
-
-# Copies the images into the cluster, by an archive, because kind asks docker alone for images.
-kind_load() {
-    local service image archive=$home/images.tar
-    mkdir -p "$home"
-    for service in node wallet explorer; do
-        image=$(images_full_name "$service")
-        # Podman adds to no archive that is there.
-        rm -f "$archive"
-        "$container_program" save --output "$archive" "$image" && kind load image-archive --name rensa "$archive" \
-            || fail "$image could not be loaded into the cluster."
+# Takes a command that loads an archive into a cluster, then images. One archive holds all, so that their common layers
+# are copied once. Loading by name is unreliable: kind asks only docker, and minikube may use an old copy.
+images_load() {
+    local load=$1 image archive=$home/images.tar save=(save) status=0
+    shift
+    [ "${container_program##*/}" != podman ] || save+=(--quiet --multi-image-archive)
+    for image in "$@"; do
+        "$container_program" tag "$image" "docker.io/$image"
     done
+    mkdir -p "$home"
+    # Podman refuses an archive that exists.
     rm -f "$archive"
-}
-
-# The wallet's key, made once for this cluster: without one it serves nobody, and helm test neither.
-kind_key() {
-    ! "$kubectl" --context kind-rensa --namespace rensa get secret rensa-wallet-admin >/dev/null 2>&1 || return 0
-    LC_ALL=C tr -dc 'a-f0-9' </dev/urandom | head -c 64 \
-        | "$kubectl" --context kind-rensa --namespace rensa create secret generic rensa-wallet-admin --from-file=admin-key=/dev/stdin \
-        || fail "The Secret with the wallet's key could not be created."
-}
-
-# The user's own helm and kubectl, or those that tests use.
-kind_tools() {
-    helm=helm kubectl=kubectl
-    if ! command -v helm >/dev/null 2>&1 || ! command -v kubectl >/dev/null 2>&1; then
-        kubetools_find || fail "helm and kubectl are missing and could not be downloaded. https://helm.sh explains how to install them."
-        helm=$kubetools/helm kubectl=$kubetools/kubectl
-    fi
+    # The command may have arguments of its own.
+    # shellcheck disable=SC2086
+    "$container_program" "${save[@]}" --output "$archive" "${@/#/docker.io/}" && $load "$archive" || status=$?
+    rm -f "$archive"
+    [ "$status" = 0 ] || fail "The images could not be loaded into the cluster. Check that its disk has room for them."
 }

@@ -1,4 +1,4 @@
-# minikube start && minikube image load rensa/node:… rensa/wallet:… rensa/explorer:… && kubectl apply -k k8s/overlays/minikube
+# kubectl apply -k k8s/overlays/minikube
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: rensa

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Runs lines of a test with functions of the scripts, without {@code ./rensa} around them. */
-final class ScriptParts {
+public final class ScriptParts {
 
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
 
@@ -19,7 +19,7 @@ final class ScriptParts {
      * @param home folder of the network, where the script is written too
      * @param parts names of files in {@code scripts/}, separated by spaces
      */
-    static RensaScript.Outcome run(Path home, String parts, String lines) throws IOException {
+    public static RensaScript.Outcome run(Path home, String parts, String lines) throws IOException {
         String script = """
                 #!/bin/bash
                 set -eu

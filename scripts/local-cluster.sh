@@ -1,0 +1,150 @@
+# ./rensa kind and ./rensa minikube: check this machine, create a cluster of containers, and bring the images there.
+# Each program has a function that creates the cluster, and one that loads images. local-release.sh does the rest.
+
+# Kubernetes itself, and one service on the JVM. The native compiler may run in the same engine.
+LOCAL_CLUSTER_BASE_MIB=1500
+LOCAL_CLUSTER_POD_MIB=350
+LOCAL_CLUSTER_COMPILER_MIB=6000
+
+kind_up() {
+    local program=kind context=kind-rensa site=https://kind.sigs.k8s.io deletion='kind delete cluster --name rensa'
+    local_cluster_up "$@"
+}
+
+kind_create() {
+    export KIND_EXPERIMENTAL_PROVIDER=${container_program##*/}
+    [ "$KIND_EXPERIMENTAL_PROVIDER" = docker ] || deletion="KIND_EXPERIMENTAL_PROVIDER=$KIND_EXPERIMENTAL_PROVIDER $deletion"
+    if kind get clusters 2>/dev/null | grep -qx rensa; then
+        kind export kubeconfig --name rensa || local_cluster_is_silent
+    else
+        kind create cluster --name rensa --config "$root/k8s/overlays/kind/cluster.yaml" --wait 180s
+    fi
+}
+
+kind_load() {
+    images_load 'kind load image-archive --name rensa' "$@"
+}
+
+minikube_up() {
+    local program=minikube context=rensa site=https://minikube.sigs.k8s.io deletion='minikube delete --profile rensa'
+    local_cluster_up "$@"
+}
+
+# kindnet gives pods addresses in the range of their machine, where the nodes probe. The default network does not.
+# Without limits of its own the cluster shares the engine's memory, as that of kind does.
+minikube_create() {
+    if minikube status --profile rensa >/dev/null 2>&1; then
+        minikube update-context --profile rensa
+    else
+        minikube start --profile rensa --driver "${container_program##*/}" --container-runtime containerd --cni kindnet \
+            --memory no-limit --cpus no-limit
+    fi
+}
+
+# minikube reports success even if it has loaded nothing. A name that only this archive has shows whether it arrived.
+minikube_load() {
+    local marker=rensa/loaded:$$-$RANDOM
+    "$container_program" tag "$1" "$marker"
+    images_load 'minikube image load --profile rensa' "$marker" "$@"
+    "$container_program" rmi "docker.io/$marker" "$marker" >/dev/null 2>&1 || true
+    minikube image ls --profile rensa | grep -qxF "docker.io/$marker" \
+        || fail "The images could not be loaded into the cluster. minikube logs --profile rensa may say why."
+}
+
+# Everything that can be refused is checked before the images are built.
+local_cluster_up() {
+    local quorum='' form='' base='' helm_options=() namespace=rensa helm kubectl tag ranges
+    local_cluster_read_options "$@"
+    tag=$(images_tag "${form#--}")
+    local RENSA_TAG=$tag
+    command -v "$program" >/dev/null 2>&1 || fail "$program is missing. $site explains how to install it."
+    images_program
+    local_cluster_check_memory $((${quorum:-3} + 2))
+    local_cluster_find_tools
+    # Helm reads its options before it shows its help.
+    "$helm" upgrade --help ${helm_options[@]+"${helm_options[@]}"} >/dev/null || local_cluster_usage "Helm refuses an option."
+    build_check_nothing_runs
+    "${program}_create" || fail "The cluster could not be created. The reason is above; see also docs/local-cluster.md."
+    ranges=$(local_release_kubectl get nodes --output 'jsonpath={.items[*].spec.podCIDR}') || local_cluster_is_silent
+    local_release_prepare "$ranges"
+    local_cluster_check_memory "$release_pods"
+    images_build ${form:+"$form"} ${base:+"$base"}
+    say "Loading the images into the cluster …"
+    "${program}_load" rensa/{explorer,wallet,node}:"$tag"
+    local_release_install
+    say
+    say "To delete the cluster and its ledger: $deletion"
+}
+
+local_cluster_is_silent() {
+    fail "The cluster exists, but does not answer. Start its containers with $container_program start, or delete it: $deletion"
+}
+
+local_cluster_read_options() {
+    local previous=''
+    while [ $# -gt 0 ]; do
+        case $1 in
+            --quorum) quorum=${2:-nothing} && { [ $# = 1 ] || shift; } ;;
+            --quorum=*) quorum=${1#*=} && quorum=${quorum:-nothing} ;;
+            --native | --aot | --no-aot)
+                [ "${form:-$1}" = "$1" ] || local_cluster_usage "$form and $1 exclude each other."
+                form=$1
+                ;;
+            --own-base) base=$1 ;;
+            -n* | --namespace* | --kube* | --dry-run*)
+                local_cluster_usage "${1%%=*} is not possible: this command installs into the namespace rensa of its own cluster."
+                ;;
+            -*) helm_options+=("$1") && previous=$1 && shift && continue ;;
+            *)
+                [ -n "$previous" ] || local_cluster_usage "'$1' is not an option."
+                helm_options+=("$1")
+                ;;
+        esac
+        previous=''
+        shift
+    done
+    case $quorum in
+        '' | [1-9]) ;;
+        *) local_cluster_usage "--quorum needs a number of validators from 1 to 9, and got $quorum." ;;
+    esac
+}
+
+local_cluster_usage() {
+    say "$1" >&2
+    fail "Usage: ./rensa $program [--quorum N] [--native | --no-aot] [--own-base] [options of helm upgrade]"
+}
+
+# Takes the number of pods. On macOS and Windows the engine has only a part of the computer's memory.
+local_cluster_check_memory() {
+    local field=.MemTotal bytes needed purpose
+    needed=$((LOCAL_CLUSTER_BASE_MIB + $1 * LOCAL_CLUSTER_POD_MIB))
+    purpose="a cluster with $1 pods"
+    if [ "$form" = --native ] && [ -z "${GRAALVM_HOME:-}" ]; then
+        needed=$((LOCAL_CLUSTER_BASE_MIB + LOCAL_CLUSTER_COMPILER_MIB)) purpose="the build of native images"
+    fi
+    [ "${container_program##*/}" != podman ] || field=.Host.MemTotal
+    bytes=$("$container_program" info --format "{{$field}}" 2>/dev/null) || bytes=
+    case $bytes in
+        '' | 0 | *[!0-9]*) say "$container_program does not report its memory. Make sure that it has $needed MiB." >&2 ;;
+        *)
+            [ $((bytes / 1048576)) -ge "$needed" ] \
+                || fail "$container_program has $((bytes / 1048576)) MiB of memory, and $purpose needs $needed MiB." \
+                    "Give it more in Docker Desktop's settings, with podman machine set --memory, or in .wslconfig."
+            ;;
+    esac
+}
+
+# The user's own helm and kubectl, or those that tests use.
+local_cluster_find_tools() {
+    helm=$(local_cluster_tool helm https://helm.sh) || exit 1
+    kubectl=$(local_cluster_tool kubectl https://kubernetes.io/docs/tasks/tools) || exit 1
+}
+
+local_cluster_tool() {
+    if command -v "$1" >/dev/null 2>&1; then
+        printf '%s' "$1"
+    else
+        kubetools_find || fail "$1 is missing. $2 explains how to install it."
+        printf '%s' "$kubetools/$1"
+    fi
+}

@@ -1,0 +1,166 @@
+# The release of ./rensa kind and ./rensa minikube: installs the chart, makes a test payment, and says how to connect.
+# It works on any cluster. The caller sets program, context, namespace, quorum, helm, kubectl and helm_options.
+
+# The cluster keeps the values and keys of its validators. They then end with it, and every checkout finds them.
+LOCAL_RELEASE_NETWORK=rensa-local-network
+
+local_release_kubectl() {
+    "$kubectl" --context "$context" --namespace "$namespace" "$@"
+}
+
+# Takes the address ranges of the pods, and checks the values. Sets release_folder, release_pods and helm_command.
+local_release_prepare() {
+    release_folder=$home/$program
+    mkdir -p "$release_folder"
+    sed "s/name: rensa$/name: $namespace/" "$root/k8s/overlays/kind/namespace.yaml" \
+        | local_release_kubectl apply --filename - >/dev/null || fail "The namespace $namespace could not be created."
+    local_release_check_idle
+    local_release_choose_network
+    : >"$release_folder/images.yaml"
+    helm_command=("$helm" upgrade rensa "$root/helm/rensa" --install --kube-context "$context" --namespace "$namespace")
+    [ -z "$quorum" ] || helm_command+=(--values "$release_folder/network.yaml")
+    # The user's files come later, and so override these. They could not override a --set.
+    local_release_values "$1" >"$release_folder/cluster.yaml"
+    helm_command+=(--values "$root/k8s/local-values.yaml" --values "$release_folder/cluster.yaml")
+    helm_command+=(--values "$release_folder/images.yaml" --wait --timeout 10m ${helm_options[@]+"${helm_options[@]}"})
+    local_release_check_values
+}
+
+local_release_values() {
+    printf 'image:\n  tag: "%s"\n' "$(images_tag)"
+    printf 'node:\n  discovery:\n    probe:\n      cidrs: [%s]\n' "${1// /, }"
+}
+
+# A Helm that was killed leaves its record of the attempt, which blocks every later one.
+local_release_check_idle() {
+    local pending='owner=helm,name=rensa,status in (pending-install,pending-upgrade,pending-rollback)'
+    [ -z "$(local_release_kubectl get secret --selector "$pending" --output name)" ] \
+        || fail "Another installation runs, or was killed. If none runs, delete Helm's record of it; the ledger stays:" \
+            "$(quoted "$kubectl" --context "$context" --namespace "$namespace" delete secret --selector "$pending")"
+}
+
+# A ledger that exists stays, with or without --quorum. Only the volumes show whether one exists.
+local_release_choose_network() {
+    local validators claims
+    validators=$(local_release_stored validators) \
+        && claims=$(local_release_kubectl get pvc --selector app.kubernetes.io/instance=rensa --output name) \
+        || fail "The namespace $namespace could not be read."
+    if [ -n "$claims" ]; then
+        [ "${quorum:-$validators}" = "$validators" ] \
+            || fail "The cluster already has a network with ${validators:-no} validators. Leave --quorum out, or delete that ledger:" \
+                "$(quoted "$kubectl" --context "$context" delete namespace "$namespace")"
+        quorum=$validators
+    else
+        local_release_kubectl delete configmap "$LOCAL_RELEASE_NETWORK" --ignore-not-found >/dev/null
+        [ -z "$quorum" ] || local_release_create_network
+    fi
+    [ -z "$quorum" ] || local_release_stored values >"$release_folder/network.yaml"
+}
+
+local_release_stored() {
+    local_release_kubectl get configmap "$LOCAL_RELEASE_NETWORK" --ignore-not-found --output "jsonpath={.data.$1}"
+}
+
+local_release_create_network() {
+    local folder=$release_folder/new-network status=0
+    rm -rf "$folder"
+    jdk_use
+    build_if_needed
+    genesis_for_tests "$folder" \
+        && local_release_kubectl create --filename "$folder/secrets.yaml" >/dev/null \
+        && local_release_kubectl create configmap "$LOCAL_RELEASE_NETWORK" "--from-literal=validators=$quorum" \
+            --from-file=values=/dev/stdin <"$folder/values.yaml" >/dev/null || status=$?
+    rm -rf "$folder"
+    [ "$status" = 0 ] || fail "The validators' keys could not be created. The reason is above."
+}
+
+local_release_check_values() {
+    local manifests image
+    manifests=$("${helm_command[@]}" --dry-run=server) || fail "Helm refuses these options or values. The reason is above."
+    release_pods=$(printf '%s\n' "$manifests" | awk '/^  replicas: / { sum += $2 } END { print sum + 0 }')
+    for image in $(printf '%s\n' "$manifests" | sed -n 's/^  *image: \([^ ]\)/\1/p'); do
+        case ${image#docker.io/} in
+            "rensa/node:$(images_tag)" | "rensa/wallet:$(images_tag)" | "rensa/explorer:$(images_tag)") ;;
+            *) fail "Your values name the image $image, which this command does not build. RENSA_TAG chooses another tag." ;;
+        esac
+    done
+}
+
+local_release_install() {
+    local_release_create_key
+    local_release_image_ids >"$release_folder/images.yaml"
+    say "Installing the chart, and waiting for its pods:"
+    say "  $(quoted "${helm_command[@]}")"
+    # The chart's notes lack the context, and this command ends with its own.
+    "${helm_command[@]}" >/dev/null || local_release_fail "The network did not become ready."
+    say "Making a test payment …"
+    "$helm" test rensa --kube-context "$context" --namespace "$namespace" --logs --timeout 10m >"$release_folder/test.log" \
+        || { cat "$release_folder/test.log" >&2 && local_release_fail "The test payment failed."; }
+    sed -n '/^POD LOGS/,$s/^./  &/p' "$release_folder/test.log" | tail -n +2 | grep . \
+        || say "  No payment was made, because your values switch the chart's test off."
+    local_release_explain
+}
+
+# A new build has the same tag. These annotations restart the pods whose image has changed.
+local_release_image_ids() {
+    local service id
+    for service in node wallet explorer; do
+        id=$("$container_program" image inspect --format '{{.Id}}' "$(images_full_name "$service")") || exit 1
+        printf '%s:\n  podAnnotations:\n    checksum/image: "%s"\n' "$service" "$id"
+    done
+}
+
+# Without a key the wallet serves no other pod, so helm test could not pay.
+local_release_create_key() {
+    ! local_release_kubectl get secret rensa-wallet-admin >/dev/null 2>&1 || return 0
+    od -An -N32 -tx1 /dev/urandom | tr -d ' \n' \
+        | local_release_kubectl create secret generic rensa-wallet-admin --from-file=admin-key=/dev/stdin >/dev/null \
+        || fail "The Secret with the wallet's key could not be created."
+}
+
+local_release_fail() {
+    local_release_kubectl get pods >&2 || true
+    fail "$1 The pods' events may say why: $(quoted "$kubectl" --context "$context" --namespace "$namespace" describe pods)"
+}
+
+# Values can rename services, remove them, or give them TLS, so the lines follow what is installed.
+# The ports differ from those of ./rensa up and of the tutorial.
+local_release_explain() {
+    local call name wallet explorer
+    call=$(quoted "$kubectl" --context "$context" --namespace "$namespace")
+    name=$(local_release_kubectl get statefulset --selector app.kubernetes.io/instance=rensa --output 'jsonpath={.items[0].metadata.name}')
+    name=${name%-node}
+    wallet=$(local_release_scheme "$name-wallet")
+    explorer=$(local_release_scheme "$name-explorer")
+    say
+    say "The network is running. Forward its ports, and ask a node:"
+    say
+    say "    $call port-forward service/$name-node 28080:8080 >/dev/null &"
+    [ -z "$wallet" ] || say "    $call port-forward service/$name-wallet 28090:8090 >/dev/null &"
+    [ -z "$explorer" ] || say "    $call port-forward service/$name-explorer 28070:8070 >/dev/null &"
+    say "    curl -s --retry 6 --retry-connrefused http://127.0.0.1:28080/status"
+    [ "$wallet" != http ] || local_release_explain_payment
+    say
+    [ -z "$wallet" ] || say "The wallet's page is then at $wallet://127.0.0.1:28090, and asks for its API key."
+    [ -z "$explorer" ] || say "The explorer is then at $explorer://127.0.0.1:28070."
+}
+
+local_release_scheme() {
+    local_release_kubectl get service "$1" --ignore-not-found --output 'jsonpath={.spec.ports[0].appProtocol}'
+}
+
+local_release_explain_payment() {
+    local secret reference='..env[?(@.name=="RENSA_WALLET_ACCESS_ADMIN_KEY")].valueFrom.secretKeyRef'
+    secret=$(local_release_kubectl get deployment "$name-wallet" --output "jsonpath={$reference.name}/{$reference.key}")
+    [ "$secret" != / ] || return 0
+    cat <<TEXT
+
+Read the wallet's key, create a wallet, and pay it ten test coins:
+
+    KEY=\$($call get secret ${secret%/*} --output go-template='{{index .data "${secret#*/}" | base64decode}}')
+    ADDRESS=\$(curl -s --retry 6 --retry-connrefused -H "X-Rensa-Api-Key: \$KEY" -H 'Content-Type: application/json' \\
+        -d '{"label":"shop"}' http://127.0.0.1:28090/wallets | sed 's/.*"address":"\([^"]*\)".*/\1/')
+    curl -s -H "X-Rensa-Api-Key: \$KEY" -H 'Content-Type: application/json' -H 'Prefer: wait=10' \\
+        -d '{"address":"'"\$ADDRESS"'","coins":"10"}' http://127.0.0.1:28090/faucet
+TEXT
+}
