@@ -5,6 +5,12 @@ node:
   allowedKeys: [@nodeKeys@]
   # All pods share a few cores here, on which the optimising compiler would delay every start.
   jvmOptions: -XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+  affinity:
+    nodeAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        nodeSelectorTerms:
+          - matchExpressions:
+              - {key: kubernetes.io/hostname, operator: In, values: [@machines@]}
 wallet:
   replicas: 2
   jvmOptions: >-
@@ -31,7 +37,7 @@ wallet:
       requiredDuringSchedulingIgnoredDuringExecution:
         nodeSelectorTerms:
           - matchExpressions:
-              - {key: kubernetes.io/hostname, operator: In, values: [machine-3, machine-4]}
+              - {key: kubernetes.io/hostname, operator: In, values: [@walletMachines@]}
 explorer:
   jvmOptions: -XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
   postgresql:
@@ -39,7 +45,7 @@ explorer:
     url: jdbc:postgresql://database.surroundings:5432/rensa_explorer?sslmode=verify-full&sslrootcert=/etc/rensa/tls/ca.crt
     existingSecret: operator
   nodeSelector:
-    kubernetes.io/hostname: machine-2
+    kubernetes.io/hostname: @explorerMachine@
 backup:
   existingClaim: backup
   schedule: "*/2 * * * *"

@@ -17,7 +17,7 @@ class ClusterTutorialIT {
         try (Namespace namespace = Namespace.create()) {
             String preparation = """
                 # A forwarded port is open only in the network in which kubectl runs.
-                [ -z "${RENSA_KUBE:-}" ] || [ -n "${INSIDE:-}" ] || INSIDE=yes exec "$RENSA_KUBE" exec bash "$PWD/tutorial.sh"
+                [ -z "${RENSA_CLUSTER_EXEC:-}" ] || [ -n "${INSIDE:-}" ] || INSIDE=yes exec $RENSA_CLUSTER_EXEC bash "$PWD/tutorial.sh"
                 shopt -s expand_aliases
                 alias kubectl='kubectl --namespace=%1$s'
                 helm() { command helm "$@" --namespace=%1$s --set=image.registry=,image.tag=%2$s; }

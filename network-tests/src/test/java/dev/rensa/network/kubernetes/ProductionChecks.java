@@ -38,7 +38,9 @@ record ProductionChecks(RehearsalFolder folder, ProductionRelease release, Point
     void runAll(RehearsalReport report) {
         Instant start = Instant.now();
         int failures = report.failureCount();
-        report.check("machines", this::machines);
+        if (Surroundings.MACHINES.hasOnePerValidator()) {
+            report.check("machines", this::machines);
+        }
         report.check("proposals", ProductionChecks::awaitProposals);
         report.check("genesis", this::genesis);
         report.check("production", this::production);

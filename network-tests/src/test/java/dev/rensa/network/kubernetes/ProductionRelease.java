@@ -1,5 +1,6 @@
 package dev.rensa.network.kubernetes;
 
+import static dev.rensa.network.kubernetes.Surroundings.MACHINES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -93,7 +94,7 @@ final class ProductionRelease {
         applyOwnObjects();
         // None of these volumes is on the machine that fails.
         createClaim("backup", "{}", Surroundings.MACHINE);
-        createClaim("wallet-backup", "{}", "machine-3");
+        createClaim("wallet-backup", "{}", MACHINES.primary());
         createClaim("data-rensa-node-" + FOLLOWER, "{app.kubernetes.io/instance: rensa}", Surroundings.MACHINE);
         Path tls = folder.write("released-values.yaml", RehearsalFolder.template("released-values.yaml", Map.of()));
         install("released", checkout.getFileName().toString(), "--values=" + tls);
@@ -195,6 +196,12 @@ final class ProductionRelease {
                                 proxyAddress(),
                                 "operator",
                                 Surroundings.operatorAddress(),
+                                "machines",
+                                String.join(", ", MACHINES.names()),
+                                "walletMachines",
+                                MACHINES.primary() + ", " + MACHINES.failing(),
+                                "explorerMachine",
+                                MACHINES.standby(),
                                 "webhookPort",
                                 WebhookReceiver.PORT)));
     }

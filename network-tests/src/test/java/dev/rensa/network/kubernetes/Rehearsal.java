@@ -4,6 +4,7 @@ import static dev.rensa.network.kubernetes.Installation.POWER;
 import static dev.rensa.network.kubernetes.ProductionRelease.NAMESPACE;
 import static dev.rensa.network.kubernetes.ProductionRelease.NETWORK;
 import static dev.rensa.network.kubernetes.ProductionRelease.PODS;
+import static dev.rensa.network.kubernetes.Surroundings.MACHINES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.client.http.HttpCall;
@@ -21,8 +22,7 @@ import org.junit.jupiter.api.function.Executable;
 /** The steps of {@code .ci/rehearsal}. The arguments name single steps; without any, all run. */
 public final class Rehearsal {
 
-    /** It has a validator and one of the wallets. */
-    private static final String FAILING_MACHINE = "machine-4";
+    private static final Set<String> POWER_STEPS = Set.of("power-cut", "power-back");
 
     private static final String POD_DOWN = "RensaPodDown";
     private static final String GONE = "RensaNetworkGone";
@@ -98,12 +98,23 @@ public final class Rehearsal {
             System.out.println("The steps are: " + String.join(", ", known));
             return false;
         }
+        boolean wantsPowerCut = names.isEmpty() || names.stream().anyMatch(POWER_STEPS::contains);
+        if (wantsPowerCut && !Surroundings.CUTS_POWER && Boolean.getBoolean("rehearsal.strict")) {
+            System.out.println("The power cut needs four machines and RENSA_CLUSTER_POWER.");
+            return false;
+        }
         for (Step step : steps()) {
-            if (names.isEmpty() || names.contains(step.name())) {
-                run(step);
-                if (step.kind() == Kind.SETUP && report.hasFailed(step.name())) {
-                    break;
-                }
+            if (!names.isEmpty() && !names.contains(step.name())) {
+                continue;
+            }
+            if (POWER_STEPS.contains(step.name()) && !Surroundings.CUTS_POWER) {
+                report.note("The step %s did not run. It needs four machines and RENSA_CLUSTER_POWER."
+                        .formatted(step.name()));
+                continue;
+            }
+            run(step);
+            if (step.kind() == Kind.SETUP && report.hasFailed(step.name())) {
+                break;
             }
         }
         if (business != null) {
@@ -179,9 +190,9 @@ public final class Rehearsal {
 
     private void cutPower() {
         assertThat(NAMESPACE.kubectl(
-                        "get", "pods", "--field-selector=spec.nodeName=" + FAILING_MACHINE, "--output=name"))
+                        "get", "pods", "--field-selector=spec.nodeName=" + MACHINES.failing(), "--output=name"))
                 .contains("rensa-node-", "rensa-wallet-");
-        Namespace.run(POWER, "off", FAILING_MACHINE);
+        Namespace.run(POWER, "off", MACHINES.failing());
         NETWORK.await(
                 "Kubernetes has noticed the loss", () -> NETWORK.readiness().contains("False"));
     }
@@ -190,7 +201,7 @@ public final class Rehearsal {
         try {
             alerts.awaitFiring(POD_DOWN);
         } finally {
-            Namespace.run(POWER, "on", FAILING_MACHINE);
+            Namespace.run(POWER, "on", MACHINES.failing());
         }
         NETWORK.awaitReadyPods(PODS);
         alerts.awaitEnd(POD_DOWN);

@@ -12,6 +12,30 @@ import org.junit.jupiter.api.Test;
 class RehearsalTest {
 
     @Test
+    void shouldUseFourMachinesThatTakePodsAlsoWhileOneIsOff() {
+        Machines machines = Machines.of("""
+            control-plane node-role.kubernetes.io/control-plane
+            worker5
+            worker4 node.kubernetes.io/unreachable node.kubernetes.io/unreachable
+            worker
+            worker2
+            worker3
+            """);
+
+        assertThat(machines.names()).containsExactly("worker", "worker2", "worker3", "worker4");
+        assertThat(machines.failing()).isEqualTo("worker4");
+        assertThat(machines.hasOnePerValidator()).isTrue();
+    }
+
+    @Test
+    void shouldPutEverythingOnTheOnlyMachine() {
+        Machines machines = Machines.of("minikube ");
+
+        assertThat(machines.primary()).isEqualTo("minikube");
+        assertThat(machines.hasOnePerValidator()).isFalse();
+    }
+
+    @Test
     void shouldHaveOneCheckForEachPointOfTheChecklist() throws IOException {
         List<String> points = ChecklistPoint.documented();
 

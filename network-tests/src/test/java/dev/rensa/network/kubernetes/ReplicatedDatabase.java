@@ -1,5 +1,7 @@
 package dev.rensa.network.kubernetes;
 
+import static dev.rensa.network.kubernetes.Surroundings.MACHINES;
+
 import dev.rensa.cli.local.RensaScript;
 import dev.rensa.network.cluster.Await;
 import java.time.Duration;
@@ -9,9 +11,6 @@ import java.util.UUID;
 final class ReplicatedDatabase {
 
     private static final Namespace NAMESPACE = Surroundings.NAMESPACE;
-
-    private static final String PRIMARY_MACHINE = "machine-3";
-    private static final String STANDBY_MACHINE = "machine-2";
 
     private static final String PRIMARY = """
         initdb --no-sync --username=postgres
@@ -64,8 +63,8 @@ final class ReplicatedDatabase {
 
     /** Starts both servers with empty databases. */
     void start() {
-        startServer("primary", PRIMARY_MACHINE, PRIMARY);
-        addStandby(STANDBY_MACHINE);
+        startServer("primary", MACHINES.primary(), PRIMARY);
+        addStandby(MACHINES.standby());
     }
 
     /** Freezes the primary and promotes the standby. The old primary goes only after the clients have recovered. */

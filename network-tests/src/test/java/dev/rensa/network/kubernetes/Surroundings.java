@@ -4,13 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.util.Map;
 
 /** What a company runs around Rensa: a proxy, an identity provider and Prometheus. Their machine never fails. */
 final class Surroundings {
 
     static final Namespace NAMESPACE = new Namespace("surroundings");
-    static final String MACHINE = "machine-1";
+    static final Machines MACHINES = Machines.ofCluster();
+    static final String MACHINE = MACHINES.surroundings();
+    static final boolean CUTS_POWER = MACHINES.hasOnePerValidator() && !Installation.POWER.isEmpty();
     static final int PROXY_PORT = 30443;
 
     /** The chart lets this namespace read metrics by default. */
@@ -29,26 +34,37 @@ final class Surroundings {
         return NAMESPACE.field("node/" + MACHINE, ".status.addresses[?(@.type==\"InternalIP\")].address");
     }
 
-    /** The address at which pods reach this program, which runs beside the API server. */
+    /** The address at which pods reach this program. Connecting a datagram socket chooses it, and sends nothing. */
     static String operatorAddress() {
-        return new Namespace("default").field("endpointslice/kubernetes", ".endpoints[0].addresses[0]");
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(publicAddress(), PROXY_PORT));
+            return socket.getLocalAddress().getHostAddress();
+        } catch (IOException e) {
+            throw new UncheckedIOException("This machine has no route to the cluster's machines", e);
+        }
     }
 
     void start() throws IOException {
         NAMESPACE.createRestricted();
         MONITORING.createRestricted();
-        // A real cluster has several DNS pods. ClusterIT tests the loss of the only one.
-        Namespace system = new Namespace("kube-system");
-        system.kubectl("patch", "deployment/coredns", """
-            --patch={"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"%s"}}}}}""".formatted(MACHINE));
         startIdentityProvider();
         startPrometheus();
-        system.kubectl("rollout", "status", "deployment/coredns", "--timeout=5m");
+        if (CUTS_POWER) {
+            protectDns();
+        }
         authority.issue("proxy", "IP:" + publicAddress() + ",DNS:proxy.surroundings");
         folder.write("proxy/nginx.conf", RehearsalFolder.template("nginx.conf", Map.of()));
         serve(NAMESPACE, "proxy", 8443, "exec nginx -c /files/nginx.conf");
         NAMESPACE.kubectl("patch", "service/proxy", """
             --patch={"spec":{"type":"NodePort","ports":[{"port":8443,"nodePort":%d}]}}""".formatted(PROXY_PORT));
+    }
+
+    /** A real cluster has several DNS pods. ClusterIT tests the loss of the only one. */
+    private static void protectDns() {
+        Namespace system = new Namespace("kube-system");
+        system.kubectl("patch", "deployment/coredns", """
+            --patch={"spec":{"template":{"spec":{"nodeName":"%s"}}}}""".formatted(MACHINE));
+        system.kubectl("rollout", "status", "deployment/coredns", "--timeout=5m");
     }
 
     private void startIdentityProvider() {
