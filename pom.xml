@@ -660,7 +660,7 @@
         <profile>
             <id>quick</id>
             <properties>
-                <test.tags>!(postgres | browser | system | slow)</test.tags>
+                <test.tags>!(postgres | browser | system | slow | long)</test.tags>
                 <it.tags>smoke</it.tags>
             </properties>
         </profile>
@@ -668,9 +668,26 @@
         <profile>
             <id>rest</id>
             <properties>
-                <test.tags>postgres | browser | system | slow | simulation</test.tags>
+                <test.tags>postgres | browser | system | slow | long | simulation</test.tags>
                 <it.tags>!(smoke | cluster | images)</it.tags>
                 <!-- Recording AOT caches pays off only when most process tests run. -->
+                <service.cache>true</service.cache>
+            </properties>
+        </profile>
+        <!-- ./rensa test ci and ./rensa test long divide the rest between .ci/run and .ci/release. -->
+        <profile>
+            <id>ci</id>
+            <properties>
+                <test.tags>(postgres | browser | system | slow) &amp; !(long | simulation)</test.tags>
+                <it.tags>!(smoke | long | cluster | images)</it.tags>
+                <service.cache>true</service.cache>
+            </properties>
+        </profile>
+        <profile>
+            <id>long</id>
+            <properties>
+                <test.tags>long | simulation</test.tags>
+                <it.tags>long</it.tags>
                 <service.cache>true</service.cache>
             </properties>
         </profile>

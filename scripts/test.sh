@@ -12,7 +12,7 @@ test_command() {
             for argument in "$@"; do
                 case $argument in
                     -*) ;;
-                    all | rest | checks | cluster | native | upgrade | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
+                    all | rest | ci | long | images | checks | cluster | native | upgrade | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
                 esac
             done
             ;;
@@ -25,6 +25,11 @@ test_command() {
         quick) test_prepare && test_run "$TEST_QUICK_PERCENT" -Dunchecked -Pquick verify "$(test_exclusions quick)" "$@" ;;
         all) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks verify "$@" ;;
         rest) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks,rest verify "$(test_exclusions rest)" "$@" ;;
+        ci | long)
+            test_prepare && test_tools_install "$@" \
+                && test_run 100 -Dunchecked "-Pbenchmarks,$what" verify "$(test_exclusions "$what")" "$@"
+            ;;
+        images) test_tools_install -Dcontainers=true "$@" && test_named ImagesIT -Dcontainers=true "$@" ;;
         checks) test_checks "$@" ;;
         *) test_named "$what" "$@" ;;
     esac
@@ -35,26 +40,32 @@ test_prepare() {
     build_prepare
 }
 
-# Quarkus builds an application for a @QuarkusTest before JUnit reads its tags. This option of Maven spares a run, quick
-# or rest, the classes that surely belong to the other one. The tags still select among all others.
+# Quarkus builds an application for a @QuarkusTest before JUnit reads its tags. This option of Maven spares a run the
+# classes that surely belong to another one. The tags still select among all others.
 test_exclusions() (
     cd "$root" || exit
     # The option replaces Surefire's own exclusion of nested classes.
     printf '%s' '-Dsurefire.excludes=**/*$*'
     grep -rlx --include '*.java' @QuarkusTest ./*/src/test/java | while read -r file; do
         case $1 in
-            quick) grep -qE '^@Tag\("(postgres|browser|system|slow)"\)' "$file" ;;
-            rest) ! grep -qE '@Tag|@Nested|Test +(extends|implements)|^ *(extends|implements)' "$file" ;;
+            quick) grep -qE '^@Tag\("(postgres|browser|system|slow|long)"\)' "$file" ;;
+            rest | long) test_has_no_tag "$file" ;;
+            ci) test_has_no_tag "$file" || grep -q '^@Tag("long")' "$file" ;;
         esac || continue
         printf ',%s' "${file#*/src/test/java/}"
     done
 )
 
+test_has_no_tag() {
+    ! grep -qE '@Tag|@Nested|Test +(extends|implements)|^ *(extends|implements)' "$1"
+}
+
 # Checks the scripts, and prepares the checks of the Java code. Maven does not compile again when only the compiler's options
 # change, so classes of an unchecked build would pass unseen.
 test_checked() {
     if command -v shellcheck >/dev/null; then
-        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa scripts/*.sh .ci/run .ci/cluster .ci/native .ci/rehearsal) || fail "The scripts have the faults above."
+        (cd "$root" && shellcheck rensa cli/src/main/bin/rensa scripts/*.sh .ci/*.sh .ci/{run,lint,release,cluster,kind,native,rehearsal}) \
+            || fail "The scripts have the faults above."
     else
         say "The scripts are not checked, because ShellCheck is missing."
     fi
@@ -62,6 +73,10 @@ test_checked() {
 }
 
 test_checks() {
+    if [ "${1:-}" = --strict ]; then
+        shift
+        command -v shellcheck >/dev/null || test_tools_offer shellcheck || fail "--strict needs ShellCheck."
+    fi
     test_prepare
     test_checked
     build_maven --threads 1C -Pbenchmarks -DskipTests -Dquarkus.build.skip verify "$@" || fail "The static checks failed."
@@ -88,6 +103,11 @@ test_named() {
 
 # Runs the named tests of network-tests on services that are already built.
 test_packaged() {
+    local name
+    # Maven ignores a name without a class, so a renamed test would disappear unnoticed.
+    for name in $(printf '%s' "$1" | tr , '\n' | grep -x '[A-Za-z]*'); do
+        [ -n "$(find "$root/network-tests/src/test/java" -name "$name.java")" ] || fail "There is no test class '$name'."
+    done
     test_run 100 -Dunchecked -pl network-tests -am verify -Dquarkus.build.skip \
         -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false "-Dit.test=$1" -Dfailsafe.failIfNoSpecifiedTests=false "${@:2}"
 }

@@ -20,6 +20,8 @@ class TestCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
             --seed 7                          | -Dseed=7 -Dsimulation.percent=15 -Dunchecked -Pquick verify
             rest --seed 7                     | -Dseed=7 -Dsimulation.percent=100 -Pbenchmarks,rest verify
+            ci                                | -Dunchecked -Pbenchmarks,ci verify
+            long                              | -Dsimulation.percent=100 -Dunchecked -Pbenchmarks,long verify
             rest -Dkills=50                   | -Dkills=50
             wallet.PayTest#shouldPay -Dseed=7 | -Dseed=7 -Dunchecked -Pbenchmarks -pl test-fixtures,wallet-service
             wallet.PayTest#shouldPay          | -Dtest=wallet/PayTest#shouldPay
@@ -34,7 +36,7 @@ class TestCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"quick, SlowTest", "rest, PlainTest"})
+    @CsvSource({"quick, SlowTest", "rest, PlainTest", "ci, PlainTest", "long, PlainTest"})
     void shouldExcludeOnlyQuarkusTestsThatSurelyBelongToTheOtherRun(String tier, String excluded) throws IOException {
         var outcome = run("""
                 write() { printf '%s\\n' @QuarkusTest "${@:2}" >"$tests/$1.java"; }
