@@ -162,6 +162,15 @@ groups:
           summary: A setting of {{ $labels.pod }} is neither true nor false
           description: The value counts as false. The first lines of the log name the setting.
           runbook: docs/operations.md, RensaSettingMistyped
+      - alert: RensaCertificateExpiring
+        expr: (min by (namespace, rensa, pod, configuration, kind) (rensa_tls_expiry_seconds) - time()) / 86400 < 14
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: A TLS {{ $labels.kind }} of {{ $labels.pod }} expires in {{ $value | printf "%.1f" }} days
+          description: It belongs to the configuration {{ $labels.configuration }}. New connections can fail after it has expired.
+          runbook: docs/operations.md, RensaCertificateExpiring
       - alert: RensaWalletWithoutNodes
         expr: max by (namespace, rensa) (rensa_wallet_nodes_usable_nodes) == 0
         for: 2m

@@ -45,7 +45,7 @@ final class GuardedNetwork implements AutoCloseable {
             TestGenesis.ofValidators("production", 1, 100, Block.MAX_TRANSACTION_BYTES / 8, List.of(owner));
     private final List<Integer> tlsPorts = LocalPorts.free(SERVICES.size());
     private final TestCertificate tls;
-    private final HttpClient http;
+    private HttpClient http;
     private final PostgresServer postgres;
     private final LocalNetwork nodes;
     private final LocalWallet wallet;
@@ -104,6 +104,13 @@ final class GuardedNetwork implements AutoCloseable {
         explorer.start();
         wallet.awaitReady();
         explorer.awaitReady();
+    }
+
+    /** Gives all services another certificate and authority. {@link #http} then trusts only that one. */
+    void renew(TestCertificate next) throws IOException, GeneralSecurityException {
+        tls.replaceWith(next);
+        http.shutdownNow();
+        http = HttpClient.newBuilder().sslContext(tls.trusted()).build();
     }
 
     /** A production network has no faucet, so the owner pays. */

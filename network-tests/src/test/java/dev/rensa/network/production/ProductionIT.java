@@ -12,6 +12,7 @@ import dev.rensa.client.request.NewAsset;
 import dev.rensa.client.view.AccessKey;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PayoutSummary;
+import dev.rensa.fixture.TestCertificate;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
@@ -27,12 +28,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -40,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * also leads the native programs through assets, a workbook and both backups.
  */
 @Tag("postgres")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProductionIT {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
@@ -188,6 +195,43 @@ class ProductionIT {
                 .contains("quarkus.http.access-log.enabled is \"ture\"");
         assertThat(network.follower().metric("rensa_settings_mistyped")).isEqualTo(2);
         assertThat(network.explorer().metric("rensa_settings_mistyped")).isEqualTo(1);
+    }
+
+    /** Runs last, because the client of the other tests trusts only the first authority. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void shouldNameAnUnknownAuthorityAndFollowItsRenewal() throws Exception {
+        String expiry = "rensa_tls_expiry_seconds{configuration=\"%s\",kind=\"%s\"";
+        LocalNode node = network.follower();
+        double formerExpiry = node.metric(expiry.formatted("peer", "certificate"));
+        assertThat(network.explorer().metric(expiry.formatted("nodes", "authority")))
+                .isEqualTo(formerExpiry)
+                .isGreaterThan((double) Instant.now().getEpochSecond());
+        URI walletStatus = network.wallet().resolve("/status");
+        URI explorerNodes = network.plainAndTls("explorer").getLast().resolve("/api/nodes");
+
+        TestCertificate next = TestCertificate.make(directory, "renewed");
+        node.stop();
+        next.serving(URI.create(network.nodeWithTls()).getPort()).forEach(node::set);
+        node.start();
+        awaitText(walletStatus, "its TLS certificate cannot be verified");
+        awaitText(explorerNodes, "its TLS certificate cannot be verified");
+
+        network.renew(next);
+        awaitText(walletStatus, "\"in-use\"");
+        awaitText(explorerNodes, "\"followedBy\":\"events\"");
+        assertThat(network.explorer().metric(expiry.formatted("nodes", "authority")))
+                .isGreaterThan(formerExpiry);
+        assertThat(node.metric(expiry.formatted("peer", "certificate"))).isEqualTo(formerExpiry);
+    }
+
+    private static void awaitText(URI url, String text) {
+        Supplier<String> answer = () -> network.http()
+                .sendAsync(administrative(url, "application/json").build(), BodyHandlers.ofString())
+                .thenApply(HttpResponse::body)
+                .exceptionally(Throwable::toString)
+                .join();
+        Await.until(url + " shows " + text, BOUND, answer, () -> answer.get().contains(text));
     }
 
     private static HttpRequest json(URI url, String body) {

@@ -19,6 +19,7 @@ import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.service.http.event.EventLimits;
+import dev.rensa.service.tls.ExpiryGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.Startup;
@@ -51,6 +52,8 @@ class NodeBeans {
         SettingsBounds.check(config);
         this.node = new RunningNode(config, version, vertx, clock, stream, counters);
         new NodeGauges(registry, node).register(stream);
+        NodeConfig.Tls tls = config.peer().tls();
+        ExpiryGauges.registerFiles(registry, "peer", tls.certificate(), tls.trust(), vertx);
     }
 
     /** Runs before the observers with the default priority, one of which lets {@link NodeJobs} begin. */

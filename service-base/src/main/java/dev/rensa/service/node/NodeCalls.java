@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.PreferHeader;
+import dev.rensa.service.tls.TlsFailure;
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.WebApplicationException;
@@ -263,6 +264,10 @@ public final class NodeCalls {
     }
 
     private String describe(Exception failure) {
+        Optional<String> tls = TlsFailure.reason(failure);
+        if (tls.isPresent()) {
+            return "no secure connection to " + url + ": " + tls.get();
+        }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             switch (cause) {
                 case WebApplicationException answer

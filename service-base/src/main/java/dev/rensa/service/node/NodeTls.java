@@ -1,7 +1,7 @@
 package dev.rensa.service.node;
 
+import dev.rensa.service.tls.TlsRenewals;
 import io.quarkus.tls.TlsConfiguration;
-import io.quarkus.tls.TlsConfigurationRegistry;
 import jakarta.enterprise.inject.spi.CDI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -19,20 +19,18 @@ public final class NodeTls {
 
     /** A client for the event streams of nodes. */
     public static HttpClient streamClient(Duration connectTimeout) {
-        HttpClient.Builder http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
-        Optional<TlsConfiguration> tls = configuration();
-        if (tls.isPresent()) {
-            try {
-                http.sslContext(tls.get().createSSLContext());
-            } catch (Exception e) {
-                throw new IllegalStateException("The settings quarkus.tls." + NAME + " cannot be used", e);
-            }
-        }
-        return http.build();
+        return renewals()
+                .httpClient(NAME)
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(connectTimeout)
+                .build();
     }
 
     static Optional<TlsConfiguration> configuration() {
-        return CDI.current().select(TlsConfigurationRegistry.class).get().get(NAME);
+        return renewals().configuration(NAME);
+    }
+
+    private static TlsRenewals renewals() {
+        return CDI.current().select(TlsRenewals.class).get();
     }
 }

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.app;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.service.tls.TlsRenewals;
 import dev.rensa.wallet.api.event.EventPresenter;
 import dev.rensa.wallet.api.event.TransferStreams;
 import dev.rensa.wallet.api.event.WebhookPayloads;
@@ -67,8 +68,8 @@ class EventWiring {
 
     @Produces
     @Singleton
-    Sender sender(HostRule hosts, Clock clock) {
-        return new Sender(hosts, config.timeout(), clock);
+    Sender sender(TlsRenewals tls, HostRule hosts, Clock clock) {
+        return new Sender(tls.httpClient("webhooks"), hosts, config.timeout(), clock);
     }
 
     void close(@Disposes Sender sender) {

@@ -9,6 +9,7 @@ import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeSources.Contact;
 import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.service.tls.TlsFailure;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -288,15 +289,16 @@ public final class Nodes {
     /** Excludes the node until a refresh finds it healthy. */
     private void markFailed(Node node, NodeUnavailableException failure) {
         LOG.debugf("node %s failed a request: %s", node.url(), failure.getMessage());
-        health.computeIfPresent(
-                node.url(), (url, before) -> before.left(NodeState.UNREACHABLE, "it failed the last request"));
+        String reason = TlsFailure.reason(failure).orElse("it failed the last request");
+        health.computeIfPresent(node.url(), (url, before) -> before.left(NodeState.UNREACHABLE, reason));
     }
 
     private NodeHealth probe(Node node) {
         try {
             return NodeHealth.answered(node.url(), node.status(), clock.millis());
         } catch (NodeUnavailableException e) {
-            return healthOf(node).left(NodeState.UNREACHABLE, "it does not answer");
+            return healthOf(node)
+                    .left(NodeState.UNREACHABLE, TlsFailure.reason(e).orElse("it does not answer"));
         } catch (IllegalArgumentException e) {
             return healthOf(node).left(NodeState.UNREACHABLE, "its status is invalid");
         }
@@ -304,7 +306,9 @@ public final class Nodes {
 
     private void record(NodeHealth judged) {
         NodeHealth before = health.put(judged.url(), judged);
-        if (before == null || before.state() != judged.state()) {
+        if (before == null
+                || before.state() != judged.state()
+                || (judged.state() == NodeState.UNREACHABLE && !Objects.equals(before.reason(), judged.reason()))) {
             LOG.infof(
                     "node %s is %s%s",
                     judged.url(), judged.state().code(), judged.usable() ? "" : ": " + judged.reason());

@@ -24,14 +24,14 @@ public final class Sender implements AutoCloseable {
     /**
      * Creates a sender.
      *
+     * @param http decides which authorities are trusted
      * @param timeout longest wait for an answer
      */
-    public Sender(HostRule hosts, Duration timeout, Clock clock) {
+    public Sender(HttpClient.Builder http, HostRule hosts, Duration timeout, Clock clock) {
         this.hosts = hosts;
         this.timeout = timeout;
         this.clock = clock;
-        this.client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
+        this.client = http.version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(CONNECT_TIMEOUT)
                 .build();

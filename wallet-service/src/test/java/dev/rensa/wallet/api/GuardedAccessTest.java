@@ -279,6 +279,18 @@ public class GuardedAccessTest {
     }
 
     @Test
+    void shouldFollowTheIssuerToANewAuthority() throws Exception {
+        issuer.renew();
+
+        String token = issuer.token(
+                "ann", GuardedSettings.AUDIENCE, "reader", Instant.now().plusSeconds(600));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> bearer(token).get("/wallets").then().statusCode(200));
+    }
+
+    @Test
     void shouldServeOverTls() {
         given().relaxedHTTPSValidation()
                 .header(KEY, ADMIN_KEY)

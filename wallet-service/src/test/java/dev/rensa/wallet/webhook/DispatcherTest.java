@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -78,7 +79,7 @@ class DispatcherTest {
         bench = new WalletBench(home, directory, chain, List.of(new FakeNode("a", chain), new FakeNode("b", chain)));
         WalletDatabase database = home.open();
         receiver = new FakeReceiver();
-        sender = new Sender(hosts, LONG_TIMEOUT, clock);
+        sender = new Sender(HttpClient.newBuilder(), hosts, LONG_TIMEOUT, clock);
         feed = new JdbcTransferFeed(database);
         store = new JdbcWebhookStore(database);
         secrets = new SealedTexts(bench.vault());
@@ -233,7 +234,7 @@ class DispatcherTest {
     @Test
     void shouldLeaveASilentReceiverAloneAndServeTheOthers() throws IOException {
         try (FakeReceiver good = new FakeReceiver();
-                Sender impatient = new Sender(hosts, SHORT_TIMEOUT, clock)) {
+                Sender impatient = new Sender(HttpClient.newBuilder(), hosts, SHORT_TIMEOUT, clock)) {
             receiver.setSilent(true);
             create(EnumSet.of(NoticeType.TRANSFER_FINAL));
             webhooks.create("good", good.url(), EnumSet.of(NoticeType.TRANSFER_FINAL), null, "key:me");

@@ -1,0 +1,62 @@
+package dev.rensa.service.tls;
+
+import java.net.Socket;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+
+/** Presents the current certificate in each handshake. Thread-safe. */
+final class RenewableKeys extends X509ExtendedKeyManager {
+
+    private volatile X509ExtendedKeyManager current;
+
+    RenewableKeys(X509ExtendedKeyManager first) {
+        this.current = first;
+    }
+
+    void replace(X509ExtendedKeyManager next) {
+        current = next;
+    }
+
+    @Override
+    public String[] getClientAliases(String type, Principal[] issuers) {
+        return current.getClientAliases(type, issuers);
+    }
+
+    @Override
+    public String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
+        return current.chooseClientAlias(types, issuers, socket);
+    }
+
+    @Override
+    public String chooseEngineClientAlias(String[] types, Principal[] issuers, SSLEngine engine) {
+        return current.chooseEngineClientAlias(types, issuers, engine);
+    }
+
+    @Override
+    public String[] getServerAliases(String type, Principal[] issuers) {
+        return current.getServerAliases(type, issuers);
+    }
+
+    @Override
+    public String chooseServerAlias(String type, Principal[] issuers, Socket socket) {
+        return current.chooseServerAlias(type, issuers, socket);
+    }
+
+    @Override
+    public String chooseEngineServerAlias(String type, Principal[] issuers, SSLEngine engine) {
+        return current.chooseEngineServerAlias(type, issuers, engine);
+    }
+
+    @Override
+    public X509Certificate[] getCertificateChain(String alias) {
+        return current.getCertificateChain(alias);
+    }
+
+    @Override
+    public PrivateKey getPrivateKey(String alias) {
+        return current.getPrivateKey(alias);
+    }
+}
