@@ -1,5 +1,6 @@
 // One stream of events a page. It comes back by itself with the id of the last event; where it is lost, the page says so.
 import { addressOf, strict } from "./place.js";
+import { timeoutSignal } from "./timeout.js";
 
 const silentMillis = 20000;
 const retryMillis = 3000;
@@ -57,7 +58,7 @@ async function doubt() {
     return;
   }
   try {
-    await fetch(addressOf("api/index"), { headers: strict, cache: "no-store", signal: AbortSignal.timeout(retryMillis) });
+    await fetch(addressOf("api/index"), { headers: strict, cache: "no-store", signal: timeoutSignal(retryMillis) });
     heardMillis = Date.now();
   } catch {
     show(true);

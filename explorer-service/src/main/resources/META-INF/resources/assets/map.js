@@ -13,7 +13,7 @@ const mostLetters = 14;
 const icons = { whole: "M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5", cut: "M-4.5 0H4.5M0 -4.5V4.5", slow: "M0 -4.5V0L3.5 2.5" };
 
 function placeOnRing(spots) {
-  const ordered = spots.toSorted((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
+  const ordered = [...spots].sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
   const count = ordered.length;
   const [across, up] = count === 1 ? [0, 0] : count > mostNamed ? [160, 108] : count <= 4 ? [140, 102] : [140, 86];
   ordered.forEach((spot, i) => {

@@ -34,6 +34,19 @@ class BrowserTest extends BrowserStories {
     private static final int REPLAY_PAGES = 20;
 
     @Test
+    void shouldTellOnlyAnOldBrowserThatItIsTooOld() {
+        Page page = browser.desk();
+        page.navigate("/blocks");
+        assertThat(page.locator(".old-browser")).hasCount(0);
+
+        page.addInitScript("CSS.supports = () => false");
+        page.reload();
+
+        assertThat(page.locator(".old-browser [lang=en]")).containsText("too old");
+        assertThat(page.locator(".old-browser [lang=ja]")).isVisible();
+    }
+
+    @Test
     void shouldShowABlockWithoutReloadOnEveryPageThatShowsIt() {
         long height = height();
         long mined = get("/api/address/" + address(MINER)).jsonPath().getLong("minedBlocks");

@@ -1,4 +1,5 @@
 // The wallet's public API. The key lives in this tab's session storage alone and travels in a header alone.
+import { timeoutSignal } from "../timeout.js";
 import { say } from "./dom.js";
 import { grouped } from "./money.js";
 import { addressOf } from "./place.js";
@@ -133,7 +134,7 @@ async function ask(method, path, body, headers, millis, read) {
       headers: { Accept: "application/json", ...commonHeaders(), ...headers },
       cache: "no-store",
       credentials: "same-origin",
-      signal: AbortSignal.timeout(millis),
+      signal: timeoutSignal(millis),
     });
     content = await (answer.ok ? read(answer) : answer.text());
   } catch (failure) {

@@ -44,7 +44,7 @@ export function searchOf(parts, path, changed) {
     open(form.hidden);
     if (form.hidden) {
       form.reset();
-      form.requestSubmit();
+      form.dispatchEvent(new SubmitEvent("submit", { cancelable: true }));
     } else {
       fields.memo.focus();
     }

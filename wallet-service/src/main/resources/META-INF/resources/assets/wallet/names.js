@@ -3,6 +3,7 @@
 import { isAddress } from "./address.js";
 import { get, query } from "./api.js";
 import { say, setText, shortened } from "./dom.js";
+import { groupBy } from "./groups.js";
 import { status } from "./network.js";
 
 export const FAUCET = "faucet";
@@ -38,8 +39,8 @@ function remember(found) {
     { name: say("faucet"), address: status().faucetAddress },
     ...status().nodes.map((node) => ({ name: node.name, address: node.miner })),
   ].filter(({ name, address }) => name && address);
-  byAddress = Map.groupBy(entries, (entry) => entry.address);
-  byName = Map.groupBy(entries, (entry) => folded(entry.name));
+  byAddress = groupBy(entries, (entry) => entry.address);
+  byName = groupBy(entries, (entry) => folded(entry.name));
 }
 
 function accountsOf(wallet) {
@@ -59,14 +60,15 @@ export async function getNamed(path) {
 
 /** Learns the names of all addresses in some data. */
 export async function learnNames(data) {
-  const addresses = knowsAll || !status().network ? [] : (JSON.stringify(data).match(/(?<=")[a-z]+1p\w{58}(?=")/g) ?? []);
+  const addresses = knowsAll || !status().network ? [] : Array.from(JSON.stringify(data).matchAll(/"([a-z]+1p\w{58})"/g), (found) => found[1]);
   await lookUp("addresses", addresses.filter((address) => !byAddress.has(address) && isAddress(address, prefixOf(address))));
 }
 
 /** Learns all wallets that these texts can mean. `resolve` can rule out a second one only afterwards. */
 export async function learnTexts(texts) {
   const wanted = texts.map((text) => text.trim()).filter((text) => text.length <= MAX_NAME_CHARACTERS && /^\P{Cc}+$/u.test(text));
-  const { addresses = [], names = [] } = Object.groupBy(wanted, (text) => (isAddress(text, prefixOf(text)) ? "addresses" : "names"));
+  const kinds = groupBy(wanted, (text) => (isAddress(text, prefixOf(text)) ? "addresses" : "names"));
+  const { addresses = [], names = [] } = Object.fromEntries(kinds);
   await learnNames(addresses.slice(0, MAX_ASKED));
   await lookUp("names", names.flatMap((name) => [name, name.normalize("NFKC"), name.normalize("NFD"), name.split(OF_ACCOUNT)[0]]));
 }

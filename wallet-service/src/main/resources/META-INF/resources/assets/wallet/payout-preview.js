@@ -2,6 +2,7 @@
 import { dayText } from "./days.js";
 import { copy, fillList, say, setOptional, setText } from "./dom.js";
 import { MAX_MEMO_BYTES, bytesOf, feeFor } from "./fees.js";
+import { groupBy } from "./groups.js";
 import { sentence } from "./money.js";
 import { resolve, showParty } from "./names.js";
 
@@ -23,7 +24,7 @@ export function checkPayout({ payments, ignored }, fees, today) {
 
 /** What the reader should know before paying, although nothing is wrong. */
 function remarksOn(valid, skipped, ignored) {
-  const equal = Map.groupBy(valid, ({ recipient, mon, memo, lastDay }) => JSON.stringify([recipient.toLowerCase(), String(mon), memo, lastDay]));
+  const equal = groupBy(valid, ({ recipient, mon, memo, lastDay }) => JSON.stringify([recipient.toLowerCase(), String(mon), memo, lastDay]));
   const repeated = [...equal.values()].filter((group) => group.length > 1);
   const listed = (items) => items.slice(0, MAX_LISTED).join(", ") + (items.length > MAX_LISTED ? ", …" : "");
   return [

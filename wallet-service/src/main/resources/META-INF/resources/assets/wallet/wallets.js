@@ -4,6 +4,7 @@ import { loadHoldingList } from "./asset/catalog.js";
 import { copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
 import { offerFaucet } from "./faucet.js";
 import { clicks, whenTyped } from "./forms.js";
+import { groupBy } from "./groups.js";
 import { exact, sentence, show, showAll } from "./money.js";
 import { FAUCET } from "./names.js";
 import { status, symbol } from "./network.js";
@@ -90,7 +91,7 @@ function fillWallet(parts, wallet) {
   setOptional(parts.reference, wallet.reference);
   setShort(parts.address, wallet.address);
   showBalance(parts, wallet);
-  const amounts = Array.from(Map.groupBy(wallet.holdings, ({ symbol }) => symbol), ([symbol, ofAccounts]) => ({
+  const amounts = Array.from(groupBy(wallet.holdings, ({ symbol }) => symbol), ([symbol, ofAccounts]) => ({
     amount: ofAccounts.reduce((sum, { quantity }) => sum + exact(quantity), 0n),
     symbol,
     plus: "",

@@ -23,7 +23,7 @@ export async function assetsView() {
       page = await loadAssetPage(page.next);
       assets.push(...page.assets);
     }
-    fillAssets(parts.list, assets.toSorted((a, b) => !a.issuerWalletId - !b.issuerWalletId));
+    fillAssets(parts.list, [...assets].sort((a, b) => !a.issuerWalletId - !b.issuerWalletId));
     parts.empty.hidden = assets.length > 0;
     parts.more.hidden = !page.next;
   };

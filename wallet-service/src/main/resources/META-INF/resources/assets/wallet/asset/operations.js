@@ -2,6 +2,7 @@
 import { explainReason } from "../api.js";
 import { dayText, plusDays } from "../days.js";
 import { copy, fillList, say, setOptional, setText } from "../dom.js";
+import { groupBy } from "../groups.js";
 import { exact, sentence, showAll } from "../money.js";
 import { partyOf } from "../names.js";
 import { pathOf } from "./catalog.js";
@@ -58,7 +59,7 @@ function titleOf(operations, received) {
     return say("didCertify", last.symbol, say("period", dayText(plusDays(before.day, 1)), dayText(last.day)));
   }
   // What moves an amount comes first, because the amount stands beside it.
-  const sorted = operations.toSorted((a, b) => (a.quantity === undefined) - (b.quantity === undefined));
+  const sorted = [...operations].sort((a, b) => (a.quantity === undefined) - (b.quantity === undefined));
   const [first, ...others] = new Set(sorted.map((operation) => read(operation, received)[0]));
   return others.length > 0 ? say("andMore", first, others.length) : (first ?? say("gapFiller"));
 }
@@ -66,7 +67,7 @@ function titleOf(operations, received) {
 /** One { amount, symbol, plus } for each asset and direction. */
 export function sumsOf(operations, received) {
   const moving = operations.filter(({ quantity }) => quantity !== undefined);
-  const groups = Map.groupBy(moving, (operation) => `${operation.symbol} ${read(operation, received)[1]}`);
+  const groups = groupBy(moving, (operation) => `${operation.symbol} ${read(operation, received)[1]}`);
   return Array.from(groups.values(), (group) => {
     const [, sign] = read(group[0], received);
     const amount = group.reduce((sum, { quantity }) => sum + exact(quantity), 0n);
