@@ -66,6 +66,7 @@ final class PeerNetwork implements AutoCloseable {
                 identity,
                 () -> localTip(chain.head()),
                 clock,
+                System::nanoTime,
                 names,
                 rule,
                 lab.<PeerEvents>map(it -> it).orElse(logic),

@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The state that all connections of a node share. */
@@ -28,6 +29,7 @@ record ConnectionScope(
         Supplier<LocalTip> tip,
         IntSupplier listenPort,
         InstantSource clock,
+        LongSupplier nanoTime,
         LinkTable links,
         BanList bans,
         PeerEvents events,

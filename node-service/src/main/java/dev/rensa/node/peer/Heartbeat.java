@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /**
  * Handles the pings of one connection. It decides when to send and answer them, measures the latency and the peer's
@@ -31,8 +32,9 @@ final class Heartbeat {
     private static final double MAX_CLOCK_LATENCY_MILLIS = 2_000;
 
     private final InstantSource clock;
+    private final LongSupplier nanoTime;
     private final PeerClock peerClock = new PeerClock();
-    private final TokenBucket beats = new TokenBucket(MAX_BEATS_AT_ONCE, System.nanoTime());
+    private final TokenBucket beats;
     private final long intervalNanos;
     private final long silenceNanos;
     private long lastHeardNanos;
@@ -41,9 +43,11 @@ final class Heartbeat {
     private long token;
     private volatile double latencyMillis = -1;
 
-    Heartbeat(PeerLimits limits, InstantSource clock) {
+    Heartbeat(PeerLimits limits, InstantSource clock, LongSupplier nanoTime) {
         this.clock = clock;
-        long now = System.nanoTime();
+        this.nanoTime = nanoTime;
+        long now = nanoTime.getAsLong();
+        this.beats = new TokenBucket(MAX_BEATS_AT_ONCE, now);
         this.intervalNanos = limits.pingIntervalMillis() * NANOS_PER_MILLI;
         this.silenceNanos = limits.silenceMillis() * NANOS_PER_MILLI;
         this.lastHeardNanos = now;
@@ -58,12 +62,12 @@ final class Heartbeat {
 
     /** Bytes came in, or none could because reading was paused. */
     void heard() {
-        lastHeardNanos = System.nanoTime();
+        lastHeardNanos = nanoTime.getAsLong();
     }
 
     /** The ping to send now, if one is due. */
     Optional<Message.Ping> due() {
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         if (now - lastSentNanos < intervalNanos) {
             return Optional.empty();
         }
@@ -74,13 +78,13 @@ final class Heartbeat {
 
     /** Counts a ping or a pong. Returns false if there are too many. */
     boolean allowsBeat() {
-        return beats.take(1, MAX_BEATS_PER_SECOND, MAX_BEATS_AT_ONCE, System.nanoTime());
+        return beats.take(1, MAX_BEATS_PER_SECOND, MAX_BEATS_AT_ONCE, nanoTime.getAsLong());
     }
 
     /** The answer to a ping, unless they come too fast. */
     Optional<Message.Pong> answer(Message.Ping ping) {
         peerClock.heard(ping.token(), clock.millis());
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         if (now - lastAnsweredNanos < MIN_ANSWER_NANOS) {
             return Optional.empty();
         }
@@ -90,13 +94,13 @@ final class Heartbeat {
 
     void answered(Message.Pong pong) {
         if (pong.token() == token) {
-            latencyMillis = (System.nanoTime() - lastSentNanos) / (double) NANOS_PER_MILLI;
+            latencyMillis = (nanoTime.getAsLong() - lastSentNanos) / (double) NANOS_PER_MILLI;
         }
     }
 
     /** Whether the peer has been silent for too long. */
     boolean isSilent() {
-        return System.nanoTime() - lastHeardNanos > silenceNanos;
+        return nanoTime.getAsLong() - lastHeardNanos > silenceNanos;
     }
 
     /** Whether a send queue that is stalled for this long means that the peer has stopped reading. */

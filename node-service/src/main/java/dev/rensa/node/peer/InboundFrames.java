@@ -11,6 +11,7 @@ import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,7 @@ final class InboundFrames implements FrameGate {
     private final List<ReceiveBudget.Quota> asked;
     private final List<ReceiveBudget.Quota> unasked;
     private final long graceNanos;
+    private final LongSupplier nanoTime;
     private final Consumer<Incoming> sink;
     private final Consumer<Rejection> misbehaved;
     private final FrameBuffer frames = new FrameBuffer(this);
@@ -118,6 +120,7 @@ final class InboundFrames implements FrameGate {
         unasked.addFirst(new ReceiveBudget.Quota(new Object(), budget.maximumBytes() / PEER_UNASKED_PART));
         unasked.add(new ReceiveBudget.Quota(UNASKED, budget.maximumBytes() / SHARED_PART));
         this.graceNanos = limits.silenceMillis() * 1_000_000L / 4;
+        this.nanoTime = scope.nanoTime();
         this.sink = sink;
         this.misbehaved = misbehaved;
     }
@@ -187,7 +190,7 @@ final class InboundFrames implements FrameGate {
             if (!share.isGranted()) {
                 return false;
             }
-            frameBegunNanos = System.nanoTime();
+            frameBegunNanos = nanoTime.getAsLong();
         }
         requests.answered(type);
         return true;
@@ -245,7 +248,7 @@ final class InboundFrames implements FrameGate {
         }
         boolean wasPaused = paused;
         paused = false;
-        frameBegunNanos = System.nanoTime();
+        frameBegunNanos = nanoTime.getAsLong();
         drain();
         if (isOpen() && wasPaused && !paused) {
             socket.resume();

@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.NetSocketInternal;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * The send queue of one peer. Its size is limited per peer and for all peers together. Thread-safe; frames of one
@@ -22,6 +23,7 @@ final class OutgoingQueue {
     private final long maximumBytes;
     private final SendBudget budget;
     private final Traffic traffic;
+    private final LongSupplier nanoTime;
 
     /** Held while a frame's pieces are handed to the socket, which keeps the order in which it is called. */
     private final Object writing = new Object();
@@ -30,13 +32,15 @@ final class OutgoingQueue {
     private final AtomicLong sentBytes = new AtomicLong();
 
     /** When the peer last read something, or the queue began to fill. */
-    private volatile long progressNanos = System.nanoTime();
+    private volatile long progressNanos;
 
-    OutgoingQueue(NetSocket socket, long maximumBytes, SendBudget budget, Traffic traffic) {
+    OutgoingQueue(NetSocket socket, long maximumBytes, SendBudget budget, Traffic traffic, LongSupplier nanoTime) {
         this.socket = socket;
         this.budget = budget;
         this.traffic = traffic;
         this.maximumBytes = maximumBytes;
+        this.nanoTime = nanoTime;
+        this.progressNanos = nanoTime.getAsLong();
     }
 
     /**
@@ -65,7 +69,7 @@ final class OutgoingQueue {
         }
         budget.add(frame.length);
         if (queued == frame.length) {
-            progressNanos = System.nanoTime();
+            progressNanos = nanoTime.getAsLong();
         }
         write(frame, afterwards);
         return true;
@@ -96,7 +100,7 @@ final class OutgoingQueue {
         budget.remove(bytes);
         if (written) {
             sentBytes.addAndGet(bytes);
-            progressNanos = System.nanoTime();
+            progressNanos = nanoTime.getAsLong();
         }
     }
 

@@ -74,12 +74,15 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
         this.encrypted = binding.length > 0;
         this.remoteAddress = ConnectionScope.addressOf(socket);
         PeerLimits limits = scope.limits();
-        this.outgoing = new OutgoingQueue(socket, limits.writeQueueBytes(), scope.sendBudget(), scope.traffic());
+        this.outgoing = new OutgoingQueue(
+                socket, limits.writeQueueBytes(), scope.sendBudget(), scope.traffic(), scope.nanoTime());
         this.inboundFrames =
                 new InboundFrames(socket, context, scope, requests, closeReason, this::receive, this::misbehaved);
         this.delivery = new MessageDelivery(scope, requests, outgoing::hasRoom, this);
-        this.heartbeat = new Heartbeat(limits, scope.clock());
-        this.pace = new ReadPace((long) (limits.silenceMillis() * NANOS_PER_MILLI / CROWDED_PART), System.nanoTime());
+        this.heartbeat = new Heartbeat(limits, scope.clock(), scope.nanoTime());
+        this.pace = new ReadPace(
+                (long) (limits.silenceMillis() * NANOS_PER_MILLI / CROWDED_PART),
+                scope.nanoTime().getAsLong());
         this.handshake = scope.handshake(this, purpose, remoteAddress, binding);
     }
 
@@ -119,7 +122,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     }
 
     long ageMillis() {
-        return (long) ((System.nanoTime() - connectedSinceNanos) / NANOS_PER_MILLI);
+        return (long) ((scope.nanoTime().getAsLong() - connectedSinceNanos) / NANOS_PER_MILLI);
     }
 
     PeerStatus status() {
@@ -258,7 +261,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
         }
         info = scope.infoOf(their, dialed, remoteAddress);
         connectedSinceMillis = scope.clock().millis();
-        connectedSinceNanos = System.nanoTime();
+        connectedSinceNanos = scope.nanoTime().getAsLong();
         Runnable welcome = dialed ? () -> {} : () -> sendPayload(Handshake.welcome());
         Optional<Rejection> refusal = scope.links().admit(this, welcome);
         if (refusal.isPresent()) {
@@ -289,7 +292,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     }
 
     private void checkLiveness() {
-        long now = System.nanoTime();
+        long now = scope.nanoTime().getAsLong();
         long stalled = outgoing.stalledNanos(now);
         boolean tooSlow = pace.isTooSlow(now, outgoing.isCrowded(), outgoing.sentBytes(), outgoing.queuedBytes());
         if (inboundFrames.isPaused()) {

@@ -35,6 +35,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -82,13 +83,24 @@ public final class PeerTransport implements AutoCloseable {
             InstantSource clock,
             PeerEvents events,
             Executor writer) {
-        this(vertx, config, identity, tip, clock, new HostLookups(), LinkRule.ALLOW_ALL, events, writer);
+        this(
+                vertx,
+                config,
+                identity,
+                tip,
+                clock,
+                System::nanoTime,
+                new HostLookups(),
+                LinkRule.ALLOW_ALL,
+                events,
+                writer);
     }
 
     /**
      * Creates the transport without opening connections.
      *
      * @param tip our canonical tip, asked at every handshake from any thread
+     * @param nanoTime a clock that never goes back, by which a peer is silent or too slow
      * @param names asked for the addresses of every host that is dialled by name
      * @param rule asked about each node whose key is proved
      * @param events called on {@code writer}
@@ -100,6 +112,7 @@ public final class PeerTransport implements AutoCloseable {
             NodeIdentity identity,
             Supplier<LocalTip> tip,
             InstantSource clock,
+            LongSupplier nanoTime,
             HostResolver names,
             LinkRule rule,
             PeerEvents events,
@@ -121,6 +134,7 @@ public final class PeerTransport implements AutoCloseable {
                 tip,
                 () -> listenPort,
                 clock,
+                nanoTime,
                 links,
                 bans,
                 events,

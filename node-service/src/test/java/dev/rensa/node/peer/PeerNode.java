@@ -13,7 +13,10 @@ import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
+import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Vertx;
+import io.vertx.core.impl.VertxInternal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -27,6 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** A node with only a transport. It listens on loopback and records its events. */
 public final class PeerNode implements PeerEvents, AutoCloseable {
@@ -62,8 +66,14 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     /** This node's clock minus the machine's. */
     volatile long skewMillis;
 
+    private volatile LongSupplier nanoTime = System::nanoTime;
+    private final EventLoopGroup eventLoops;
+    private final long checkMillis;
+
     private PeerNode(Vertx vertx, PeerTransportConfig config, NodeIdentity identity, HostResolver names) {
         this.identity = identity;
+        this.eventLoops = ((VertxInternal) vertx).getEventLoopGroup();
+        this.checkMillis = Heartbeat.checkMillis(config.limits());
         LocalTip tip = new LocalTip(7, BlockHash.fromHex("22".repeat(32)), new Work(BigInteger.TEN));
         LinkRule rule = new LinkRule() {
             @Override
@@ -79,7 +89,8 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
             }
         };
         InstantSource clock = () -> Instant.now().plusMillis(skewMillis);
-        this.transport = new PeerTransport(vertx, config, identity, () -> tip, clock, names, rule, this, writer);
+        this.transport = new PeerTransport(
+                vertx, config, identity, () -> tip, clock, () -> nanoTime.getAsLong(), names, rule, this, writer);
     }
 
     /** Starts a node of the test network whose private key is the given number. */
@@ -191,6 +202,27 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
                 .toCompletableFuture()
                 .orTimeout(AWAIT_SECONDS, TimeUnit.SECONDS)
                 .join();
+    }
+
+    /** From now on, a peer becomes silent or slow only through {@link #pass}. */
+    public void stopClock() {
+        long now = nanoTime.getAsLong();
+        nanoTime = () -> now;
+    }
+
+    /** Moves the stopped clock, and returns when every connection has checked its peer. */
+    public void pass(long millis) {
+        long then = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(millis);
+        awaitChecks();
+        nanoTime = () -> then;
+        awaitChecks();
+    }
+
+    /** An event loop ends its present task first, and runs its timers in the order in which they are due. */
+    private void awaitChecks() {
+        for (EventExecutor loop : eventLoops) {
+            var _ = loop.schedule(() -> {}, checkMillis, TimeUnit.MILLISECONDS).syncUninterruptibly();
+        }
     }
 
     /** The next event of any kind. */

@@ -5,17 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.EncodedBody;
 import dev.rensa.node.peer.message.Message;
-import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.node.peer.message.Wire;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -100,76 +97,54 @@ class SendBudgetTest {
         }
     }
 
-    /** These peers keep reading, but so slowly that no other peer would get a response for minutes. */
+    /** These peers read so little that no other peer would get a response for minutes. */
     @Test
     void shouldSoonDropSlowReadersWhileOthersWait() throws Exception {
+        int silenceMillis = 3_600_000;
         PeerLimits limits = TestLimits.withBudgets(
-                TestLimits.withTimes(PeerNode.LIMITS, 10_000, 1_000, 8_000), 16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
-        int stepMillis = 50;
-        int bytesPerStep = ReadPace.MIN_BYTES_PER_SECOND / 2 * stepMillis / 1_000;
-        int steps = 30_000 / stepMillis;
-        List<Wire> trickling = new ArrayList<>();
-        List<PeerLink> sluggish = new ArrayList<>();
-        List<String> ends = new ArrayList<>();
+                TestLimits.withTimes(PeerNode.LIMITS, 10_000, 30, silenceMillis),
+                16,
+                1 << 20,
+                64L << 20,
+                BUDGET,
+                1_000_000);
+        Message request = new Message.GetBodies(List.of());
         try (PeerNode sender = PeerNode.start(vertx, 1, PeerNode.NETWORK, limits, Set.of());
                 PeerNode fast = PeerNode.start(vertx, 2)) {
+            sender.stopClock();
             PeerLink toFast = link(sender, fast);
-            for (int key = 3; key < 7; key++) {
-                trickling.add(new Wire(sender));
-                trickling.getLast().shakeHands(key);
-                sluggish.add(sender.nextConnected());
-            }
-            fill(sluggish);
-            fast.transport.links().getFirst().send(new Message.GetBodies(List.of()));
-
-            boolean asked = false;
-            for (int step = 0; step < steps && (!asked || ends.isEmpty()); step++) {
-                trickling.removeIf(wire -> !takes(wire, bytesPerStep));
-                // The sockets of a busy machine still take something, and then no peer would wait for memory.
+            try (Wire first = Wire.withSmallBuffer(sender);
+                    Wire second = Wire.withSmallBuffer(sender)) {
+                first.shakeHands(3);
+                second.shakeHands(4);
+                List<PeerLink> sluggish = List.of(sender.nextConnected(), sender.nextConnected());
                 sendAllThatFits(sluggish);
-                LockSupport.parkNanos(stepMillis * 1_000_000L);
-                while (sender.untold() > 0) {
-                    switch (sender.next()) {
-                        case PeerNode.Event.Disconnected(var _, var why) -> ends.add(why.detail());
-                        case PeerNode.Event.Received(var from, var _) ->
-                            asked |= from.key().equals(fast.key());
-                        case PeerNode.Event.Connected _ -> {}
+                first.take(64 << 10);
+                second.take(64 << 10);
+                // The sockets have taken a part by now, which has made room again.
+                sendAllThatFits(sluggish);
+                fast.transport.links().getFirst().send(request);
+
+                sender.pass(silenceMillis / 4);
+
+                boolean isHeard = false;
+                List<String> ends = new ArrayList<>();
+                while (!isHeard || ends.isEmpty()) {
+                    PeerNode.Event told = sender.next();
+                    isHeard |= told.equals(new PeerNode.Event.Received(toFast, request));
+                    if (told instanceof PeerNode.Event.Disconnected(var _, var why)) {
+                        ends.add(why.detail());
                     }
                 }
+                assertThat(ends).allMatch(why -> why.contains("reads too slowly"));
+                assertThat(sender.transport.links()).contains(toFast);
             }
-
-            assertThat(asked)
-                    .as("whoever takes everything is heard, though %d bytes wait", sender.transport.sendingBytes())
-                    .isTrue();
-            assertThat(ends).isNotEmpty().allMatch(why -> why.contains("reads too slowly"));
-            assertThat(sender.transport.links()).contains(toFast);
-        }
-        for (Wire wire : trickling) {
-            wire.close();
-        }
-    }
-
-    /** The sockets take something of it at first. */
-    private static void fill(List<PeerLink> links) {
-        for (int round = 0; round < 50; round++) {
-            sendAllThatFits(links);
-            LockSupport.parkNanos(2_000_000);
         }
     }
 
     private static void sendAllThatFits(List<PeerLink> links) {
         while (links.stream().filter(link -> link.send(LONG)).count() > 0) {
             // All memory is taken when no link takes any more.
-        }
-    }
-
-    private static boolean takes(Wire wire, int bytes) {
-        try {
-            wire.take(bytes);
-            wire.send(MessageCodec.encode(new Message.Ping(1)));
-            return true;
-        } catch (IOException e) {
-            return false;
         }
     }
 

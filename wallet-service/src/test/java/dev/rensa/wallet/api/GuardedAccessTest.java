@@ -16,11 +16,13 @@ import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.access.WalletScope;
+import dev.rensa.wallet.api.caller.RateClock;
 import dev.rensa.wallet.fixture.FakeIssuer;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusMock;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
@@ -57,6 +59,7 @@ public class GuardedAccessTest {
     private static final String KEY = "X-Rensa-Api-Key";
     private static final String ADMIN_KEY = GuardedSettings.ADMIN_KEY;
     private static final String RECIPIENT = new Address("rns", PublicKey.fromHex("11".repeat(32))).toString();
+    private static final int ANONYMOUS_BURST = 2 * GuardedSettings.UNKNOWN_PER_SECOND;
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -313,6 +316,7 @@ public class GuardedAccessTest {
     @Test
     void shouldServeTheFilesOfTwoPagesToOneAddress() {
         var file = HttpRequest.newBuilder(base.resolve("/assets/wallet/main.js"));
+        stopRateClock();
 
         var answers = IntStream.range(0, 140)
                 .mapToObj(i -> CLIENT.sendAsync(file.build(), HttpResponse.BodyHandlers.discarding()))
@@ -349,6 +353,7 @@ public class GuardedAccessTest {
     /** Many failed attempts use up the limit for anonymous requests. */
     @AfterEach
     void letAnonymousInAgain() {
+        QuarkusMock.installMockForType(new RateClock(), RateClock.class);
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(500))
@@ -373,18 +378,16 @@ public class GuardedAccessTest {
                 "ann", GuardedSettings.AUDIENCE, "reader", Instant.now().plusSeconds(300));
         bearer(known).get("/wallets").then().statusCode(200);
         List<String> paths = List.of("/", "/wallets", "/no-such-path");
-        long began = System.nanoTime();
+        stopRateClock();
 
-        long passed = IntStream.range(0, 300)
-                .parallel()
+        long passed = IntStream.range(0, 3 * ANONYMOUS_BURST)
                 .map(i -> bearer("one.nonsense.token")
                         .get(paths.get(i % paths.size()))
                         .statusCode())
                 .filter(status -> status != 429)
                 .count();
 
-        double seconds = (System.nanoTime() - began) / 1e9;
-        assertThat(passed).isLessThanOrEqualTo((long) (GuardedSettings.UNKNOWN_PER_SECOND * (2 + seconds)) + 1);
+        assertThat(passed).isLessThanOrEqualTo(ANONYMOUS_BURST);
         bearer(known).get("/wallets").then().statusCode(200);
     }
 
@@ -424,22 +427,26 @@ public class GuardedAccessTest {
         return HttpRequest.newBuilder(base.resolve("/status"));
     }
 
-    /** Sends bursts until a request is refused. Sequential requests can stay below the limit on a busy machine. */
+    /** Sends requests until one is refused. */
     private static HttpResponse<String> exceedLimit(IntFunction<HttpRequest.Builder> request) {
-        int burst = 4 * GuardedSettings.UNKNOWN_PER_SECOND;
-        for (int first = 0; first < 20 * burst; first += burst) {
-            var sent = IntStream.range(first, first + burst)
-                    .mapToObj(i -> CLIENT.sendAsync(request.apply(i).build(), HttpResponse.BodyHandlers.ofString()))
-                    .toList();
-            var refused = sent.stream()
-                    .map(CompletableFuture::join)
-                    .filter(answer -> answer.statusCode() == 429)
-                    .toList();
-            if (!refused.isEmpty()) {
-                return refused.getFirst();
+        stopRateClock();
+        return IntStream.rangeClosed(0, ANONYMOUS_BURST)
+                .mapToObj(i -> CLIENT.sendAsync(request.apply(i).build(), HttpResponse.BodyHandlers.ofString())
+                        .join())
+                .filter(answer -> answer.statusCode() == 429)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no request was refused with status 429"));
+    }
+
+    private static void stopRateClock() {
+        long now = System.nanoTime();
+        RateClock stopped = new RateClock() {
+            @Override
+            public long nanos() {
+                return now;
             }
-        }
-        throw new AssertionError("no request was refused with status 429");
+        };
+        QuarkusMock.installMockForType(stopped, RateClock.class);
     }
 
     /** What a stream tells until it ends; returns when it is open. */

@@ -13,8 +13,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.Test;
 class PeerBudgetTest {
 
     private static final Vertx VERTX = Vertx.vertx();
+    private static final int SILENCE_MILLIS = 45_000;
+    private static final PeerLimits OFTEN_CHECKED = TestLimits.withTimes(PeerNode.LIMITS, 10_000, 30, SILENCE_MILLIS);
 
     private PeerNode node;
 
@@ -35,6 +35,11 @@ class PeerBudgetTest {
     private void restart(PeerLimits limits) {
         node.close();
         node = PeerNode.start(VERTX, 1, PeerNode.NETWORK, limits, Set.of());
+    }
+
+    private void restartWithStoppedClock(PeerLimits limits) {
+        restart(limits);
+        node.stopClock();
     }
 
     @AfterEach
@@ -54,7 +59,7 @@ class PeerBudgetTest {
     void shouldHoldAllPeersTogetherToOneBudget() throws Exception {
         PeerLimits patient =
                 TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, (40L << 20) + 1_024, 64L << 20, 1_000_000);
-        restart(patient);
+        restartWithStoppedClock(patient);
         int long9 = 9 << 20;
         List<Wire> wires = new ArrayList<>();
         for (int key = 2; key < 6; key++) {
@@ -83,20 +88,17 @@ class PeerBudgetTest {
 
     @Test
     void shouldGiveUpALongMessageThatTrickles() throws Exception {
-        restart(TestLimits.withTimes(PeerNode.LIMITS, 1_000, 60, 1_000));
+        restartWithStoppedClock(OFTEN_CHECKED);
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);
             node.nextConnected();
             wire.write(Wire.head(FrameType.ANNOUNCE_TRANSACTIONS, 39_000));
+            wire.write(new byte[100]);
+            PeerNode.await("its share", () -> node.transport.receivingBytes() == 39_000);
 
-            // A byte a ping is enough not to be silent, and far too slow.
-            Message said = MessageCodec.decode(wire.payload());
-            while (said instanceof Message.Ping) {
-                wire.write(new byte[1]);
-                said = MessageCodec.decode(wire.payload());
-            }
+            node.pass(SILENCE_MILLIS / 2);
 
-            assertThat(said).isEqualTo(new Message.Goodbye(RejectionReason.TIMED_OUT));
+            assertThat(wire.goodbye()).isEqualTo(RejectionReason.TIMED_OUT);
             assertThat(node.nextDisconnected().detail()).contains("too slowly");
         }
     }
@@ -127,7 +129,7 @@ class PeerBudgetTest {
     /** Three stalled responses hold all memory. Other peers wait for it only for seconds. */
     @Test
     void shouldSoonDropAPeerThatHoldsContendedMemory() throws Exception {
-        restart(TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
+        restartWithStoppedClock(TestLimits.withBudgets(OFTEN_CHECKED, 16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
         int trickling = 12 << 20;
         List<Wire> wires = new ArrayList<>();
         for (int key = 2; key < 5; key++) {
@@ -137,18 +139,21 @@ class PeerBudgetTest {
         PeerNode.await("three shares", () -> node.transport.receivingBytes() == 3L * trickling);
 
         try (Wire honest = askedForBodies(5)) {
-            honest.send(MessageCodec.encode(
-                    new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[6 << 20])))));
-            long start = System.nanoTime();
+            byte[] bodies = MessageCodec.encode(
+                    new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[6 << 20]))));
+            honest.write(Wire.head(FrameType.BODIES, bodies.length));
+            PeerNode.await("a pause", () -> node.transport.waitingForRoom() == 1);
 
+            node.pass(3_000);
+
+            assertThat(node.nextDisconnected().detail()).contains("too slowly");
+            honest.write(Arrays.copyOfRange(bodies, 1, bodies.length));
             PeerNode.Event told = node.next();
             while (told instanceof PeerNode.Event.Disconnected(PeerLink _, var why)) {
                 assertThat(why.detail()).contains("too slowly");
                 told = node.next();
             }
             assertThat(told).isInstanceOf(PeerNode.Event.Received.class);
-            long patience = PeerNode.LIMITS.silenceMillis() / 4;
-            assertThat(System.nanoTime() - start).isLessThan(TimeUnit.MILLISECONDS.toNanos(patience));
         }
         for (Wire wire : wires) {
             wire.close();
@@ -168,7 +173,7 @@ class PeerBudgetTest {
 
     @Test
     void shouldLimitUnsolicitedMessagesToAPartOfTheMemory() throws Exception {
-        restart(TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
+        restartWithStoppedClock(TestLimits.withBudgets(OFTEN_CHECKED, 16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
         List<Wire> wires = new ArrayList<>();
         int length = FrameType.COMPACT_BLOCK.maximumBytes(PeerNode.MAX_BLOCK_BYTES);
         int places = PeerNode.LIMITS.maxInbound();
@@ -207,19 +212,25 @@ class PeerBudgetTest {
     /** It takes longer than a peer may be silent, and is seen to take something all the time. */
     @Test
     void shouldBePatientWithAPeerThatTakesALongMessageSlowly() throws Exception {
-        restart(TestLimits.withTimes(PeerNode.LIMITS, 1_000, 60, 1_000));
+        restartWithStoppedClock(OFTEN_CHECKED);
         int length = 24 << 20;
-        try (Wire wire = new Wire(node)) {
+        try (Wire wire = Wire.withSmallBuffer(node)) {
             wire.shakeHands(2);
             PeerLink link = node.nextConnected();
             Message message = new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[length])));
             assertThat(link.send(message)).isTrue();
 
-            for (long taken = 0; taken < length; taken += wire.take(256 << 10)) {
-                wire.send(MessageCodec.encode(new Message.Ping(taken)));
-                LockSupport.parkNanos(25_000_000);
+            for (int step = 0; step < 3; step++) {
+                long queued = node.transport.sendingBytes();
+                while (node.transport.sendingBytes() >= queued) {
+                    wire.take(64 << 10);
+                }
+                wire.send(MessageCodec.encode(new Message.WantRelay(true)));
+                node.nextMessage();
+                node.pass(SILENCE_MILLIS / 2);
             }
 
+            assertThat(node.transport.sendingBytes()).isPositive();
             assertThat(node.transport.links()).containsExactly(link);
         }
     }

@@ -14,6 +14,7 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.Optional;
@@ -35,6 +36,14 @@ public final class Wire implements AutoCloseable {
         socket.setSoTimeout(READ_MILLIS);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
+    }
+
+    /** What this wire does not read stays with the node, because the system does not enlarge its buffer. */
+    public static Wire withSmallBuffer(PeerNode node) throws IOException {
+        Socket socket = new Socket();
+        socket.setReceiveBufferSize(256 << 10);
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.transport.listenPort()));
+        return new Wire(socket);
     }
 
     public void shakeHands(int key) throws IOException {

@@ -43,13 +43,15 @@ class AccessGuard {
     private final KnownTokens tokens = new KnownTokens();
 
     /** A separate limiter, so that anonymous requests from many addresses cannot evict keys and tokens. */
-    private final RateLimiter keys = new RateLimiter(System::nanoTime);
+    private final RateLimiter keys;
 
-    private final RateLimiter addresses = new RateLimiter(System::nanoTime);
+    private final RateLimiter addresses;
 
-    AccessGuard(AccessSettings settings, KeyRing ring) {
+    AccessGuard(AccessSettings settings, KeyRing ring, RateClock clock) {
         this.settings = settings;
         this.ring = ring;
+        this.keys = new RateLimiter(clock::nanos);
+        this.addresses = new RateLimiter(clock::nanos);
         this.browsers = new BrowserGuard(settings.allowedHosts(), "rensa.wallet.access.allowed-hosts", false);
     }
 
