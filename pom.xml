@@ -78,6 +78,7 @@
         <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
         <install-plugin.version>3.1.2</install-plugin.version>
         <jar-plugin.version>3.4.2</jar-plugin.version>
+        <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
         <resources-plugin.version>3.3.1</resources-plugin.version>
         <source-plugin.version>3.3.1</source-plugin.version>
         <spotless-plugin.version>3.11.0</spotless-plugin.version>
@@ -91,10 +92,12 @@
         <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
         <!-- See the profile huge-pages. -->
         <test.jvm.pages/>
+        <!-- See the profile temporary-folder. -->
+        <test.jvm.tmpdir/>
         <!-- JNI (secp256k1, RocksDB, SQLite) is ours to use; without these flags each test run warns about it. The simple
              collector leaves the cores to the tests. The sizes spare it a full collection whenever classes or compiled code have
              grown, which stops a test for a second. PostgreSQL's driver asserts that its connection lives, which tests end. -->
-        <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g -XX:ReservedCodeCacheSize=1g ${test.jvm.compiler} ${test.jvm.pages} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
+        <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g -XX:ReservedCodeCacheSize=1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.tmpdir} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
 
         <test.timeout>10m</test.timeout>
         <!-- The JUnit tags that select *Test and *IT classes; see the profiles quick and rest. -->
@@ -553,6 +556,11 @@
                         <version>${spotless-plugin.version}</version>
                         <configuration>
                             <java>
+                                <includes>
+                                    <include>src/main/java/**/*.java</include>
+                                    <include>src/test/java/**/*.java</include>
+                                    <include>examples/*/src/**/*.java</include>
+                                </includes>
                                 <palantirJavaFormat>
                                     <version>${palantir-java-format.version}</version>
                                     <style>PALANTIR</style>
@@ -573,7 +581,7 @@
                 </plugins>
             </build>
         </profile>
-        <!-- ./rensa install: the library and its extension, with their sources for IDEs. -->
+        <!-- ./rensa install: the library and its extension, with their sources and Javadoc. -->
         <profile>
             <id>install</id>
             <modules>
@@ -603,6 +611,27 @@
                             </execution>
                         </executions>
                     </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-javadoc-plugin</artifactId>
+                        <version>${javadoc-plugin.version}</version>
+                        <configuration>
+                            <!-- A broken link fails the build. A parameter needs no comment if its name says enough. -->
+                            <doclint>all,-missing</doclint>
+                            <quiet>true</quiet>
+                            <!-- Links between the modules would need the address of a site. -->
+                            <detectOfflineLinks>false</detectOfflineLinks>
+                            <!-- The fonts would add 4 MB to each jar. -->
+                            <additionalOptions>--no-fonts</additionalOptions>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
                 </plugins>
             </build>
         </profile>
@@ -617,6 +646,18 @@
             </activation>
             <properties>
                 <test.jvm.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.pages>
+            </properties>
+        </profile>
+        <!-- Java on Linux ignores TMPDIR. A link in it lets the tests meet what they meet on macOS, where /var is one. -->
+        <profile>
+            <id>temporary-folder</id>
+            <activation>
+                <property>
+                    <name>env.TMPDIR</name>
+                </property>
+            </activation>
+            <properties>
+                <test.jvm.tmpdir>"-Djava.io.tmpdir=${env.TMPDIR}"</test.jvm.tmpdir>
             </properties>
         </profile>
         <!-- ./rensa native -->

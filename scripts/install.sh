@@ -32,7 +32,7 @@ install_check_repository() {
     [[ $1 =~ $form ]] || fail "--maven-repository takes ID::URL, such as team::https://maven.example.com/releases or team::file:///srv/maven. The credentials belong to the server with that ID in ~/.m2/settings.xml."
 }
 
-# Uploads the two artifacts, their sources and their parent, after all of them are built.
+# Uploads the two artifacts, their sources, Javadoc and parent, after all of them are built.
 install_deploy() {
     local advice=" Maven takes the credentials from the server '${1%%::*}' in ~/.m2/settings.xml."
     case ${1#*::} in file:*) advice= ;; esac

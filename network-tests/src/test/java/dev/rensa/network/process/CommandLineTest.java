@@ -154,7 +154,8 @@ class CommandLineTest {
 
         var outcome = rensa.with("RENSA_HOME", file).run("up", "--no-build");
 
-        assertThat(outcome.output()).isEqualTo(file + " is not a folder. Set RENSA_HOME to another one.\n");
+        assertThat(outcome.output())
+                .isEqualTo(file.toRealPath() + " is not a folder. Set RENSA_HOME to another one.\n");
     }
 
     @Test

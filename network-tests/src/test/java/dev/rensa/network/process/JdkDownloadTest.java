@@ -60,10 +60,11 @@ class JdkDownloadTest {
     }
 
     @Test
-    void shouldDownloadWhenTold() {
+    void shouldDownloadWhenTold() throws IOException {
         var outcome = rensa.run("jdk", "--yes");
 
-        assertThat(outcome.output()).endsWith(temp.resolve("home/jdk") + " (25.0.9, downloaded by ./rensa)\n");
+        assertThat(outcome.output())
+                .endsWith(temp.toRealPath().resolve("home/jdk") + " (25.0.9, downloaded by ./rensa)\n");
         assertThat(outcome.exitCode()).isZero();
         assertThat(temp.resolve("home/jdk.partial")).doesNotExist();
     }

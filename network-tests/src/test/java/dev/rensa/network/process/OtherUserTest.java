@@ -34,6 +34,8 @@ class OtherUserTest {
     @BeforeEach
     void withANodeOfRoot() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")) && Files.isExecutable(SETPRIV));
+        // ./rensa names and recognises its folder without links.
+        home = home.toRealPath();
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(home.resolve("network.properties"), """
                 nodes=1
