@@ -59,6 +59,13 @@ home_owner() {
     ls -ld "$1" 2>/dev/null | awk '{ print $3 }'
 }
 
+# The folder may lie in any repository, and may hold the user's own files too. So only a network's files are named.
+home_hide_from_git() {
+    local title='# The keys and data of ./rensa up'
+    grep -qsF "$title" "$home/.gitignore" \
+        || printf '%s\n' '' "$title" /network/ '/node-[1-9]/' /wallet/ /explorer/ /log/ /run/ /peer-group >>"$home/.gitignore"
+}
+
 home_peer_group_file() {
     printf '%s' "$home/peer-group"
 }

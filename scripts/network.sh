@@ -26,6 +26,7 @@ network_up() {
     done
 
     settings_save
+    home_hide_from_git
     [ -n "$running" ] || { genesis_prepare && home_make_peer_group; }
     settings_explain_followers
     began=$SECONDS

@@ -2,6 +2,7 @@ package dev.rensa.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.GitRepository;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -68,6 +69,36 @@ class OutputTest {
         assertThat(CliRun.of("key revoke till --json", environment, "", FULL_DISK)
                         .err())
                 .contains("Revoked the key till.");
+    }
+
+    @Test
+    void shouldSaveSecretsWhereGitDoesNotTakeThem() throws IOException {
+        GitRepository repository = new GitRepository(folder);
+        Files.writeString(folder.resolve(".gitignore"), "notes.txt");
+        Files.createFile(folder.resolve("notes.txt"));
+        Path key = Files.createDirectory(folder.resolve("keys")).resolve("owner");
+        Path words = folder.resolve("#words[1]*");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        CliRun.of("key create owner --role admin --json --save-key " + key, environment, "", out);
+        CliRun.of("guardian create --save-words " + words, environment);
+        CliRun.of("receipt p1 --output " + folder.resolve("receipt.json"), environment);
+
+        assertThat(key).hasContent("rensa_once");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("k1").doesNotContain("rensa_once");
+        assertThat(words).isNotEmptyFile();
+        assertThat(repository.committable()).containsOnly("receipt.json");
+    }
+
+    @Test
+    void shouldCreateNoKeyWhoseFileExists() throws IOException {
+        Path key = Files.writeString(folder.resolve("owner.key"), "older");
+
+        CliRun run = CliRun.of("key create owner --role admin --save-key " + key, environment);
+
+        assertThat(run.status()).isEqualTo(2);
+        assertThat(key).hasContent("older");
+        assertThat(wallet.sent).isEmpty();
     }
 
     @Test

@@ -17,7 +17,7 @@ class HouseRulesTest extends PackageRules {
                         Map.entry("books", Set.of("http")),
                         Map.entry("description", Set.of()),
                         Map.entry("batch", Set.of()),
-                        Map.entry("database", Set.of("batch")),
+                        Map.entry("database", Set.of("batch", "secret")),
                         Map.entry("node", Set.of("tls")),
                         Map.entry("tls", Set.of("loop")),
                         Map.entry("limit", Set.of()),

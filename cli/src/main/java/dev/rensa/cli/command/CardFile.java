@@ -55,7 +55,9 @@ final class CardFile {
 
     /** Gives a card to each wallet that never had one, and returns their number. */
     int giveTo(Collection<RensaWallet> wallets, WalletSession session) {
-        if (!Files.exists(file)) {
+        if (Files.exists(file)) {
+            UserFiles.hideFromGit(file);
+        } else {
             UserFiles.createSecret(file);
         }
         int given = 0;

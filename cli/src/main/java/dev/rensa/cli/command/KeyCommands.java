@@ -8,6 +8,7 @@ import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.AccessKeys;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.json.JsonObject;
@@ -15,8 +16,11 @@ import dev.rensa.client.request.NewTill;
 import dev.rensa.client.view.AccessKey;
 import dev.rensa.client.view.Asset;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -33,13 +37,13 @@ public final class KeyCommands {
     @Command(
             name = "create",
             description = {
-                "Create a key, and write only its secret to standard output.",
+                "Create a key, and write only its secret to standard output or to a file.",
                 "The first key must have the role admin. From then on every call needs a key, so do not lose it."
             },
             footer = {
-                "key create owner --role admin > owner.key",
-                "key create \"till 1\" --role till --shop bakery --asset POINT > till-1.key",
-                "key create payroll --wallet cafe > payroll.key"
+                "key create owner --role admin --save-key owner.key",
+                "key create \"till 1\" --role till --shop bakery --asset POINT --save-key till-1.key",
+                "key create payroll --wallet cafe --save-key payroll.key"
             })
     static void create(
             @Parameters(paramLabel = "NAME", description = "its name in the audit log") String name,
@@ -55,20 +59,50 @@ public final class KeyCommands {
                             description = "the key sees and spends only these wallets")
                     @Nullable
                     List<String> wallets,
+            @Option(
+                            names = "--save-key",
+                            paramLabel = "FILE",
+                            description = "write the secret to this new file, which Git ignores")
+                    @Nullable
+                    Path file,
             @ArgGroup(exclusive = false) @Nullable TillOptions till,
             @Mixin WalletSession session) {
         if ((role == AccessKey.Role.TILL) != (till != null) || (till != null && wallets != null)) {
             throw CommandFailure.usage("--role till, --shop and --asset belong together, and take no --wallet.");
         }
-        AccessKey key = till == null
+        Supplier<AccessKey> creation = () -> till == null
                 ? create(name, role, wallets, session)
                 : session.rensa().keys().create(name, till.read(session));
-        session.terminal().note("Created the key " + name + advice(key, wallets, till, session));
-        session.terminal().result(key.json());
-        session.terminal().saySecret(key.secret().orElseThrow());
-        if (session.terminal().hasLostOutput()) {
-            throw secretLost(key, session.terminal());
+        Terminal terminal = session.terminal();
+        AccessKey key = file == null ? creation.get() : createInto(file, creation, terminal);
+        terminal.note("Created the key " + name + advice(key, wallets, till, file, session));
+        if (file != null) {
+            terminal.result(key.json().with("secret", null));
+            return;
         }
+        terminal.result(key.json());
+        terminal.saySecret(key.secret().orElseThrow());
+        if (terminal.hasLostOutput()) {
+            throw secretLost(key, terminal);
+        }
+    }
+
+    /** The secret comes only once, so its file must exist first. */
+    private static AccessKey createInto(Path file, Supplier<AccessKey> creation, Terminal terminal) {
+        UserFiles.createSecret(file);
+        AccessKey key;
+        try {
+            key = creation.get();
+        } catch (RuntimeException e) {
+            UserFiles.delete(file);
+            throw e;
+        }
+        try {
+            UserFiles.write(file, (key.secret().orElseThrow() + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (CommandFailure e) {
+            throw secretLost(key, terminal);
+        }
+        return key;
     }
 
     private static AccessKey create(
@@ -86,8 +120,13 @@ public final class KeyCommands {
     }
 
     private static String advice(
-            AccessKey key, @Nullable List<String> wallets, @Nullable TillOptions till, WalletSession session) {
-        String use = "). Its secret is shown only now; use it as RENSA_API_KEY";
+            AccessKey key,
+            @Nullable List<String> wallets,
+            @Nullable TillOptions till,
+            @Nullable Path file,
+            WalletSession session) {
+        String use =
+                "). Its secret is " + (file == null ? "shown only now" : "in " + file) + "; use it as RENSA_API_KEY";
         if (till != null) {
             return " (till of " + till.shop + use + ", or enter it at "
                     + session.rensa().connection().url() + "/till.";

@@ -10,8 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Reads and writes the files that a command names, and explains failures. */
 public final class UserFiles {
@@ -84,7 +87,7 @@ public final class UserFiles {
         }
     }
 
-    /** Creates an empty file that only its owner can read. It never replaces one. */
+    /** Creates an empty file that only its owner can read, and that Git ignores. It never replaces one. */
     public static void createSecret(Path file) {
         try {
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -95,6 +98,34 @@ public final class UserFiles {
             }
         } catch (IOException e) {
             throw failure(file, "created", e);
+        }
+        try {
+            hideFromGit(file);
+        } catch (CommandFailure e) {
+            delete(file);
+            throw e;
+        }
+    }
+
+    /** Names an existing file in the {@code .gitignore} beside it, if it lies in a Git repository. */
+    public static void hideFromGit(Path file) {
+        try {
+            Path real = file.toRealPath();
+            if (Stream.iterate(real, Objects::nonNull, Path::getParent)
+                    .anyMatch(path -> Files.exists(path.resolve(".git")))) {
+                String literal = real.getFileName().toString().replaceAll("[\\\\*?\\[ ]", "\\\\$0");
+                addLine(real.resolveSibling(".gitignore"), "/" + literal);
+            }
+        } catch (IOException e) {
+            throw failure(file, "added to the .gitignore beside it", e);
+        }
+    }
+
+    private static void addLine(Path file, String line) throws IOException {
+        String text = Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+        if (text.lines().noneMatch(line::equals)) {
+            String added = (text.isEmpty() || text.endsWith("\n") ? "" : "\n") + line + "\n";
+            Files.writeString(file, added, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
     }
 

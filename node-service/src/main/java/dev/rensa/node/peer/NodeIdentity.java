@@ -7,6 +7,7 @@ import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteStatement;
+import dev.rensa.service.secret.GitIgnore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -60,6 +61,7 @@ public final class NodeIdentity {
         Files.createDirectories(dataDirectory);
         Path file = dataDirectory.resolve(FILE_NAME);
         if (!Files.exists(file)) {
+            GitIgnore.addInRepository(dataDirectory, FILE_NAME + "*");
             create(file);
         }
         return load(file);

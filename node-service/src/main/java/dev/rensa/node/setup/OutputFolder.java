@@ -1,5 +1,6 @@
 package dev.rensa.node.setup;
 
+import dev.rensa.service.secret.GitIgnore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -42,8 +43,13 @@ final class OutputFolder {
         create(name, text, description);
     }
 
-    /** Writes a file that only its owner can read. */
+    /** Writes a file that only its owner can read, and that Git ignores. */
     void writeSecret(String name, String text, String description) {
+        try {
+            GitIgnore.add(Files.createDirectories(directory), name);
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             create(
                     name,
@@ -68,8 +74,12 @@ final class OutputFolder {
                 out.write(text.getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
-            throw new SetupException("The files cannot be written to " + directory + ": " + e + ".");
+            throw unwritable(e);
         }
         descriptions.add(file(name) + "   " + description);
+    }
+
+    private SetupException unwritable(IOException cause) {
+        return new SetupException("The files cannot be written to " + directory + ": " + cause + ".");
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.node.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.rensa.fixture.GitRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,15 @@ class NodeIdentityTest {
         NodeIdentity two = NodeIdentity.loadOrCreate(directory.resolve("two"));
 
         assertThat(one.nodeKey()).isNotEqualTo(two.nodeKey());
+    }
+
+    @Test
+    void shouldKeepTheKeyOutOfGit() throws IOException {
+        GitRepository repository = new GitRepository(directory);
+
+        NodeIdentity.loadOrCreate(directory.resolve("data"));
+
+        assertThat(repository.committable()).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.rensa.node.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.rensa.fixture.GitRepository;
 import dev.rensa.node.chain.BusyNode;
 import dev.rensa.node.fuzz.AssetSamples;
 import dev.rensa.node.store.RocksStorage;
@@ -174,6 +175,19 @@ class SetupCommandsTest {
                             directory.resolve("network").resolve(secret))))
                     .isEqualTo("rw-------");
         }
+    }
+
+    @Test
+    void shouldLeaveOnlyItsPublicFilesToGit() throws IOException {
+        Path own = Files.createDirectory(directory.resolve("own"));
+        Files.writeString(own.resolve(".gitignore"), "notes.txt");
+        Files.createFile(own.resolve("notes.txt"));
+
+        run("genesis", "--name", "ours");
+        run("validator-key", "--directory", own.toString());
+
+        assertThat(new GitRepository(directory).committable())
+                .containsOnly("network/genesis.json", "network/values.yaml", "own/public-key.txt", "own/values.yaml");
     }
 
     @Test

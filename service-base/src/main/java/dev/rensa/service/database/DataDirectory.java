@@ -1,5 +1,6 @@
 package dev.rensa.service.database;
 
+import dev.rensa.service.secret.GitIgnore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -62,6 +63,7 @@ public final class DataDirectory implements AutoCloseable {
                         + ": stop it, name another one with rensa." + service + ".data-dir, or let both use PostgreSQL"
                         + " (rensa." + service + ".postgresql.enabled)");
             }
+            GitIgnore.addInRepository(directory, service + ".db*");
         } catch (IOException e) {
             throw unusable(e);
         }

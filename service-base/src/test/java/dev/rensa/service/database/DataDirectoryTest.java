@@ -2,10 +2,12 @@ package dev.rensa.service.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.GitRepository;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,19 @@ class DataDirectoryTest {
 
     @TempDir
     private Path parent;
+
+    @Test
+    void shouldKeepTheDatabaseOutOfGit() throws IOException {
+        GitRepository repository = new GitRepository(parent);
+
+        try (DataDirectory directory = new DataDirectory(parent, "wallet")) {
+            directory.lock();
+            Files.createFile(parent.resolve("wallet.db"));
+            Files.createFile(parent.resolve("wallet.db-wal"));
+        }
+
+        assertThat(repository.committable()).containsOnly("wallet.lock");
+    }
 
     @Test
     void shouldKeepOthersOutUntilItIsGivenBack() throws IOException {

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.backup;
 
 import dev.rensa.service.database.LockFile;
+import dev.rensa.service.secret.GitIgnore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -60,6 +61,8 @@ public final class BackupSeries {
             if (!lock.tryLock()) {
                 throw new IOException("another backup is being written to " + folder);
             }
+            GitIgnore.addInRepository(folder, "*.backup");
+            GitIgnore.addInRepository(folder, UNFINISHED);
             String name = NAME.format(now);
             requireSuccessor(name, register);
             Path file = folder.resolve(register.add(name) ? name : name.replace(".backup", UNLISTED));

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.key;
 
+import dev.rensa.service.secret.GitIgnore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Objects;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
@@ -61,8 +63,10 @@ public sealed interface MasterSecret {
         byte[] secret = new byte[MIN_FILE_BYTES];
         random.nextBytes(secret);
         try {
-            boolean posix =
-                    Files.getFileStore(file.toAbsolutePath().getParent()).supportsFileAttributeView("posix");
+            Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
+            // The pattern includes the former secret, which lies beside it during a replacement.
+            GitIgnore.addInRepository(folder, file.getFileName() + "*");
+            boolean posix = Files.getFileStore(folder).supportsFileAttributeView("posix");
             if (posix) {
                 Files.createFile(
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

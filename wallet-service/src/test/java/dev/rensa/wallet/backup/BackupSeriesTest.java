@@ -3,6 +3,7 @@ package dev.rensa.wallet.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.rensa.fixture.GitRepository;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
@@ -58,6 +59,15 @@ class BackupSeriesTest implements BackupSeries.Register {
         assertThat(second).exists();
         assertThat(foreign).exists();
         assertThat(folder.newest()).contains(third);
+    }
+
+    @Test
+    void shouldKeepBackupsOutOfGit() throws IOException {
+        GitRepository repository = new GitRepository(directory.resolve("backups"));
+
+        backUp(20, 2);
+
+        assertThat(repository.committable()).containsOnly("wallet.lock");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.rensa.wallet.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.GitRepository;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.store.JdbcVaultStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
@@ -78,6 +79,15 @@ class VaultTest {
         assertThatThrownBy(() -> box.open(sealed, "wallet/b")).isInstanceOf(VaultException.class);
         assertThatThrownBy(() -> box.open("", "wallet/a")).isInstanceOf(VaultException.class);
         assertThatThrownBy(() -> box.open("no base64", "wallet/a")).isInstanceOf(VaultException.class);
+    }
+
+    @Test
+    void shouldKeepAMasterSecretOutOfGit(@TempDir Path folder) throws IOException {
+        GitRepository repository = new GitRepository(folder);
+
+        MasterSecret.generate(folder.resolve("master.secret"), RANDOM);
+
+        assertThat(repository.committable()).isEmpty();
     }
 
     @Test
