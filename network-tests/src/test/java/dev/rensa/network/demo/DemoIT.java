@@ -3,6 +3,7 @@ package dev.rensa.network.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.LocalPorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -11,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the README promises: {@code ./rensa up}, {@code ./rensa demo}, {@code ./rensa down}. */
 class DemoIT {
-    /** Beside the ports of a network that may run at the same time, and of the other tests. */
-    private static final String PORT_OFFSET = "21000";
+    private static final int PORT_OFFSET = LocalPorts.freeOffset();
 
     @TempDir
     Path home;
@@ -26,7 +26,7 @@ class DemoIT {
                 .with("RENSA_HOME", home);
         // These processes end before the optimising compiler pays off.
         var up = rensa.with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
-                .run("up", "--no-build", "--port-offset", PORT_OFFSET);
+                .run("up", "--no-build", "--port-offset", "" + PORT_OFFSET);
         System.out.println(up.output());
         assertThat(up.exitCode()).isZero();
     }
@@ -61,21 +61,25 @@ class DemoIT {
         var stopped = rensa.run("demo");
         assertThat(stopped.exitCode()).isEqualTo(1);
         assertThat(stopped.output())
-                .contains("This step does not hold: GET http://127.0.0.1:29082/status is not answered");
+                .contains("This step does not hold: GET http://" + address(8082) + "/status is not answered");
 
         assertThat(rensa.run("down").exitCode()).isZero();
+    }
+
+    private static String address(int usualPort) {
+        return "127.0.0.1:" + (usualPort + PORT_OFFSET);
     }
 
     /** What runs in a pod on {@code helm test}, while a network is up. */
     private static void helmTestSendsItsCoin() {
         var transfer = RensaScript.at(Path.of(System.getProperty("rensa.root"), "helm/rensa/files/transfer-test.sh"))
-                .with("WALLET", "127.0.0.1:29090")
-                .with("NODES", "127.0.0.1:29081 127.0.0.1:29082 127.0.0.1:29083")
+                .with("WALLET", address(8090))
+                .with("NODES", String.join(" ", address(8081), address(8082), address(8083)))
                 .run();
 
         System.out.println(transfer.output());
         assertThat(transfer.output())
-                .contains("The faucet pays A", "127.0.0.1:29083 has it in block", "Every node agrees that B was paid");
+                .contains("The faucet pays A", address(8083) + " has it in block", "Every node agrees that B was paid");
         assertThat(transfer.exitCode()).isZero();
     }
 }

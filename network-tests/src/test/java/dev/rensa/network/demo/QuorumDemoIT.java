@@ -6,6 +6,8 @@ import dev.rensa.cli.local.RensaScript;
 import dev.rensa.cli.rest.ExplorerClient;
 import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.client.Rensa;
+import dev.rensa.fixture.GitRepository;
+import dev.rensa.network.cluster.LocalPorts;
 import dev.rensa.network.document.Tutorial;
 import java.io.IOException;
 import java.net.URI;
@@ -14,24 +16,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code rensa up --quorum 4} from the archive, its demo and the tutorial. They share one network. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** {@code rensa up --quorum 4} from the archive, its demo and the tutorial. The tests share one network, in any order. */
 class QuorumDemoIT {
-    private static final String PORT_OFFSET = "23000";
-    private static final URI NODE = URI.create("http://127.0.0.1:31081");
-    private static final URI WALLET = URI.create("http://127.0.0.1:31090");
-    private static final URI EXPLORER = URI.create("http://127.0.0.1:31070");
+    private static final int PORT_OFFSET = LocalPorts.freeOffset();
+    private static final URI NODE = URI.create("http://127.0.0.1:" + (8081 + PORT_OFFSET));
+    private static final URI WALLET = URI.create("http://127.0.0.1:" + (8090 + PORT_OFFSET));
+    private static final URI EXPLORER = URI.create("http://127.0.0.1:" + (8070 + PORT_OFFSET));
     private static final Pattern TRANSACTION = Pattern.compile("/transactions/([0-9a-f]{64})/receipt");
 
     @TempDir
@@ -43,10 +42,10 @@ class QuorumDemoIT {
     @TempDir
     Path work;
 
-    private static RensaScript rensa;
+    @TempDir
+    static Path tutorial;
 
-    /** It needs a key after the tutorial. */
-    private static Rensa.Builder wallet = Rensa.builder(WALLET.toString());
+    private static RensaScript rensa;
 
     @BeforeAll
     static void startTheNetwork() throws IOException {
@@ -58,7 +57,7 @@ class QuorumDemoIT {
                 .with("RENSA_HOME", home);
         // These processes end before the optimising compiler pays off.
         var up = rensa.with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
-                .run("up", "--quorum", "4", "--no-build", "--port-offset", PORT_OFFSET);
+                .run("up", "--quorum", "4", "--no-build", "--port-offset", "" + PORT_OFFSET);
         System.out.println(up.output());
         assertThat(up.exitCode()).isZero();
     }
@@ -76,15 +75,29 @@ class QuorumDemoIT {
     }
 
     @AfterAll
-    static void leaveNothingBehind() {
-        rensa.run("reset", "--yes");
+    static void stopWithAConsistentStore() {
+        try {
+            assertThat(rensa.run("down").exitCode()).isZero();
+            assertThat(rensa.run("node", "verify", "node-1").output()).contains("The store is consistent");
+        } finally {
+            rensa.run("reset", "--yes");
+        }
+    }
+
+    /** The wallet needs a key once the tutorial has created one. */
+    private static Optional<String> apiKey() throws IOException {
+        Path file = tutorial.resolve("owner.key");
+        return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+    }
+
+    private static RensaScript withKey(RensaScript program) throws IOException {
+        return apiKey().map(key -> program.with("RENSA_API_KEY", key)).orElse(program.without("RENSA_API_KEY"));
     }
 
     @Test
-    @Order(1)
     @Tag("smoke")
     void shouldProveAPaymentOfTheDemo() throws IOException {
-        var demo = rensa.run("demo");
+        var demo = withKey(rensa).run("demo");
         System.out.println(demo.output());
         assertThat(demo.output())
                 .contains(
@@ -111,15 +124,16 @@ class QuorumDemoIT {
         assertThat(changed.exitCode()).isEqualTo(1);
     }
 
+    /** The comparison moves the clock, so it comes after the tutorial. */
     @Test
-    @Order(2)
-    void shouldDoWhatTheTutorialSays() throws IOException {
+    void shouldDoWhatTheTutorialSaysAndGiveEqualStatements() throws IOException {
         Tutorial.read("tutorial.md")
                 .sections("On this machine", "From Java")
                 // ./rensa finds the wallet through its folder. The Java program needs to be told its port.
                 .replacing("\"$JAVA_HOME/bin/java\"", "RENSA_WALLET_URL=" + WALLET + " \"$JAVA_HOME/bin/java\"")
-                .play(work, home, leaveTheEndOfAMonth());
-        wallet = wallet.apiKey(Files.readString(work.resolve("owner.key")));
+                .play(tutorial, home, leaveTheEndOfAMonth());
+
+        compareStatementsOfWalletAndExplorer();
     }
 
     /** The tutorial's statements expect all its payments in one month. */
@@ -127,11 +141,9 @@ class QuorumDemoIT {
         return LocalDate.now(ZoneOffset.UTC).plusDays(1).getDayOfMonth() == 1 ? "./rensa clock +1day" : "";
     }
 
-    @Test
-    @Order(3)
-    void shouldGiveTheSameStatementsInWalletAndExplorer() {
+    private static void compareStatementsOfWalletAndExplorer() throws IOException {
         TwoStatements statements = new TwoStatements(
-                wallet.build(),
+                Rensa.builder(WALLET.toString()).apiKey(apiKey().orElseThrow()).build(),
                 new ExplorerClient(EXPLORER),
                 days -> assertThat(rensa.run("clock", "+" + days + "days").exitCode())
                         .isZero());
@@ -141,12 +153,39 @@ class QuorumDemoIT {
     }
 
     @Test
-    @Order(4)
     @Tag("smoke")
-    void shouldKeepItsValidatorsAndAConsistentStore() {
+    void shouldKeepItsValidators() {
         assertThat(rensa.run("up", "--quorum", "3", "--no-build").output()).contains("another number of validators");
+    }
 
-        assertThat(rensa.run("down").exitCode()).isZero();
-        assertThat(rensa.run("node", "verify", "node-1").output()).contains("The store is consistent");
+    @Test
+    @Tag("smoke")
+    void shouldLeaveOnlyItsSettingsToGit() throws IOException {
+        assertThat(new GitRepository(home).committable()).containsOnly("network.properties");
+    }
+
+    @Test
+    @Tag("smoke")
+    void shouldServeTheOpenApiFiles() throws IOException {
+        OpenApiFiles.compare("node", NODE);
+        OpenApiFiles.compare("wallet", WALLET);
+        OpenApiFiles.compare("explorer", EXPLORER);
+    }
+
+    /** Maven runs a copy, as for a user. */
+    @Test
+    void shouldPassTheRestAssuredExample() throws IOException {
+        String lines = """
+                cd "$2" && cp -R "$1/examples/rest-assured/pom.xml" "$1/examples/rest-assured/src" . && "$1/mvnw" -B test
+                """;
+
+        var outcome = withKey(RensaScript.at(Path.of("/bin/sh")))
+                .with("JAVA_HOME", System.getProperty("java.home"))
+                .with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
+                .with("RENSA_WALLET_URL", WALLET)
+                .with("RENSA_EXPLORER_URL", EXPLORER)
+                .run("-c", lines, "sh", System.getProperty("rensa.root"), work.toString());
+
+        assertThat(outcome.output()).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     }
 }

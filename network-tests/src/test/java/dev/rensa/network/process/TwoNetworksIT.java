@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.cli.local.RensaScript;
 import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalPorts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two development networks on one machine. They begin with the same block, and look for nodes on the same ports. */
 class TwoNetworksIT {
     /** The second network's ports lie among those on which the first one looks for its own later nodes. */
-    private static final int FIRST_OFFSET = 22_000;
+    private static final int FIRST_OFFSET = LocalPorts.freeOffset();
 
     private static final int SECOND_OFFSET = FIRST_OFFSET + 3;
     private static final Duration DISCOVERY = Duration.ofSeconds(60);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.LocalPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Process control with the packaged services, on ports of its own so that a network may run beside it. */
 class UpAndDownIT {
-    private static final int PORT_OFFSET = 20_000;
+    private static final int PORT_OFFSET = LocalPorts.freeOffset();
     private static final int WALLET_PORT = 8090 + PORT_OFFSET;
     private static final String[] UP = {"up", "--no-build", "--nodes", "1", "--port-offset", "" + PORT_OFFSET};
 
