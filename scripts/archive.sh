@@ -6,7 +6,7 @@ ARCHIVE_SOURCE_COMMANDS='install images native kind minikube publish test fuzz b
 # The examples are named by file, because they generate others.
 ARCHIVE_CONTENT=(rensa scripts LICENSE README.md README.ja.md CHANGELOG.md SECURITY.md docs
     compose.yaml helm/rensa k8s/{base,overlays/{kind,minikube},maintenance.yaml}
-    examples/{README.md,cafe/{pom.xml,src},python/{pay.py,python-client.yaml,verify_receipt.py}}
+    examples/{README.md,{cafe,rest-assured}/{pom.xml,src},python/{pay.py,python-client.yaml,verify_receipt.py}}
     examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json})
 # A service that was started in its folder has left its data there.
 ARCHIVE_PROGRAMS=({node,wallet,explorer}-service/target/quarkus-app/{quarkus-run.jar,app,lib,quarkus} cli/target/rensa-cli/{rensa,lib})
@@ -22,10 +22,7 @@ archive_command() {
     done
     folder=${folder:-$home/archive}
     mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ] || fail "The archive cannot be written to $folder. Name another folder."
-    if [ "$build" = yes ]; then
-        jdk_use
-        build_if_needed
-    fi
+    [ "$build" = no ] || archive_build
     missing=$(archive_missing)
     [ -z "$missing" ] || fail "$missing is not built. Leave --no-build out, or run ./mvnw package -DskipTests."
     name=rensa-$(RENSA_TAG='' images_tag)
@@ -38,6 +35,28 @@ archive_command() {
             && mv "$partial/$name.tar.gz" "$folder/"
     ) || fail "The archive could not be written to $folder. The reason is above."
     say "The archive is $folder/$name.tar.gz."
+    archive_runs_on_macos \
+        || say "It runs only on Linux, because the build lacks $MAVEN_MACOS_LIBRARY. docs/archive.md says how to add it." >&2
+}
+
+archive_build() {
+    jdk_use
+    if build_is_stale || archive_runs_on_macos || [ -n "$(process_running)" ]; then
+        build_if_needed
+    else
+        # A build by ./rensa test or ./mvnw is current, but has only the libraries of this system.
+        say "Building with the library for macOS …"
+        build_alone build_product || fail "The build failed."
+    fi
+}
+
+# The other native libraries have all systems in one jar.
+archive_runs_on_macos() {
+    local folder
+    for folder in {node,wallet,explorer}-service/target/quarkus-app/lib/main cli/target/rensa-cli/lib; do
+        set -- "$root/$folder"/*"$MAVEN_MACOS_LIBRARY"*.jar
+        [ -e "$1" ] || return 1
+    done
 }
 
 # Takes the folder to fill and the version.
@@ -85,7 +104,6 @@ archive_check() {
     # A network can be stopped and inspected without its programs.
     case $1 in down | kill | logs | reset) return 0 ;; esac
     [ -z "$(archive_missing)" ] || fail "$root lacks the program of $(archive_missing). Unpack the archive again."
-    # A build has the library for signatures only for Linux and for its own system.
-    [[ $OSTYPE != darwin* ]] || [ -e "$root/cli/target/rensa-cli/lib/secp256k1-kmp-jni-jvm-darwin.jar" ] \
-        || fail "This archive runs only on Linux. Use a checkout, or an archive that ./rensa archive has written on macOS."
+    [[ $OSTYPE != darwin* ]] || archive_runs_on_macos \
+        || fail "This archive runs only on Linux, because it was built without $MAVEN_MACOS_LIBRARY. Use a checkout, or another archive."
 }

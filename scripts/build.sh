@@ -103,7 +103,7 @@ build_wait() {
 
 # Packages only what runs. Tests and static checks are neither run nor downloaded.
 build_product() {
-    build_maven --threads 1C -Dmaven.test.skip -Dunchecked "$@" package
+    build_maven "$MAVEN_WITH_MACOS" --threads 1C -Dmaven.test.skip -Dunchecked "$@" package
 }
 
 build_prepare() {

@@ -9,6 +9,9 @@ MAVEN_ATTEMPTS=3
 MAVEN_BROKEN_DOWNLOAD='^(\[(ERROR|FATAL)\].*(Could not transfer|failed to transfer|Could not acquire lock)|(wget|curl): Failed to fetch)'
 # A failed upload has the same words, but another attempt would be refused too.
 MAVEN_FAILED_UPLOAD='^\[ERROR\].*Failed to (deploy|retrieve remote metadata|update metadata)'
+# As the first argument, it adds the library for signatures on macOS. Some mirrors lack it, so a build can do without it.
+MAVEN_WITH_MACOS=-Pnatives-macos
+MAVEN_MACOS_LIBRARY=secp256k1-kmp-jni-jvm-darwin
 # How long the terminal stays silent while files arrive or tests pass.
 MAVEN_SILENT_SECONDS=20
 
@@ -21,6 +24,11 @@ build_maven() {
     local attempt=1
     mkdir -p "$home"
     until maven_run "$@"; do
+        if [ "$1" = "$MAVEN_WITH_MACOS" ] && grep -q "^\[ERROR\].*$MAVEN_MACOS_LIBRARY" "$(maven_log)"; then
+            say "  Maven cannot download $MAVEN_MACOS_LIBRARY. Building without it, so copies of this build cannot sign on macOS."
+            shift
+            continue
+        fi
         if [ "$attempt" = "$MAVEN_ATTEMPTS" ] || grep -qE "$MAVEN_FAILED_UPLOAD" "$(maven_log)" \
             || ! grep -qE "$MAVEN_BROKEN_DOWNLOAD" "$(maven_log)"; then
             maven_explain >&2

@@ -22,6 +22,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
+import fr.acinq.secp256k1.Secp256k1;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -54,6 +55,7 @@ final class GuardianOrder {
     Path file = Path.of("");
 
     static PrivateKey keyOf(Mnemonic mnemonic, Terminal terminal) {
+        requireNativeLibrary();
         byte[] seed =
                 mnemonic.toSeed(terminal.variable("RENSA_WORDS_PASSPHRASE").orElse(""));
         try {
@@ -99,6 +101,19 @@ final class GuardianOrder {
                     .with("transactionId", signed.id().toHex()));
             terminal.say("Final: " + named + " is the " + role + " of " + name + ".");
             terminal.say("  transaction " + signed.id());
+        }
+    }
+
+    private static void requireNativeLibrary() {
+        try {
+            var _ = Secp256k1.get();
+        } catch (IllegalStateException | LinkageError e) {
+            throw new CommandFailure(
+                    ExitStatus.USAGE,
+                    "no-native-library",
+                    "This command needs the native library secp256k1, which this copy cannot load on "
+                            + System.getProperty("os.name") + " (" + System.getProperty("os.arch")
+                            + "). Build the command line on this machine, or run it where it was built.");
         }
     }
 

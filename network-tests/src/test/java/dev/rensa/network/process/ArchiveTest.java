@@ -27,8 +27,8 @@ class ArchiveTest {
     void createCheckout() throws IOException {
         var created = run("""
                 cp -R "$root/rensa" "$root/scripts" .
-                mkdir -p docs examples/cafe/src helm/rensa cli/target/rensa-cli/lib network
-                touch LICENSE README{,.ja}.md CHANGELOG.md SECURITY.md examples/cafe/pom.xml network/secrets.yaml
+                mkdir -p docs examples/{cafe,rest-assured}/src helm/rensa cli/target/rensa-cli/lib network
+                touch LICENSE README{,.ja}.md CHANGELOG.md SECURITY.md examples/{cafe,rest-assured}/pom.xml network/secrets.yaml
                 mkdir -p k8s/{base,overlays/{kind,minikube}} examples/{python,typescript}
                 touch compose.yaml k8s/maintenance.yaml examples/README.md
                 touch examples/python/{pay.py,python-client.yaml,verify_receipt.py}
@@ -55,7 +55,7 @@ class ArchiveTest {
     @Test
     void shouldPackNoFileThatWasAddedToAGitCheckout() throws IOException {
         var outcome = run("""
-                touch 'docs/使い方 1.md' {examples/cafe/src,k8s/{base,overlays/{kind,minikube}}}/file
+                touch 'docs/使い方 1.md' {examples/{cafe,rest-assured}/src,k8s/{base,overlays/{kind,minikube}}}/file
                 git init --quiet && git add .
                 echo ignored.key >.gitignore
                 touch {docs,scripts,helm/rensa,k8s/base,node-service/target/quarkus-app}/{ignored,untracked}.key
@@ -64,6 +64,22 @@ class ArchiveTest {
         assertThat(outcome.output())
                 .contains("./helm/rensa/Chart.yaml", "./docs/使い方 1.md", "does not track it: docs/untracked.key")
                 .doesNotContainPattern("\\./.*\\.key");
+    }
+
+    @Test
+    void shouldRunOnMacOsOnlyIfEveryProgramHasItsLibrary() throws IOException {
+        var partly = run("""
+                touch cli/target/rensa-cli/lib/secp256k1-kmp-jni-jvm-darwin.jar
+                ./rensa archive --no-build
+                """);
+        var fully = run("""
+                for lib in ./*-service/target/quarkus-app/lib; do
+                    mkdir "$lib/main" && touch "$lib/main/fr.acinq.secp256k1.secp256k1-kmp-jni-jvm-darwin-1.0.jar"
+                done
+                """ + UNPACK + "OSTYPE=darwin25 ./rensa backup");
+
+        assertThat(partly.output()).contains("The archive is", "runs only on Linux");
+        assertThat(fully.output()).contains("Usage: ./rensa backup").doesNotContain("only on Linux");
     }
 
     @Test

@@ -106,6 +106,20 @@ class FirstBuildTest {
         assertThat(calls()).hasSize(1);
     }
 
+    @Test
+    void shouldBuildWithoutTheLibraryForMacOsIfTheRepositoryLacksIt() throws IOException {
+        var outcome = build("""
+                case $* in *-Pnatives-macos*)
+                    echo '[ERROR] Could not find artifact fr.acinq.secp256k1:secp256k1-kmp-jni-jvm-darwin:jar:1.0'
+                    exit 1
+                esac
+                """);
+
+        assertThat(outcome.output()).contains("cannot sign on macOS").doesNotContain("ERROR");
+        assertThat(outcome.succeeded()).isTrue();
+        assertThat(calls()).hasSize(2);
+    }
+
     /** Outside the profile {@code tests}, the first start would download it. */
     @Test
     void shouldDeclareNoTestDependencyOutsideItsProfile() throws IOException, XPathExpressionException {

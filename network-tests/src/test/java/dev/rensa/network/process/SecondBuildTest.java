@@ -62,7 +62,8 @@ class SecondBuildTest {
 
     /** Runs the lines while a first build runs in a process group of its own. */
     private String run(String preparation, String lines) throws IOException {
-        var outcome = ScriptParts.run(checkout, "console home process build cli network", preparation + """
+        var outcome =
+                ScriptParts.run(checkout, "console home process maven build cli network", preparation + """
 
                 root=$home
                 cd "$root"
@@ -80,7 +81,7 @@ class SecondBuildTest {
                 set -m
                 build_if_needed >/dev/null 2>&1 &
                 set +m
-                until [ -e began ]; do sleep 0.05; done
+                until [ -e began ]; do kill -0 $! || exit; sleep 0.05; done
                 """ + lines);
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
         return outcome.output();
