@@ -47,7 +47,6 @@ place of value. Takes (list $ "node" "rensa.sync.mode").
   "rensa.history.window" "node.history.window"
   "rensa.sync.mode" "node.sync.mode or node.history.keepAll"
   "rensa.explorer.window" "explorer.window"
-  "rensa.log.format" "logFormat"
   "rensa.wallet.postgresql.enabled" "wallet.postgresql.enabled"
   "rensa.explorer.postgresql.enabled" "explorer.postgresql.enabled" }}
 {{- /* The user's own TLS settings may take over the usual port. */}}

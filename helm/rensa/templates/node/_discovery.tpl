@@ -36,8 +36,9 @@
 {{- if eq (get $enabled "value") "false" }}
 {{- fail (printf "%s switches off the probing of node.discovery.probe.cidrs: remove one of them." $enabled.where) }}
 {{- end }}
-{{- with include "rensa.overriddenAt" (list $ "node" "rensa.discovery.probe.ports") }}
-{{- fail (printf "%s contradicts node.discovery.probe.cidrs, which probes port 7400: remove it, or name the ranges in rensa.discovery.probe.hosts instead." .) }}
+{{- $ports := include "rensa.override" (list $ "node" "rensa.discovery.probe.ports") | fromJson }}
+{{- if not (has (get $ports "value") (list "" "7400")) }}
+{{- fail (printf "%s contradicts node.discovery.probe.cidrs, which probes port 7400: remove it, or name the ranges in rensa.discovery.probe.hosts instead." $ports.where) }}
 {{- end }}
 {{- end }}
 

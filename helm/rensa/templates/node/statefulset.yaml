@@ -81,8 +81,8 @@ spec:
             # A pod without this file is a follower, and has its key in its volume.
             - name: RENSA_KEY_FILE
               value: /etc/rensa/validators/node-$(POD_INDEX).key
-            {{- /* Argo CD renders every sync as a first installation, so the user's own setting must hold. */}}
-            {{- if not (include "rensa.override" (list $ "node" "rensa.new-network") | fromJson) }}
+            {{- /* Argo CD renders every sync as a first installation, so false in the user's settings must hold. True would hide a reinstallation. */}}
+            {{- if ne (get (default dict .Values.node.config) "rensa.new-network" | toString) "false" }}
             # It is true after the first installation, and false after a later one. The pod has no copy of it, so its change restarts none.
             - name: RENSA_NEW_NETWORK
               valueFrom:

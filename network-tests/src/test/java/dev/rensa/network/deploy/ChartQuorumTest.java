@@ -203,6 +203,14 @@ class ChartQuorumTest {
     }
 
     @Test
+    void shouldRecogniseAReinstallationAlthoughTheValuesCallTheNetworkNew() {
+        List<Manifest> objects = QUORUM.render("--set", "node.config.rensa\\.new-network=true");
+
+        assertThat(Scenario.find(objects, "StatefulSet", "rensa-node").pod().findValuesAsText("name"))
+                .contains("RENSA_NEW_NETWORK");
+    }
+
+    @Test
     void shouldKeepArgoFromPruningWhatHelmKeepsAndWhatARestoreCreates() {
         Stream<Manifest> kept = QUORUM.objects().stream()
                 .filter(object -> object.at("/metadata/annotations").has("helm.sh/resource-policy"));

@@ -90,6 +90,18 @@ class ChartSettingsTest {
     }
 
     @Test
+    void shouldAcceptSettingsThatFitTheValues() {
+        var objects = Scenario.DEFAULT.render(
+                "--set", "logFormat=json,node.config.rensa\\.log\\.format=text",
+                "--set", "node.discovery.probe.cidrs={10.244.0.0/24}",
+                "--set", "node.config.rensa\\.discovery\\.probe\\.ports=7400");
+
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-node").settings())
+                .containsEntry("rensa.log.format", "text")
+                .containsEntry("rensa.discovery.probe.ports", "7400");
+    }
+
+    @Test
     void shouldProbeOnlyOnRequest() {
         var objects = Scenario.DEFAULT.render(
                 "--set", "node.discovery.dns.enabled=false,node.discovery.probe.cidrs={10.244.0.0/24,10.244.1.0/24}");
