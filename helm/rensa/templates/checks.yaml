@@ -99,17 +99,6 @@
 {{- if and $v.httpRoute.enabled (not (.Capabilities.APIVersions.Has "gateway.networking.k8s.io/v1")) }}
 {{- fail "httpRoute.enabled is true, but the cluster does not support gateway.networking.k8s.io/v1: install the Gateway API, or use ingress (with helm template: --api-versions gateway.networking.k8s.io/v1)." }}
 {{- end }}
-{{- if and ($v.backup).verifySchedule (not (include "rensa.backupClaim" .)) }}
-{{- fail "backup.verifySchedule is set, but there is no backup: name its claim in backup.existingClaim." }}
-{{- end }}
-{{- $walletClaim := default (printf "%s-wallet" (include "rensa.fullname" .)) $v.wallet.persistence.existingClaim }}
-{{- if and (eq (include "rensa.wallet.backupClaim" .) $walletClaim) (not $v.wallet.postgresql.enabled) }}
-{{- fail "wallet.backup.existingClaim is the wallet's own claim, so both would be lost together: create another claim." }}
-{{- end }}
-{{- $mayHaveOldBlocks := or ($v.node.history).keepAll $v.networkPolicy.outsidePeers (not $v.networkPolicy.enabled) }}
-{{- if and (include "rensa.window" .) (eq (toString ($v.node.sync).mode) "full") (not $mayHaveOldBlocks) }}
-{{- fail "node.sync.mode=full needs all blocks, but every pod deletes them after node.history.window: set the mode to auto, or name a pod in node.history.keepAll." }}
-{{- end }}
 {{- /* A service does not start with two sources of one secret. */}}
 {{- range list
   (list "node" "rensa.admin-key-file" "node.admin.existingSecret" $v.node.admin.existingSecret)

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Helm tells after an installation. */
 @Tag("system")
@@ -31,6 +33,18 @@ class ChartNotesTest {
         assertThat(notes("tests.enabled=false,wallet.admin.existingSecret=till"))
                 .contains("$KEY")
                 .doesNotContain("has no key");
+    }
+
+    /** Such installations work, so an upgrade must not refuse them. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        genesis.existingConfigMap=g,node.history.window=9d,node.sync.mode=full  | set the mode to auto
+        backup.verifySchedule=@weekly                                           | there is no backup
+        wallet.backup.existingClaim=rensa-wallet,wallet.backup.existingSecret=s | both would be lost together
+        """)
+    void shouldWarnOfRiskyValues(String values, String warning) {
+        assertThat(notes(values)).contains(warning);
+        assertThat(notes("wallet.enabled=true")).doesNotContain(warning);
     }
 
     private static String notes(String values) {

@@ -137,7 +137,6 @@ class ChartTest {
         wallet.extraEnv[0].name=QUARKUS_HTTP_PORT,wallet.extraEnv[0].value=80 | QUARKUS_HTTP_PORT in wallet.extraEnv contradicts the ports
         explorer.window=9d,explorer.config.rensa\\.explorer\\.window=1d | in explorer.config contradicts explorer.window
         node.history.keepAll[0]=2,node.extraEnv[0].name=RENSA_HISTORY_WINDOW,node.extraEnv[0].value=1d | use node.history.window instead
-        genesis.existingConfigMap=g,node.history.window=9d,node.sync.mode=full | set the mode to auto
         node.extraEnv[0].name=RENSA_DATA_DIR,node.extraEnv[0].value=/data | outside the pod's volumes
         node.admin.existingSecret=a,node.config.rensa\\.admin-key-file=/k | provide the same secret
         production=true,genesis.existingConfigMap=g,wallet.enabled=false,node.extraEnv[0].name=RENSA_LAB_ENABLED,node.extraEnv[0].value=true | and production exclude each other
@@ -146,8 +145,6 @@ class ChartTest {
         node.extraVolumeMounts[0].name=a,node.extraVolumeMounts[0].mountPath=/a | add it to node.extraVolumes
         commonLabels.app\\.kubernetes\\.io/name=shop       | hide the pods from the chart's selectors
         ingress.enabled=true,ingress.hosts.node=a.org,ingress.hosts.wallet=a.org | one host for two services
-        backup.verifySchedule=@weekly                      | there is no backup
-        wallet.backup.existingClaim=rensa-wallet,wallet.backup.existingSecret=s | the wallet's own claim
         """)
     void shouldRefuseWithASentence(String values, String sentence) {
         var answer = helm("template", "rensa", CHART.toString(), "--set", values);
