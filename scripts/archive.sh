@@ -5,7 +5,7 @@ ARCHIVE_USAGE='archive [FOLDER] [--no-build]'
 ARCHIVE_SOURCE_COMMANDS='install images native kind minikube publish test fuzz bench chart archive release'
 # The examples are named by file, because they generate others.
 ARCHIVE_CONTENT=(rensa scripts LICENSE README.md README.ja.md CHANGELOG.md SECURITY.md docs
-    compose.yaml helm/rensa k8s/{base,overlays/{kind,minikube},maintenance.yaml}
+    compose.yaml helm/rensa k8s/{base,overlays/{kind,minikube},local-values.yaml,maintenance.yaml}
     examples/{README.md,{cafe,rest-assured}/{pom.xml,src},python/{pay.py,python-client.yaml,verify_receipt.py}}
     examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json})
 # A service that was started in its folder has left its data there.

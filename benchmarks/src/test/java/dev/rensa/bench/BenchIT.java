@@ -9,10 +9,12 @@ import dev.rensa.cli.local.RensaScript.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The benchmark as a person calls it, in sizes that show that it works. */
+@Tag("long")
 class BenchIT {
 
     @TempDir
