@@ -82,7 +82,7 @@ spec:
             - name: RENSA_KEY_FILE
               value: /etc/rensa/validators/node-$(POD_INDEX).key
             {{- /* Argo CD renders every sync as a first installation, so false in the user's settings must hold. True would hide a reinstallation. */}}
-            {{- if ne (get (default dict .Values.node.config) "rensa.new-network" | toString) "false" }}
+            {{- if ne (get (include "rensa.override" (list $ "node" "rensa.new-network") | fromJson) "value") "false" }}
             # It is true after the first installation, and false after a later one. The pod has no copy of it, so its change restarts none.
             - name: RENSA_NEW_NETWORK
               valueFrom:

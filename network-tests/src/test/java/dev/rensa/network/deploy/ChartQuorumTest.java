@@ -203,6 +203,15 @@ class ChartQuorumTest {
     }
 
     @Test
+    void shouldNotRepeatTheVariableThatSaysThatTheNetworkIsNotNew() {
+        List<Manifest> objects =
+                QUORUM.render("--set-string", "node.extraEnv[0].name=RENSA_NEW_NETWORK,node.extraEnv[0].value=false");
+
+        assertThat(Scenario.find(objects, "StatefulSet", "rensa-node").pod().findValuesAsText("name"))
+                .containsOnlyOnce("RENSA_NEW_NETWORK");
+    }
+
+    @Test
     void shouldRecogniseAReinstallationAlthoughTheValuesCallTheNetworkNew() {
         List<Manifest> objects = QUORUM.render("--set", "node.config.rensa\\.new-network=true");
 

@@ -161,6 +161,7 @@ class ChartSettingsTest {
         assertThat(Scenario.find(objects, "ConfigMap", "rensa-" + service).settings())
                 .containsEntry("quarkus.http.ssl-port", port(container, "http"))
                 .containsEntry("quarkus.http.insecure-requests", "disabled")
+                .containsKey("quarkus.tls.server.reload-period")
                 .containsEntry("quarkus.tls.server.key-store.pem.0.key", "/etc/rensa/tls/tls.key");
         assertThat(container.findValuesAsText("mountPath")).contains("/etc/rensa/tls");
         assertThat(deployment.pod().findValuesAsText("secretName")).contains("certificate");
