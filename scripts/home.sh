@@ -63,7 +63,8 @@ home_owner() {
 home_hide_from_git() {
     local title='# The keys and data of ./rensa up'
     grep -qsF "$title" "$home/.gitignore" \
-        || printf '%s\n' '' "$title" /network/ '/node-[1-9]/' /wallet/ /explorer/ /log/ /run/ /peer-group >>"$home/.gitignore"
+        || printf '%s\n' '' "$title" /network/ '/node-[1-9]/' /wallet/ /explorer/ /log/ /run/ /peer-group >>"$home/.gitignore" \
+        || say "Do not commit $home. Its keys could not be added to the .gitignore there." >&2
 }
 
 home_peer_group_file() {

@@ -91,6 +91,20 @@ class OutputTest {
     }
 
     @Test
+    void shouldCreateNoKeyBesideALinkedGitignore() throws IOException {
+        GitRepository repository = new GitRepository(folder);
+        Path rules = Files.createFile(folder.resolve("rules"));
+        Files.createSymbolicLink(folder.resolve(".gitignore"), rules);
+
+        CliRun run = CliRun.of("key create owner --role admin --save-key " + folder.resolve("owner"), environment);
+
+        assertThat(run.status()).isEqualTo(2);
+        assertThat(repository.committable()).doesNotContain("owner");
+        assertThat(rules).isEmptyFile();
+        assertThat(wallet.sent).isEmpty();
+    }
+
+    @Test
     void shouldCreateNoKeyWhoseFileExists() throws IOException {
         Path key = Files.writeString(folder.resolve("owner.key"), "older");
 

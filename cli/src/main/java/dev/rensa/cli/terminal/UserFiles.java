@@ -122,6 +122,9 @@ public final class UserFiles {
     }
 
     private static void addLine(Path file, String line) throws IOException {
+        if (Files.isSymbolicLink(file)) {
+            throw new IOException("Git does not read a .gitignore that is a symbolic link");
+        }
         String text = Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
         if (text.lines().noneMatch(line::equals)) {
             String added = (text.isEmpty() || text.endsWith("\n") ? "" : "\n") + line + "\n";

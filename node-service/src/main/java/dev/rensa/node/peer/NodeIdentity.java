@@ -60,8 +60,8 @@ public final class NodeIdentity {
     public static NodeIdentity loadOrCreate(Path dataDirectory) throws IOException {
         Files.createDirectories(dataDirectory);
         Path file = dataDirectory.resolve(FILE_NAME);
+        GitIgnore.addInRepository(dataDirectory, FILE_NAME + "*");
         if (!Files.exists(file)) {
-            GitIgnore.addInRepository(dataDirectory, FILE_NAME + "*");
             create(file);
         }
         return load(file);

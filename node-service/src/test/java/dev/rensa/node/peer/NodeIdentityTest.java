@@ -43,6 +43,16 @@ class NodeIdentityTest {
     }
 
     @Test
+    void shouldKeepAKeyOutOfGitThatIsOlderThanTheRepository() throws IOException {
+        NodeIdentity.loadOrCreate(directory);
+        GitRepository repository = new GitRepository(directory);
+
+        NodeIdentity.loadOrCreate(directory);
+
+        assertThat(repository.committable()).isEmpty();
+    }
+
+    @Test
     void shouldLetOnlyItsOwnerReadTheKey() throws IOException {
         NodeIdentity.loadOrCreate(directory);
 

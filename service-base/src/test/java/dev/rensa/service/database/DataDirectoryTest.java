@@ -1,6 +1,7 @@
 package dev.rensa.service.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.rensa.fixture.GitRepository;
 import java.io.IOException;
@@ -29,6 +30,30 @@ class DataDirectoryTest {
         }
 
         assertThat(repository.committable()).containsOnly("wallet.lock");
+    }
+
+    @Test
+    void shouldOpenAlthoughTheGitignoreCannotBeWritten() throws IOException {
+        Files.createDirectory(parent.resolve(".git"));
+        // Permissions would not stop root.
+        Files.createDirectory(parent.resolve(".gitignore"));
+
+        try (DataDirectory directory = new DataDirectory(parent, "wallet")) {
+            assertThatCode(directory::lock).doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void shouldNotWriteThroughALinkedGitignore() throws IOException {
+        Files.createDirectory(parent.resolve(".git"));
+        Path rules = Files.createFile(parent.resolve("rules"));
+        Files.createSymbolicLink(parent.resolve(".gitignore"), rules);
+
+        try (DataDirectory directory = new DataDirectory(parent, "wallet")) {
+            directory.lock();
+        }
+
+        assertThat(rules).isEmptyFile();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.service.secret.GitIgnore;
 import dev.rensa.service.secret.LiteralSecrets;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.MasterSecret;
@@ -130,6 +131,8 @@ final class VaultOpener {
                             + "production, set rensa.wallet.master-secret-file or rensa.wallet.passphrase",
                     generated);
         }
+        // The secret may be older than the repository around it.
+        GitIgnore.addInRepository(config.dataDir(), GENERATED_SECRET + "*");
         return Optional.of(MasterSecret.ofFile(generated));
     }
 }
