@@ -9,44 +9,86 @@ import dev.rensa.cli.local.RensaScript.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The benchmark as a person calls it, in sizes that show that it works. */
+/** The main parts of the benchmark as a person calls them, in small sizes. No test judges a speed. */
 @Tag("long")
 class BenchIT {
+
+    private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
 
     @TempDir
     Path home;
 
     @Test
-    void shouldMeasureEachPartAndWriteATable() throws IOException {
+    void shouldMeasureThroughputCatchingUpPropagationAndAssets() throws IOException {
+        assertThat(bench("abcj --networks 1 --transfers 10000 --accounts 1000 --peers 1 --nodes 3 --holders 50"))
+                .contains(
+                        "| a | confirmed, one node |",
+                        "| b | full sync from 1 peer |",
+                        "| b | snapshot join from 1 peer, 10,000 transfers |",
+                        "| c | rebuilt without asking, 3 nodes |",
+                        "| j | block with expiry against one without |");
+    }
+
+    @Test
+    void shouldMeasureRequestsToNodeAndWallet() throws IOException {
+        String table = bench("submission wallet");
+
+        assertThat(table).contains("| f | submission by packed binary |");
+        assumeTrue(Wrk.isInstalled(), Wrk.MISSING);
+        assertThat(table)
+                .contains("| f | single requests, node, warm |", "| i | wallet accepts, one account, SQLite |");
+    }
+
+    @Test
+    void shouldMeasureSales() throws IOException {
+        assertThat(bench("sales --round 500"))
+                .contains("tills by card, SQLite |", "tills by card, PostgreSQL |", "two replicas against one |");
+    }
+
+    /** The manual's recommended volumes have a reserve of a quarter. */
+    @Test
+    void shouldStoreNoMoreBytesPerPaymentThanTheManualSays() throws IOException {
+        String manual = Files.readString(ROOT.resolve("docs/sizing.md"));
+        String promised = manual.substring(manual.indexOf("## Other rates"));
+
+        String measured = bench("disk --round 8000");
+
+        Map.of("node", "node", "wallet", "wallet, SQLite", "explorer", "explorer, SQLite")
+                .forEach((volume, store) -> assertThat(numberAfter(store + ": asset payment", measured))
+                        .as(store)
+                        .isBetween(1, numberAfter(volume, promised) * 5 / 4));
+    }
+
+    private static int numberAfter(String cell, String table) {
+        Matcher number = Pattern.compile(Pattern.quote("| " + cell + " | ") + "([0-9,]+)")
+                .matcher(table);
+        assertThat(number.find()).as("%s in %s", cell, table).isTrue();
+        return Integer.parseInt(number.group(1).replace(",", ""));
+    }
+
+    /** Returns the table of results. */
+    private String bench(String arguments) throws IOException {
         // Says that what stands here was just built: this test runs in the middle of that build.
         Files.createFile(home.resolve("built-benchmarks"));
         Path table = home.resolve("table.md");
+        Stream<String> words = Stream.of(("bench " + arguments + " --quick --seconds 2 --markdown").split(" "));
 
-        Outcome outcome = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
+        Outcome outcome = RensaScript.at(ROOT.resolve("rensa"))
                 .with("RENSA_HOME", home)
                 // These processes end before the optimising compiler pays off.
                 .with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
-                .run(("bench abcfij --quick --networks 1 --seconds 2 --transfers 10000 --accounts 1000 --peers 1"
-                                + " --nodes 3 --holders 50 --markdown " + table)
-                        .split(" "));
+                .run(Stream.concat(words, Stream.of(table.toString())).toArray(String[]::new));
 
+        System.out.println(outcome.output());
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
-        assertThat(Files.readAllLines(table))
-                .as(outcome.output())
-                .anyMatch(line -> line.startsWith("| a | confirmed, one node |"))
-                .anyMatch(line -> line.startsWith("| b | full sync from 1 peer |"))
-                .anyMatch(line -> line.startsWith("| b | snapshot join from 1 peer, 10,000 transfers |"))
-                .anyMatch(line -> line.startsWith("| c | rebuilt without asking, 3 nodes |"))
-                .anyMatch(line -> line.startsWith("| f | submission by packed binary |"))
-                .anyMatch(line -> line.startsWith("| j | block with expiry against one without |"));
-        assumeTrue(Wrk.isInstalled(), Wrk.MISSING);
-        assertThat(Files.readAllLines(table))
-                .as(outcome.output())
-                .anyMatch(line -> line.startsWith("| f | single requests, node, warm |"))
-                .anyMatch(line -> line.startsWith("| i | wallet accepts, one account, SQLite |"));
+        return Files.readString(table);
     }
 }

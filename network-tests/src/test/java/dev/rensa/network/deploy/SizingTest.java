@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The tables of docs/sizing.md follow from its measured bytes and from the chart's values. */
+/**
+ * The tables of docs/sizing.md follow from its bytes per payment and from the chart's values. {@code BenchIT} compares
+ * these bytes with what the services store.
+ */
 class SizingTest {
 
     private static final List<Integer> RATES = List.of(1, 20, 200);
