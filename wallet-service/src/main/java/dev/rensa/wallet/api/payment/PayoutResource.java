@@ -153,7 +153,8 @@ public class PayoutResource {
             @Context HttpHeaders headers,
             @NotNull byte[] body) {
         Wallet wallet = lookup.wallet(id);
-        String charset = headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER);
+        MediaType type = headers.getMediaType();
+        String charset = type == null ? null : type.getParameters().get(MediaType.CHARSET_PARAMETER);
         Optional<AssetRequestReader.PayoutTerms> terms = assets.terms(asset, kind, lastDay);
         return accept(
                 wallet,
