@@ -23,7 +23,9 @@ def before_load_schema(context, raw_schema):
             operation["responses"].pop("default")
             # The HTTP server refuses such a request line itself, without a body.
             operation["responses"]["414"] = {"description": "URI too long"}
-            for parameter in operation.get("parameters", []):
+            # A server must ignore a preference that it does not understand (RFC 7240), so no value is invalid.
+            operation["parameters"] = [each for each in operation.get("parameters", []) if each["name"] != "Prefer"]
+            for parameter in operation["parameters"]:
                 choose(parameter["name"], parameter["schema"], known)
             for media_type, media in operation.get("requestBody", {}).get("content", {}).items():
                 choose(media_type, media["schema"], known)
@@ -59,6 +61,9 @@ def before_call(context, case, kwargs):
     """Keeps to what JSON Schema cannot express, and spares the miners."""
     if isinstance(case.body, (dict, list)):
         case.body = fit(case.body)
+    # An empty header counts as a missing one, so another invalid key takes its place.
+    if case.headers and case.headers.get("Idempotency-Key") == "":
+        case.headers["Idempotency-Key"] = "x" * 1000
 
 
 def fit(value):

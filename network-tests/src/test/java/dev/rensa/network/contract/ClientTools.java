@@ -23,8 +23,8 @@ final class ClientTools {
     private static final List<String> SOURCES =
             List.of("examples/typescript", "examples/python", "network-tests/src/test/clients");
 
-    /** Each call takes some seconds, and the contract test a minute; this only ends what hangs. */
-    private static final Duration LIMIT = Duration.ofMinutes(4);
+    /** Each call takes some seconds, and the contract test some minutes; this only ends what hangs. */
+    private static final Duration LIMIT = Duration.ofMinutes(15);
 
     private final Path tools;
     private final Path work;

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The OpenAPI documents of the three services. A validator reads them, generated clients make payments by them, and a contract
  * test compares them with what the services answer; {@code -Dseed=N} repeats one of its runs, {@code
- * -Dcontract.seconds=N} lets it run longer.
+ * -Dcontract.examples=N} sends more random requests to each operation.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -50,7 +50,7 @@ class OpenApiIT {
     private static final long EXPECTED_HASHES = 2;
     private static final long PAID = 150_000_000;
     private static final long SEED = Long.getLong("seed", new Random().nextInt(Integer.MAX_VALUE));
-    private static final int SECONDS_EACH = Integer.getInteger("contract.seconds", 25);
+    private static final int EXAMPLES = Integer.getInteger("contract.examples", 5);
     private static final long BLOCK_MILLIS = 250;
 
     private static final Map<String, String> NODE =
@@ -175,7 +175,8 @@ class OpenApiIT {
                             service.name() + ".json",
                             "--url=" + service.url(),
                             "--seed=" + SEED,
-                            "--max-time=" + SECONDS_EACH,
+                            "--max-examples=" + EXAMPLES,
+                            "--suppress-health-check=too_slow",
                             "--no-color")
                     .orFail();
             mining.cancel(false);
