@@ -18,7 +18,11 @@ updates:
       - dependency-name: com.fasterxml.jackson*
         update-types: [version-update:semver-major, version-update:semver-minor]
   - package-ecosystem: npm
-    directories: [/examples/typescript, /explorer-service/src/libraries, /wallet-service/src/libraries]
+    directories:
+      - /examples/typescript
+      - /explorer-service/src/libraries
+      - /wallet-service/src/libraries
+      - /service-base/src/test/browsers
     schedule:
       interval: monthly
   - package-ecosystem: pip

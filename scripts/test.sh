@@ -60,14 +60,20 @@ test_has_no_tag() {
     ! grep -qE '@Tag|@Nested|Test +(extends|implements)|^ *(extends|implements)' "$1"
 }
 
-# Checks the scripts, and prepares the checks of the Java code. Maven does not compile again when only the compiler's options
-# change, so classes of an unchecked build would pass unseen.
+# Checks scripts and pages, and prepares the checks of the Java code. Maven does not compile again when only the compiler's
+# options change, so classes of an unchecked build would pass unseen.
 test_checked() {
     if command -v shellcheck >/dev/null; then
         (cd "$root" && shellcheck rensa cli/src/main/bin/rensa scripts/*.sh .ci/*.sh .ci/{run,lint,release,cluster,kind,native,rehearsal}) \
             || fail "The scripts have the faults above."
     else
         say "The scripts are not checked, because ShellCheck is missing."
+    fi
+    if command -v npm >/dev/null; then
+        (cd "$root/service-base/src/test/browsers" && npm ci --loglevel error --ignore-scripts --no-audit --no-fund && node check.js) \
+            || fail "The pages did not pass the check for the oldest browsers. The reason is above."
+    else
+        say "The pages are not checked for the oldest browsers, because npm is missing."
     fi
     rm -rf "$root"/*/target/{classes,test-classes,maven-status}
 }
@@ -76,6 +82,7 @@ test_checks() {
     if [ "${1:-}" = --strict ]; then
         shift
         command -v shellcheck >/dev/null || test_tools_offer shellcheck || fail "--strict needs ShellCheck."
+        command -v npm >/dev/null || test_tools_offer nodejs npm || fail "--strict needs npm."
     fi
     test_prepare
     test_checked
