@@ -61,9 +61,6 @@ def before_call(context, case, kwargs):
     """Keeps to what JSON Schema cannot express, and spares the miners."""
     if isinstance(case.body, (dict, list)):
         case.body = fit(case.body)
-    # An empty header counts as a missing one, so another invalid key takes its place.
-    if case.headers and case.headers.get("Idempotency-Key") == "":
-        case.headers["Idempotency-Key"] = "x" * 1000
 
 
 def fit(value):

@@ -91,6 +91,16 @@ class ExactRequestsApiTest {
     }
 
     @Test
+    void shouldRefuseAnEmptyIdempotencyKey() {
+        json().header("Idempotency-Key", "")
+                .body("{\"recipient\":\"" + RECIPIENT + "\",\"amount\":1}")
+                .post("/wallets/faucet/transfers")
+                .then()
+                .statusCode(400)
+                .body("detail", containsString("`Idempotency-Key` is empty"));
+    }
+
+    @Test
     void shouldRefuseASecondIdempotencyKey() {
         json().header("Idempotency-Key", "a", "b")
                 .body("{\"recipient\":\"" + RECIPIENT + "\",\"amount\":1}")

@@ -63,7 +63,7 @@ class AccessGuard {
         RequestOrigin origin = RequestOrigin.of(request.request());
         refusal(origin, request.request())
                 .or(() -> overLimit(count(request, origin.address())))
-                .or(() -> secondKey(request.request()))
+                .or(() -> unclearKey(request.request()))
                 .ifPresentOrElse(problem -> ProblemResponses.send(request, problem), request::next);
     }
 
@@ -88,9 +88,12 @@ class AccessGuard {
                 .withHeader(HttpHeaders.RETRY_AFTER, waitSeconds));
     }
 
-    /** The framework would use the first of several values. */
-    private static Optional<ProblemException> secondKey(HttpServerRequest request) {
+    /** The framework would use the first of several values. It takes an empty one for none, so a retry would pay again. */
+    private static Optional<ProblemException> unclearKey(HttpServerRequest request) {
         String name = WalletInputs.IDEMPOTENCY_KEY;
+        if ("".equals(request.getHeader(name))) {
+            return Optional.of(ProblemException.malformed("the header `" + name + "` is empty"));
+        }
         return request.headers().getAll(name).size() > 1
                 ? Optional.of(ProblemException.malformed("the header `" + name + "` is given twice"))
                 : Optional.empty();
