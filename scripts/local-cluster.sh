@@ -55,9 +55,9 @@ minikube_load() {
 local_cluster_up() {
     local quorum='' form='' base='' helm_options=() namespace=rensa helm kubectl tag ranges
     local_cluster_read_options "$@"
+    command -v "$program" >/dev/null 2>&1 || fail "$program is missing. $site explains how to install it."
     tag=$(images_tag "${form#--}")
     local RENSA_TAG=$tag
-    command -v "$program" >/dev/null 2>&1 || fail "$program is missing. $site explains how to install it."
     images_program
     local_cluster_check_memory $((${quorum:-3} + 2))
     local_cluster_find_tools
