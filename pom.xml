@@ -721,14 +721,13 @@
             <properties>
                 <test.tags>(postgres | browser | system | slow) &amp; !(long | simulation)</test.tags>
                 <it.tags>!(smoke | long | cluster | images)</it.tags>
-                <service.cache>true</service.cache>
             </properties>
         </profile>
         <profile>
             <id>long</id>
             <properties>
                 <test.tags>long | simulation</test.tags>
-                <it.tags>long</it.tags>
+                <it.tags>long &amp; !smoke</it.tags>
                 <service.cache>true</service.cache>
             </properties>
         </profile>

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL and the connections to it are killed at moments of their own while the index follows a chain that changes. */
 @Tag("postgres")
+@Tag("long")
 class DatabaseKillTest {
 
     private static final int TRANSFERS = 10_000;

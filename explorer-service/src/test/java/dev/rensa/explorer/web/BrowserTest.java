@@ -21,11 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The pages in a real browser, over nodes that mine, part and come together again. */
 @QuarkusTest
 @WithTestResource(value = LivingNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
+@Tag("long")
 class BrowserTest extends BrowserStories {
 
     private static long nonce = 30;

@@ -13,11 +13,13 @@ import dev.rensa.explorer.fixture.LivingNetwork;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lab's page in a real browser. */
 @QuarkusTest
 @WithTestResource(value = LivingNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
+@Tag("long")
 class LabBrowserTest extends BrowserStories {
 
     @Test

@@ -8,11 +8,13 @@ import dev.rensa.explorer.fixture.VotingNetwork;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lab's page of a network with validators, in a real browser. */
 @QuarkusTest
 @WithTestResource(value = VotingNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
+@Tag("long")
 class LyingValidatorsBrowserTest extends BrowserStories {
 
     @Test

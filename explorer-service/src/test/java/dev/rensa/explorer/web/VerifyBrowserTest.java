@@ -36,11 +36,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page that verifies receipts, and its code against the vectors of BIP-340. */
 @QuarkusTest
 @WithTestResource(value = VotingNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
+@Tag("long")
 class VerifyBrowserTest extends BrowserStories {
 
     private static final Path VECTORS = Path.of("../protocol/src/test/resources/vectors/bip-0340/test-vectors.csv");

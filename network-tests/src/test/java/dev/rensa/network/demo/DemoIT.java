@@ -7,10 +7,12 @@ import dev.rensa.network.cluster.LocalPorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the README promises: {@code ./rensa up}, {@code ./rensa demo}, {@code ./rensa down}. */
+@Tag("long")
 class DemoIT {
     private static final int PORT_OFFSET = LocalPorts.freeOffset();
 

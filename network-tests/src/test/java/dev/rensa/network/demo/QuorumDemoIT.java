@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code rensa up --quorum 4} from the archive, its demo and the tutorial. The tests share one network, in any order. */
+@Tag("long")
 class QuorumDemoIT {
     private static final int PORT_OFFSET = LocalPorts.freeOffset();
     private static final URI NODE = URI.create("http://127.0.0.1:" + (8081 + PORT_OFFSET));

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Fills the disk under a node that mines and takes transfers: it says so and ends, and once there is room it goes on with
  * all that it had confirmed. Only root may mount a small disk; elsewhere the test is skipped.
  */
+@Tag("long")
 class FullDiskIT {
     private static final String DISK_MEBIBYTES = "48";
     private static final int FILL_BYTES = 64 * 1024;

@@ -11,10 +11,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A wallet and an explorer that start before their only node. */
+@Tag("long")
 class LateNodeIT {
 
     private static final Map<String, String> SLOW_WALLET =

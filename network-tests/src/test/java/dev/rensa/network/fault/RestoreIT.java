@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The procedure of docs/backup.md on real processes. Four validators lose their volumes, and a follower survives. */
+@Tag("long")
 class RestoreIT {
 
     private static final int VALIDATORS = 4;

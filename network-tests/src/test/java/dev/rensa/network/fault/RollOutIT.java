@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new version rolled out under load, as a StatefulSet does it: from the last node to the first, each when the former is ready. */
+@Tag("long")
 class RollOutIT {
 
     private static final long EXPECTED_HASHES = 30_000;

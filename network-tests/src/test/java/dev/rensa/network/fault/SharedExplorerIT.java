@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two explorers on one PostgreSQL: whichever ends, the other goes on, and both outlive the database's end. */
+@Tag("long")
 class SharedExplorerIT {
 
     private static final long EXPECTED_HASHES = 100;

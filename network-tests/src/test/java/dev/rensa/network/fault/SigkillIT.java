@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills nodes at random moments under load, again and again: as often as {@code -Dkills=N} says. {@code -Dseed=N} repeats
  * the choices of a run (not the moments: those are the machine's).
  */
+@Tag("long")
 class SigkillIT {
 
     private static final int KILLS = Integer.getInteger("kills", 8);

@@ -22,10 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SIGTERM to a node that mines, takes transfers and has HTTP clients who do not let go. */
+@Tag("long")
 class StopIT {
     private static final long EXPECTED_HASHES = 30_000;
     private static final int WAITING = 500;

@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** SIGTERM to a wallet or an explorer that is connecting to the address of a pod that no longer exists. */
+@Tag("long")
 class StopWithoutNodeIT {
 
     /** Quarkus by itself waits 10 s for a blocked thread, and says so each second. A busy machine adds no such line. */

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node's process does on a store that it must not use: it says so in a sentence and ends with status 1. */
+@Tag("long")
 class StorageFaultIT {
     private static final long EXPECTED_HASHES = 5_000;
     private static final Duration BOUND = Duration.ofSeconds(60);

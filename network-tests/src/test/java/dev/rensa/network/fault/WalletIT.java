@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a wallet has accepted becomes final, each transfer once: under a thousand requests at once, and while wallet, node
  * and database are killed. {@code -Dpayments.each=N} says how many of them each of a hundred accounts makes.
  */
+@Tag("long")
 class WalletIT {
 
     private static final int AT_ONCE = 1_000;

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Splits and reconnects three nodes through the explorer, and runs the double-spend demonstration. */
+@Tag("long")
 class LabIT {
     private static final long EXPECTED_HASHES = 30_000;
     private static final String KEY = "only for this test";

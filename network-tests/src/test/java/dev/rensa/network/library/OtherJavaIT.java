@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Library and command line on the oldest and the newest Java that they support. All other tests use Java 25. */
 @ExtendWith(LibraryIT.ThisCheckout.class)
 @RensaTest
+@Tag("long")
 class OtherJavaIT {
 
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));

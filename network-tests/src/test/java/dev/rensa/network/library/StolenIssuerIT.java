@@ -17,6 +17,7 @@ import dev.rensa.junit.RensaTest;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The drill of docs/assets.md: a thief uses the issuer's key, and the guardian's words recover the asset. */
 @ExtendWith(LibraryIT.ThisCheckout.class)
 @RensaTest
+@Tag("long")
 class StolenIssuerIT {
 
     private final RensaNetwork network = RensaNetwork.shared();

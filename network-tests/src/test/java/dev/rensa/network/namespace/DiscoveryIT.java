@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Nodes find each other as in a cluster, by the name of a headless service, while pods come, return elsewhere and go, while the
  * network between them is cut, and when all of them go at once. However that goes, there is one ledger in the end.
  */
+@Tag("long")
 class DiscoveryIT {
 
     /** A block a second of all nodes together, about. */

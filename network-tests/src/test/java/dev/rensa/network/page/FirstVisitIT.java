@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The path of a new user through wallet and explorer. Four visitors take it side by side on one network: in English and
  * Japanese, on a desktop and a phone. Each step leaves a picture in {@code target/screenshots}.
  */
+@Tag("long")
 class FirstVisitIT {
     private static final Duration BOUND = Duration.ofMinutes(3);
     private static final Map<String, String> NODES = Map.of(

@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The wallet's page before real nodes: a wallet is made, earns by mining, pays, and the payment arrives at another one. */
+@Tag("long")
 class WalletPageIT {
 
     private static final long EXPECTED_HASHES = 1_000;

@@ -10,10 +10,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two development networks on one machine. They begin with the same block, and look for nodes on the same ports. */
+@Tag("long")
 class TwoNetworksIT {
     /** The second network's ports lie among those on which the first one looks for its own later nodes. */
     private static final int FIRST_OFFSET = LocalPorts.freeOffset();

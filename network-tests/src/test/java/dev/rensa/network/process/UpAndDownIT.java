@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Process control with the packaged services, on ports of its own so that a network may run beside it. */
+@Tag("long")
 class UpAndDownIT {
     private static final int PORT_OFFSET = LocalPorts.freeOffset();
     private static final int WALLET_PORT = 8090 + PORT_OFFSET;

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("postgres")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class ProductionIT {
 
     private static final Duration BOUND = Duration.ofMinutes(2);

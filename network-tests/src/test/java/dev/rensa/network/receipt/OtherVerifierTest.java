@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
  * so it shows that the document suffices. {@code -Dseed=N} repeats the changes of a run.
  */
 @Tag("system")
+@Tag("long")
 class OtherVerifierTest {
     private static final Path DOCUMENT = Path.of(System.getProperty("rensa.root"), "docs", "protocol.md");
     private static final int CHANGES = 25;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The scheduler runs the jobs of a started node. The test waits for the longest interval, 10 s. */
-@Tag("slow")
+@Tag("long")
 @QuarkusTest
 @TestProfile(NodeJobsTest.EverySecond.class)
 @QuarkusTestResource(TestNetwork.class)

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(value = FakeNetwork.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = GuardedSettings.class, restrictToAnnotatedClass = true)
-@Tag("slow")
+@Tag("long")
 class OpenApiFuzzTest {
 
     private static final Duration LONGEST = Duration.ofSeconds(10);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @QuarkusTestResource(value = GuardedSettings.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = PostgresSettings.class, restrictToAnnotatedClass = true)
 @Tag("postgres")
+@Tag("long")
 class PostgresOpenApiFuzzTest extends OpenApiFuzzTest {
 
     /** Fewer: the service is the same, and only what it writes is another matter. */

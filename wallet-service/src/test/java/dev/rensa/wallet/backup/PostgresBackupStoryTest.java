@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** From SQLite into PostgreSQL: how a wallet that grew is moved. */
 @Tag("postgres")
+@Tag("long")
 class PostgresBackupStoryTest extends BackupStoryTest {
 
     @Override

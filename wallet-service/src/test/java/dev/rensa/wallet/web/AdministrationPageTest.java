@@ -21,11 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keys, webhooks and backups on the page. */
 @QuarkusTest
 @QuarkusTestResource(FakeNetwork.class)
+@Tag("long")
 class AdministrationPageTest extends PageTestBase {
 
     private static final String PASSPHRASE = "correct horse battery staple";

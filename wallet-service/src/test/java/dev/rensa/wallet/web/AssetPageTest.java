@@ -28,11 +28,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Points on the page: an issuer, a holder, and the names and amounts that they see. */
 @QuarkusTest
 @QuarkusTestResource(FakeNetwork.class)
+@Tag("long")
 class AssetPageTest extends PageTestBase {
 
     /** What the page reads in each table of an asset with so many decimals: its units, or the key of the problem. */

@@ -22,11 +22,13 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many payments from one file, and payments that come in, on the page. */
 @QuarkusTest
 @QuarkusTestResource(FakeNetwork.class)
+@Tag("long")
 class PayoutPageTest extends PageTestBase {
 
     private static final String AIKO = address("44");

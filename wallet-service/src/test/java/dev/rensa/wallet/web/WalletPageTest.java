@@ -21,11 +21,13 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page in a real browser, as people use it. */
 @QuarkusTest
 @QuarkusTestResource(FakeNetwork.class)
+@Tag("long")
 class WalletPageTest extends PageTestBase {
 
     @Inject

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @Tag("postgres")
+@Tag("long")
 class PostgresPackedHistoryTest extends PackedHistoryTest {
 
     @Override

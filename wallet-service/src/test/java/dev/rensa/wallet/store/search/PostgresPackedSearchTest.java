@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The same lookups when nearly all payments are packed. */
 @Tag("postgres")
+@Tag("long")
 class PostgresPackedSearchTest extends PostgresSearchTest {
 
     @Override
