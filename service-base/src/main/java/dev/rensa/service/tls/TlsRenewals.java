@@ -9,6 +9,7 @@ import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.quarkus.tls.runtime.config.TlsConfig;
 import io.vertx.core.Vertx;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -77,6 +78,14 @@ public final class TlsRenewals {
 
     void stop(@Observes ShutdownEvent event) {
         loop.close();
+    }
+
+    /** The {@code reload-period} of Quarkus hands unchecked files to the servers. They get the checked ones back. */
+    void restoreChecked(@Observes @Priority(Integer.MAX_VALUE) CertificateUpdatedEvent event) {
+        RenewableTls checked = renewable.get(event.name());
+        if (checked != null && !(event.tlsConfiguration() instanceof RenewableTls)) {
+            servers.fire(new CertificateUpdatedEvent(event.name(), checked));
+        }
     }
 
     private void watch(String name, TlsConfiguration source, Vertx vertx) {

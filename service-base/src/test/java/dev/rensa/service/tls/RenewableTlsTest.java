@@ -6,10 +6,16 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.rensa.fixture.TestCertificate;
 import io.quarkus.tls.BaseTlsConfiguration;
+import io.quarkus.tls.CertificateUpdatedEvent;
+import io.quarkus.tls.TlsConfigurationRegistry;
+import io.quarkus.tls.runtime.config.TlsConfig;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import jakarta.enterprise.event.Event;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,6 +25,10 @@ import java.security.KeyStore;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateExpiredException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -93,6 +103,28 @@ class RenewableTlsTest {
     }
 
     @Test
+    void shouldGiveServersTheCheckedCertificateBackAfterAReloadByQuarkus() throws Exception {
+        PemFiles source = new PemFiles();
+        List<CertificateUpdatedEvent> fired = new ArrayList<>();
+        @SuppressWarnings("unchecked")
+        Event<CertificateUpdatedEvent> servers =
+                standIn(Event.class, (_, _, given) -> fired.add((CertificateUpdatedEvent) given[0]));
+        TlsRenewals renewals = new TlsRenewals(
+                standIn(TlsConfig.class, (_, _, _) -> Map.of()),
+                standIn(TlsConfigurationRegistry.class, (_, _, _) -> Optional.of(source)),
+                servers,
+                vertx);
+        Files.writeString(files.certificate(), Files.readString(second.certificate()));
+
+        renewals.restoreChecked(new CertificateUpdatedEvent(TlsConfig.DEFAULT_NAME, source));
+        renewals.restoreChecked(fired.getFirst());
+
+        assertThat(fired).as("its own event causes no further one").hasSize(1);
+        SSLContext served = fired.getFirst().tlsConfiguration().createSSLContext();
+        assertThat(handshake(first.trusted(), served, "localhost")).isEqualTo(ACCEPTED);
+    }
+
+    @Test
     void shouldIgnoreUnchangedFiles() {
         assertThat(tls.reload()).isFalse();
     }
@@ -109,6 +141,10 @@ class RenewableTlsTest {
         assertThat(TlsFailure.reason(new SSLHandshakeException("", expired)))
                 .contains("its TLS certificate has expired");
         assertThat(TlsFailure.reason(new IOException("TLS certificate"))).isEmpty();
+    }
+
+    private static <T> T standIn(Class<T> type, InvocationHandler answer) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answer));
     }
 
     /** Connects on loopback. The name is only compared with the certificate. */
