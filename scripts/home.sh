@@ -61,9 +61,10 @@ home_owner() {
 
 # The folder may lie in any repository, and may hold the user's own files too. So only a network's files are named.
 home_hide_from_git() {
-    local title='# The keys and data of ./rensa up'
-    grep -qsF "$title" "$home/.gitignore" \
-        || printf '%s\n' '' "$title" /network/ '/node-[1-9]/' /wallet/ /explorer/ /log/ /run/ /peer-group >>"$home/.gitignore" \
+    local title='# The keys and data of ./rensa up' file=$home/.gitignore
+    local patterns=(/network/ '/node-[1-9]/' /wallet/ /explorer/ /log/ /run/ /peer-group)
+    # Git does not read a link.
+    [ ! -L "$file" ] && { grep -qsF "$title" "$file" || printf '%s\n' '' "$title" "${patterns[@]}" >>"$file"; } \
         || say "Do not commit $home. Its keys could not be added to the .gitignore there." >&2
 }
 

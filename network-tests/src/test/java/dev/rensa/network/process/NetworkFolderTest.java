@@ -44,6 +44,16 @@ class NetworkFolderTest {
         assertThat(after).isEqualTo(before);
     }
 
+    @Test
+    void shouldWarnInsteadOfWritingThroughALinkedGitignore() throws IOException {
+        Path shared = Files.createFile(temp.resolve("shared"));
+        Files.createSymbolicLink(temp.resolve(".gitignore"), shared);
+
+        assertThat(ScriptParts.run(temp, "console home", "home_hide_from_git").output())
+                .contains("Do not commit");
+        assertThat(shared).isEmptyFile();
+    }
+
     private static String peerGroup(Path home) throws IOException {
         return ScriptParts.run(home, "home", "home_make_peer_group; home_peer_group")
                 .output();

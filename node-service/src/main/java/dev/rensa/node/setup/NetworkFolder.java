@@ -57,6 +57,9 @@ final class NetworkFolder {
      * @return lines that describe the files and the next steps
      */
     List<String> write(Genesis genesis, Optional<InstallationSecrets> secrets, Optional<Mnemonic> words) {
+        // This can fail, and must not leave a genesis whose keys were never written.
+        secrets.ifPresent(_ -> folder.hideFromGit(SECRETS));
+        words.ifPresent(_ -> folder.hideFromGit(WORDS));
         String hash = genesis.networkHash().toHex();
         // The hash makes the name unique: Secrets of the same name would replace the keys of another network.
         String name = objectName(genesis.name()) + "-" + hash.substring(0, HASH_DIGITS);

@@ -43,13 +43,17 @@ final class OutputFolder {
         create(name, text, description);
     }
 
-    /** Writes a file that only its owner can read, and that Git ignores. */
-    void writeSecret(String name, String text, String description) {
+    void hideFromGit(String name) {
         try {
             GitIgnore.add(Files.createDirectories(directory), name);
         } catch (IOException e) {
             throw unwritable(e);
         }
+    }
+
+    /** Writes a file that only its owner can read, and that Git ignores. */
+    void writeSecret(String name, String text, String description) {
+        hideFromGit(name);
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             create(
                     name,

@@ -81,6 +81,16 @@ class SetupCommandsTest {
     }
 
     @Test
+    void shouldWriteNoGenesisIfItsKeysCannotBeHiddenFromGit() throws IOException {
+        Path folder = Files.createDirectory(directory.resolve("network"));
+        Files.createSymbolicLink(folder.resolve(".gitignore"), directory.resolve("shared"));
+
+        assertThat(run("genesis", "--name", "Trial")).isNotZero();
+
+        assertThat(folder.resolve("genesis.json")).doesNotExist();
+    }
+
+    @Test
     void shouldSetAMinimumFeeAndShowWhatCannotBeChangedLater() throws IOException {
         run("genesis", "--name", "Points", "--symbol", "PTS", "--supply", "500.0000", "--minimum-fee", "0.001");
 
