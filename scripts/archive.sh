@@ -22,6 +22,7 @@ archive_command() {
     done
     folder=${folder:-$home/archive}
     mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ] || fail "The archive cannot be written to $folder. Name another folder."
+    build_hold
     [ "$build" = no ] || archive_build
     missing=$(archive_missing)
     [ -z "$missing" ] || fail "$missing is not built. Leave --no-build out, or run ./mvnw package -DskipTests."
@@ -41,12 +42,12 @@ archive_command() {
 
 archive_build() {
     jdk_use
-    if build_is_stale || archive_runs_on_macos || [ -n "$(process_running)" ]; then
+    if build_is_stale || archive_runs_on_macos || build_network_runs; then
         build_if_needed
     else
         # A build by ./rensa test or ./mvnw is current, but has only the libraries of this system.
         say "Building with the library for macOS …"
-        build_alone build_product || fail "The build failed."
+        build_product || fail "The build failed."
     fi
 }
 

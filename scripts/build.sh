@@ -44,7 +44,7 @@ build_is_stale() {
 }
 
 build_if_needed() {
-    build_wait
+    build_wait_for_lock
     build_is_stale "$@" || return 0
     build_alone build_if_still_needed "$@" || exit
 }
@@ -63,42 +63,90 @@ build_if_still_needed() {
     say "Built in $((SECONDS - began)) s."
 }
 
-# A link that names the process that builds. It belongs to the checkout, because several networks may share one.
-build_lock() {
-    printf '%s' "$root/target/build.lock"
-}
-
-# Runs a command while it holds the lock. The shell of its own outlives a killed ./rensa, as Maven does.
-build_alone() (
-    lock=$(build_lock)
+# Takes the checkout's lock until this shell ends or is replaced. The programs that it starts, such as tests, may build too.
+# Each holder has a file of its own, so nobody who removes the file of a dead process can remove that of a live one.
+build_hold() {
+    local id
     # bash 3.2 has no BASHPID.
     id=$(exec sh -c 'echo $PPID')
-    owner=$(build_owner "$id")
-    mkdir -p "$root/target" 2>/dev/null
-    until ln -s "$owner" "$lock" 2>/dev/null; do
+    build_ticket=$root/target/builders/$(build_owner "$id").${1:-command}
+    while [ ! -e "$build_ticket" ]; do
+        build_wait_for_lock
         # In a folder that cannot be written, Maven names the cause.
-        [ -L "$lock" ] || break
-        if build_is_running; then build_wait; else rm -f "$lock" || break; fi
+        { mkdir -p "${build_ticket%/*}" && touch "$build_ticket"; } 2>/dev/null || return 0
+        if build_holder >/dev/null; then
+            # Two have come at once. Both step back, for different times.
+            rm -f "$build_ticket"
+            sleep "0.$(((RANDOM + id) % 10))"
+        fi
     done
-    trap 'rm -f "$lock"' EXIT
+}
+
+# Runs one step while it holds the lock. The shell of its own outlives a killed ./rensa, as Maven does.
+build_alone() (
+    build_hold step
+    trap 'rm -f "$build_ticket"' EXIT
     "$@"
 )
 
+# The number of another process that holds the lock; fails if there is none. The argument command leaves out single steps.
+build_holder() {
+    local ticket owner
+    for ticket in "$root"/target/builders/*"${1:-}"; do
+        [ -e "$ticket" ] || continue
+        owner=${ticket##*/}
+        if [ "${owner%.*}" != "$(build_owner "${owner%%-*}")" ]; then
+            rm -f "$ticket" 2>/dev/null || true
+        elif ! build_descends_from "${owner%%-*}"; then
+            printf '%s' "${owner%%-*}"
+            return 0
+        fi
+    done
+    return 1
+}
+
 # Identifies a process. Its number alone does not, because the system reuses numbers.
 build_owner() {
-    printf '%s ' "$1"
-    { process_command "$1" && cut -d ' ' -f 22 "/proc/$1/stat" || LC_ALL=C TZ=UTC ps -o lstart= -p "$1"; } 2>/dev/null | cksum
+    local sum
+    sum=$({ build_process_command "$1" && cut -d ' ' -f 22 "/proc/$1/stat" || LC_ALL=C TZ=UTC ps -o lstart= -p "$1"; } 2>/dev/null | cksum)
+    printf '%s' "$1-${sum%% *}"
 }
 
-build_is_running() {
-    local owner
-    owner=$(readlink "$(build_lock)") && [ "$owner" = "$(build_owner "${owner%% *}")" ]
+# Whether the given process is this shell or has started it. A variable would not do, because some tests clear the environment.
+build_descends_from() {
+    local id stat
+    id=$(exec sh -c 'echo $PPID')
+    while [ "$id" != "$1" ]; do
+        [ "${id:-0}" -gt 1 ] || return 1
+        if [ -d /proc/self ]; then
+            { read -r stat <"/proc/$id/stat"; } 2>/dev/null || return 1
+            stat=${stat##*) ? }
+            id=${stat%% *}
+        else
+            id=$(ps -o ppid= -p "$id" | tr -d ' ')
+        fi
+    done
 }
 
+# The command line of a process, ended by a space; nothing once it has ended.
+build_process_command() {
+    if [ -d /proc/self ]; then
+        { tr '\0' ' ' <"/proc/$1/cmdline"; } 2>/dev/null || true
+    else
+        ps -ww -o command= -p "$1" | sed 's/$/ /' || true
+    fi
+}
+
+build_wait_for_lock() {
+    local holder
+    holder=$(build_holder) || return 0
+    say "Waiting for the build that another ./rensa command has started (process $holder) …" >&2
+    while build_holder >/dev/null; do sleep 1; done
+}
+
+# For commands that build nothing. They do not wait for tests or images, which may take an hour.
 build_wait() {
-    build_is_running || return 0
-    say "Waiting for the build that another ./rensa command has started …" >&2
-    while build_is_running; do sleep 1; done
+    build_holder command >/dev/null || build_wait_for_lock
 }
 
 # Packages only what runs. Tests and static checks are neither run nor downloaded.
@@ -106,14 +154,25 @@ build_product() {
     build_maven "$MAVEN_WITH_MACOS" --threads 1C -Dmaven.test.skip -Dunchecked "$@" package
 }
 
+# For commands that delete files before Maven runs, or use its results afterwards.
 build_prepare() {
-    build_wait
+    build_hold
     build_check_nothing_runs
     build_forget_deleted
 }
 
 build_check_nothing_runs() {
-    [ -z "$(process_running)" ] || fail "The running network uses the files that would be rebuilt. Stop it first: ./rensa down."
+    ! build_network_runs || fail "The running network uses the files that would be rebuilt. Stop it first: ./rensa down."
+}
+
+# After a restart of the machine, a service's number may belong to another program.
+build_network_runs() {
+    local file id
+    for file in "$home"/run/*.pid; do
+        id=$(cat "$file" 2>/dev/null) && [ -n "$id" ] || continue
+        case $(build_process_command "$id") in *-Drensa.*data-dir=*) return 0 ;; esac
+    done
+    return 1
 }
 
 # Maven copies resources and takes none away: a template or a migration that was deleted since the last build would be built in again.

@@ -11,6 +11,7 @@ install_command() {
     fi
     [ $# -eq 0 ] || fail "install has no argument '$1'."
     jdk_use
+    build_hold
     build_if_needed
     say "Installing …"
     build_maven -Dmaven.test.skip -Dunchecked -Pinstall -pl client,client-junit -am install \

@@ -21,6 +21,10 @@ maven_log() {
 
 # Takes Maven's arguments. A failure is explained on standard error.
 build_maven() {
+    build_alone maven_attempts "$@"
+}
+
+maven_attempts() {
     local attempt=1
     mkdir -p "$home"
     until maven_run "$@"; do

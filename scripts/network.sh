@@ -70,8 +70,8 @@ network_extend() {
 
 # After waiting for its build, both commands would start the same network at once.
 network_check_not_starting() {
-    [ -e "$home/built.new" ] && build_is_running || return 0
-    case $(process_command "$(readlink "$(build_lock)" | cut -d ' ' -f 1)") in
+    [ -e "$home/built.new" ] && build_holder >/dev/null || return 0
+    case $(process_command "$(build_holder)") in
         *' up '*) fail "Another ./rensa up is building, and then starts this network. Wait until it has ended." ;;
     esac
 }

@@ -28,6 +28,7 @@ release() {
     jdk_use
     build_check_nothing_runs
     confirm "Release $version and publish it to $registry${repository:+ and ${repository#*::}}?" || fail "Nothing was changed."
+    build_hold
 
     # The branch moves only after publishing, so a failed attempt leaves nothing to undo.
     git checkout --quiet --detach

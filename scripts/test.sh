@@ -136,6 +136,7 @@ test_run() {
     case ${seed#-} in
         '' | *[!0-9]*) fail "The seed must be a whole number, not '$seed'." ;;
     esac
+    build_hold
     say "Testing with seed $seed …"
     rm -rf "$root"/*/target/{surefire,failsafe}-reports
     # A failed test does not stop the other modules. The report sets the exit status.

@@ -137,6 +137,7 @@ class ReleaseTest {
                 cd "$root"
                 jdk_use() { :; }
                 build_check_nothing_runs() { :; }
+                build_hold() { :; }
                 chart_make() { :; }
                 """ + lines);
     }

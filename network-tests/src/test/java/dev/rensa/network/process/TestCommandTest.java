@@ -80,6 +80,7 @@ class TestCommandTest {
                 test_prepare() { :; }
                 test_checked() { :; }
                 test_report() { :; }
+                build_hold() { :; }
                 build_maven() { echo "$*"; }
                 """ + lines);
     }

@@ -1,0 +1,103 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who may build in a checkout. A shell that would wait ends instead, and says so. */
+class BuildLockTest {
+
+    @TempDir
+    Path checkout;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"build_maven package", "build_prepare; maven_run"})
+    void shouldExcludeOtherBuildsUntilTheHolderEnds(String holder) throws IOException {
+        assertThat(run("""
+                (maven_run() { pause; }; %s) &
+                await began
+                (build_maven second) || true
+                touch finish; wait
+                build_maven third
+                """.formatted(holder))).isEqualTo("waits\nmaven third");
+    }
+
+    @Test
+    void shouldStayLockedWhileMavenOutlivesItsCommand() throws IOException {
+        assertThat(run("""
+                (maven_run() { pause; }; build_prepare; build_maven test; true) &
+                await began
+                kill -KILL $!; wait
+                (build_maven second) || true
+                touch finish
+                while build_holder >/dev/null; do command sleep 0.05; done
+                """)).isEqualTo("waits");
+    }
+
+    @Test
+    void shouldLetTestsBuildWhileTheirCommandHoldsTheLock() throws IOException {
+        assertThat(run("""
+                { declare -f; declare -p root home; echo 'build_prepare; build_maven inner'; } >inner
+                maven_run() { env -i PATH="$PATH" bash inner; }
+                build_prepare
+                build_maven test
+                """)).isEqualTo("maven inner");
+    }
+
+    @Test
+    void shouldNotDelayTheCommandLineDuringTests() throws IOException {
+        assertThat(run("""
+                (build_prepare; build_alone pause; true) &
+                await began
+                (build_wait; echo balance) || true
+                (build_is_stale() { false; }; build_if_needed; echo up) || true
+                touch finish; wait
+                """)).isEqualTo("balance\nwaits");
+    }
+
+    @Test
+    void shouldAdmitOneOfTwoThatHaveSeenTheSameDeadHolder() throws IOException {
+        assertThat(run("""
+                (build_hold)
+                # This one is about to remove the dead holder's file when the other one takes the lock.
+                (rm() { touch seen; await began; command rm "$@"; }; build_maven slow) &
+                slow=$!
+                await seen
+                build_alone pause &
+                wait "$slow" || true
+                touch finish; wait
+                """)).isEqualTo("waits");
+    }
+
+    @Test
+    void shouldTellAServiceFromAnotherProgramWithItsNumber() throws IOException {
+        assertThat(run("""
+                mkdir run
+                echo $$ >run/node-1.pid
+                build_network_runs || echo stopped
+                sh -c 'touch began; until [ -e finish ]; do sleep 0.05; done' -Drensa.wallet.data-dir=data &
+                echo $! >run/wallet.pid
+                await began
+                ! build_network_runs || echo runs
+                touch finish; wait
+                build_network_runs || echo stopped
+                """)).isEqualTo("stopped\nruns\nstopped");
+    }
+
+    private String run(String lines) throws IOException {
+        return ScriptParts.run(checkout, "console maven build", """
+                root=$home
+                cd "$root"
+                exec 2>errors
+                maven_run() { echo "maven $*"; }
+                sleep() { echo waits; exit 1; }
+                await() { until [ -e "$1" ] || [ ! -e script ]; do command sleep 0.05; done; }
+                pause() { touch began; await finish; }
+                """ + lines).output().strip();
+    }
+}
