@@ -121,7 +121,7 @@ final class AgedNetwork {
     }
 
     private Duration restore(LocalNetwork network) {
-        Duration command = run(network.nodes().getFirst(), "restore", backup.toString());
+        Duration command = run(network.nodes().getFirst(), "restore", backup.toString(), "--newest-state");
         String setting = outputOf("restore").split(TRUSTED_BLOCK + "=", -1)[1].strip();
         network.nodes().forEach(node -> node.set(TRUSTED_BLOCK, setting));
         start(network.nodes());

@@ -17,7 +17,9 @@ import dev.rensa.node.maintenance.ChainImport;
 import dev.rensa.node.maintenance.ChainRestore;
 import dev.rensa.node.maintenance.HttpBackupSource;
 import dev.rensa.node.maintenance.MaintenanceException;
+import dev.rensa.node.maintenance.MaintenanceResult;
 import dev.rensa.node.maintenance.ProgressBar;
+import dev.rensa.node.maintenance.ResultCode;
 import dev.rensa.node.maintenance.StoreCheck;
 import dev.rensa.node.quorum.finality.QuorumAudit;
 import dev.rensa.node.quorum.finality.TrustedBlock;
@@ -29,14 +31,17 @@ import dev.rensa.service.output.Printable;
 import io.quarkus.runtime.configuration.ConfigUtils;
 import io.smallrye.config.ConfigValidationException;
 import java.io.Console;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.Writer;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -60,8 +65,9 @@ final class MaintenanceCommands {
           import FILE             import the blocks of such a file, validating each as if a peer had sent it
           backup FOLDER           quorum networks: add the final blocks that the backup in the folder lacks
           import FOLDER           quorum networks: give all blocks of a backup to a node without a chain
-          restore FOLDER [--all]  quorum networks: restore a lost ledger into a node without a chain (docs/backup.md);
-                                  with --all from the first block, and not from the newest state
+          restore FOLDER          quorum networks: restore a lost ledger into a node without a chain (docs/backup.md);
+                                  with --all from the first block, with --newest-state from the newest saved state.
+                                  The default is --all, unless rensa.history.window is set
           help                    this text
 
         Without a data directory:
@@ -73,6 +79,7 @@ final class MaintenanceCommands {
           validator-key           create your own validator's key, for a network of several organisations
           receipt FILE --genesis FILE   verify that a payment is final
 
+        With --result FILE, backup and restore write their result as JSON, also after a failure.
         The node's settings apply: -Drensa.data-dir=…, RENSA_DATA_DIR, config/application.properties.
         Without a command a node is started.
         """;
@@ -116,71 +123,89 @@ final class MaintenanceCommands {
     }
 
     /** Runs a command; returns the status that the process should end with. */
-    int run(List<String> arguments) {
-        int status = carryOut(arguments);
-        if (status == DONE && out.checkError()) {
-            err.println("The command was carried out, but its output could not be written. The disk may be full.");
+    int run(List<String> words) {
+        MaintenanceResult result = new MaintenanceResult();
+        if (SetupCommands.know(words)) {
+            int status = SetupCommands.run(words, out, err);
+            return status == DONE ? report(result) : status;
+        }
+        String unknown = "There is no command '" + String.join(" ", words) + "'.";
+        MaintenanceArguments command = MaintenanceArguments.of(words.getFirst()).orElse(null);
+        if (command == null) {
+            result.fail(ResultCode.USAGE, unknown);
+            return report(result);
+        }
+        command.read(words.subList(1, words.size()))
+                .ifPresent(mistake -> result.fail(ResultCode.USAGE, unknown + " " + mistake));
+        Path file = command instanceof MaintenanceArguments.Reported reported ? reported.resultFile : null;
+        // The file is emptied first, so that a killed command leaves no result of an earlier one.
+        try (Writer json = file == null ? Writer.nullWriter() : Files.newBufferedWriter(file)) {
+            if (result.code() == ResultCode.DONE) {
+                attempt(command, result);
+            }
+            int status = report(result);
+            json.write(result.toJson());
+            return status;
+        } catch (IOException e) {
+            err.println(Printable.line("The file of --result cannot be written: " + e + "."));
             return FAILED;
         }
-        return status;
     }
 
-    private int carryOut(List<String> arguments) {
-        if (SetupCommands.know(arguments)) {
-            return SetupCommands.run(arguments, out, err);
+    private int report(MaintenanceResult result) {
+        if (result.code() == ResultCode.DONE && out.checkError()) {
+            result.fail(
+                    ResultCode.FAILED,
+                    "The command was carried out, but its output could not be written. The disk may be full.");
         }
-        try {
-            return switch (arguments) {
-                case List<String> all when all.equals(List.of("verify")) -> verify(false);
-                case List<String> all when all.equals(List.of("verify", "--signatures")) -> verify(true);
-                case List<String> all when is(all, "verify") -> verifyBackup(Path.of(all.get(1)));
-                case List<String> all when is(all, "restore") -> restore(Path.of(all.get(1)), false);
-                case List<String> all when is(all, "restore", "--all", 3) -> restore(Path.of(all.get(1)), true);
-                case List<String> all when is(all, "backup") -> backUpStore(Path.of(all.get(1)));
-                case List<String> all
-                when is(all, "backup", "--from", 4) -> backUpNodes(Path.of(all.get(1)), all.get(3), false);
-                case List<String> all
-                when is(all, "backup", "--from", 5) && all.getLast().equals("--hold") ->
-                    backUpNodes(Path.of(all.get(1)), all.get(3), true);
-                case List<String> all when is(all, "export") -> export(Path.of(all.get(1)));
-                case List<String> all when is(all, "import") -> take(Path.of(all.get(1)));
-                case List<String> all
-                when all.equals(List.of("help")) -> {
-                    out.print(USAGE);
-                    yield DONE;
-                }
-                default -> {
-                    err.println("There is no command '" + String.join(" ", arguments) + "'.");
-                    err.print(USAGE);
-                    yield MISUSED;
-                }
-            };
-        } catch (MaintenanceException | CannotStartException e) {
-            err.println(Printable.line(String.valueOf(e.getMessage())));
-            return FAILED;
-        } catch (StorageException e) {
-            err.println("The chain cannot be used (rensa.data-dir): " + e.getMessage() + ".");
-            return FAILED;
-        } catch (InvalidPathException e) {
-            err.println("Invalid file name: " + e.getMessage());
+        result.failures().forEach(sentence -> err.println(Printable.line(sentence)));
+        if (result.code() == ResultCode.USAGE) {
+            err.print(USAGE);
             return MISUSED;
         }
+        return result.code() == ResultCode.DONE ? DONE : FAILED;
     }
 
-    private static boolean is(List<String> arguments, String command) {
-        return arguments.size() == 2
-                && arguments.getFirst().equals(command)
-                && !arguments.getLast().startsWith("--");
+    private void attempt(MaintenanceArguments command, MaintenanceResult result) {
+        try {
+            carryOut(command, result);
+        } catch (MaintenanceException e) {
+            result.fail(e.code(), String.valueOf(e.getMessage()));
+        } catch (CannotStartException e) {
+            result.fail(ResultCode.FAILED, String.valueOf(e.getMessage()));
+        } catch (StorageException e) {
+            result.fail(ResultCode.FAILED, "The chain cannot be used (rensa.data-dir): " + e.getMessage() + ".");
+        } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
+            e.printStackTrace(err);
+            result.fail(ResultCode.FAILED, "The command failed unexpectedly: " + e + ".");
+        }
     }
 
-    /** Whether there are so many arguments, of which the third is an option. */
-    private static boolean is(List<String> arguments, String command, String option, int count) {
-        return arguments.size() == count
-                && is(arguments.subList(0, 2), command)
-                && arguments.get(2).equals(option);
+    private void carryOut(MaintenanceArguments command, MaintenanceResult result) {
+        switch (command) {
+            case MaintenanceArguments.Verify it -> {
+                if (it.folder == null) {
+                    verify(it.signatures);
+                } else {
+                    verifyBackup(it.folder);
+                }
+            }
+            case MaintenanceArguments.Backup it -> {
+                result.addBlocks(0);
+                if (it.urls == null) {
+                    backUpStore(it.folder, result);
+                } else {
+                    backUpNodes(it.folder, it.urls, it.holds, result);
+                }
+            }
+            case MaintenanceArguments.Restore it -> result.restored(restore(it));
+            case MaintenanceArguments.Export it -> export(it.file);
+            case MaintenanceArguments.Import it -> take(it.file);
+            case MaintenanceArguments.Help _ -> out.print(USAGE);
+        }
     }
 
-    private int verify(boolean signatures) {
+    private void verify(boolean signatures) {
         NodeConfig config = settings.get();
         Genesis genesis = GenesisChoice.of(config);
         try (RocksStorage storage = RocksStorage.open(existingStore(config))) {
@@ -188,7 +213,6 @@ final class MaintenanceCommands {
             new StoreCheck(genesis, signatures, progress, consensus)
                     .run(storage, config.dataDir().resolve("verify-scratch"));
         }
-        return DONE;
     }
 
     /** Checks the certificates of a quorum network's chain first. */
@@ -208,47 +232,47 @@ final class MaintenanceCommands {
         }
     }
 
-    private int export(Path file) {
+    private void export(Path file) {
         NodeConfig config = settings.get();
         Genesis genesis = GenesisChoice.of(config);
         refuseQuorum(genesis);
         try (RocksStorage storage = RocksStorage.open(existingStore(config))) {
             ChainExport.run(Chain.open(genesis, storage, config.maxReorgDepth()), file, progress);
         }
-        return DONE;
     }
 
-    private int take(Path file) {
+    private void take(Path file) {
         NodeConfig config = settings.get();
         Genesis genesis = GenesisChoice.of(config);
         if (genesis.quorum().isPresent() && Files.isDirectory(file)) {
             restorer(file, Optional.of(genesis)).copyInto(OpenedChain.directory(config));
-            return DONE;
+            return;
         }
         refuseQuorum(genesis);
         try (RocksStorage storage = RocksStorage.open(OpenedChain.directory(config), false)) {
             Chain chain = Chain.open(genesis, storage, config.maxReorgDepth());
             new ChainImport(chain, storage::persist, InstantSource.system(), progress).run(file);
         }
-        return DONE;
     }
 
-    private int backUpNodes(Path folder, String urls, boolean holds) {
+    private void backUpNodes(Path folder, String urls, boolean holds, MaintenanceResult result) {
         Optional<String> adminKey = holds ? NodeSettings.api(settings.get()).adminKey() : Optional.empty();
         List<HttpBackupSource> nodes = new ArrayList<>();
         try {
             Stream.of(urls.split(",", -1)).forEach(url -> nodes.add(new HttpBackupSource(url.strip())));
-            LongConsumer atEnd = height -> nodes.stream()
-                    .filter(_ -> holds)
-                    .forEach(node -> node.holdAbove(height, adminKey).ifPresent(err::println));
-            ChainBackup.run(nodes, folder, trustedBlock(), atEnd, progress);
+            // Only a node's last answer counts.
+            Map<HttpBackupSource, Optional<String>> refusals = new LinkedHashMap<>();
+            LongConsumer hold = height -> nodes.forEach(node -> refusals.put(node, node.holdAbove(height, adminKey)));
+            new ChainBackup(folder, trustedBlock(), holds ? hold : _ -> {}, progress, result).takeFrom(nodes);
+            refusals.values().stream()
+                    .flatMap(Optional::stream)
+                    .forEach(refusal -> result.fail(ResultCode.NOT_HELD, refusal));
         } finally {
             nodes.forEach(HttpBackupSource::close);
         }
-        return DONE;
     }
 
-    private int backUpStore(Path folder) {
+    private void backUpStore(Path folder, MaintenanceResult result) {
         NodeConfig config = settings.get();
         Genesis genesis = ChainBackup.requireQuorum(GenesisChoice.of(config));
         try (RocksStorage storage = RocksStorage.open(existingStore(config))) {
@@ -256,25 +280,24 @@ final class MaintenanceCommands {
             Chain chain = Chain.open(genesis, storage, config.maxReorgDepth(), BackgroundWork.AT_ONCE, consensus);
             // A node that has survived a restore saves its lost blocks into a new folder.
             Optional<TrustedBlock> trusted = Files.exists(folder) ? trustedBlock() : Optional.empty();
-            ChainBackup.run(BackupSource.of(chain, consensus), folder, trusted, progress);
+            new ChainBackup(folder, trusted, _ -> {}, progress, result)
+                    .takeFrom(List.of(BackupSource.of(chain, consensus)));
         }
-        return DONE;
     }
 
-    private int verifyBackup(Path folder) {
+    private void verifyBackup(Path folder) {
         NodeConfig config = settings.get();
         Optional<Genesis> expected = config.genesisFile().map(_ -> GenesisChoice.of(config));
         restorer(folder, expected).verify(config.dataDir().resolve("verify-scratch"));
-        return DONE;
     }
 
-    private int restore(Path folder, boolean isWhole) {
+    private ChainRestore.Restored restore(MaintenanceArguments.Restore command) {
         NodeConfig config = settings.get();
-        restorer(folder, Optional.of(GenesisChoice.of(config)))
+        boolean prunes = config.history().window().isPresent();
+        return restorer(command.folder, Optional.of(GenesisChoice.of(config)))
                 .inLab(config.lab().enabled())
-                .withAllBlocks(isWhole)
+                .withAllBlocks(command.all || (!command.newestState && !prunes))
                 .restore(OpenedChain.directory(config));
-        return DONE;
     }
 
     private ChainRestore restorer(Path folder, Optional<Genesis> expected) {

@@ -37,6 +37,13 @@ public final class ChainRestore {
     private boolean wantsAllBlocks;
 
     /**
+     * A restored chain.
+     *
+     * @param baseHeight it has only the blocks above
+     */
+    public record Restored(TrustedBlock trustedBlock, long baseHeight) {}
+
+    /**
      * Prepares the use of a backup.
      *
      * @param expected the genesis that the backup must have
@@ -84,6 +91,7 @@ public final class ChainRestore {
                 }
                 progress.say("The backup is valid. All certificates, blocks, signatures and states were checked.");
                 describe(built);
+                return built;
             }
         });
     }
@@ -93,14 +101,14 @@ public final class ChainRestore {
      *
      * @throws MaintenanceException if the directory exists, or the backup has a fault
      */
-    public void restore(Path chainDirectory) {
+    public Restored restore(Path chainDirectory) {
         if (Files.exists(chainDirectory)) {
             throw new MaintenanceException("This node has a chain, and a restore never replaces one. If the ledger is"
                     + " lost, stop all nodes and delete " + chainDirectory + ". Save any blocks that are newer than the"
                     + " backup first, with the command backup.");
         }
         Path unfinished = chainDirectory.resolveSibling("restore-scratch");
-        withScratch(unfinished, () -> {
+        return withScratch(unfinished, () -> {
             Built built;
             TrustedBlock restored;
             try (RocksStorage storage = RocksStorage.open(unfinished, false)) {
@@ -112,8 +120,11 @@ public final class ChainRestore {
             BackupFolder.moveDurably(unfinished, chainDirectory);
             describe(built);
             progress.say("The chain is restored. Payments that became final after that block are lost.");
-            progress.say("Start all nodes with this setting, and keep it:");
+            progress.say("Start all nodes with the setting below, and give it to the command backup. When the backup"
+                    + " has new blocks, replace it everywhere with HEIGHT:HASH of its last block.");
+            progress.say("Save this first value, because verifiers of receipts need it (docs/backup.md):");
             progress.say("rensa.trusted-block=" + restored);
+            return new Restored(restored, built.baseHeight());
         });
     }
 
@@ -137,6 +148,7 @@ public final class ChainRestore {
             BackupFolder.moveDurably(unfinished, chainDirectory);
             describe(built);
             progress.say("The blocks are imported. Start the node, and it gets the later ones from its peers.");
+            return built;
         });
     }
 
@@ -155,7 +167,7 @@ public final class ChainRestore {
         return restored;
     }
 
-    private record Built(Genesis genesis, ProvenHeaders headers, VotingConsensus consensus) {}
+    private record Built(Genesis genesis, ProvenHeaders headers, VotingConsensus consensus, long baseHeight) {}
 
     /** Headers come first, as in a synchronisation: a block is stored only after its proof. */
     private Built build(RocksStorage storage, boolean isWhole) throws IOException {
@@ -173,7 +185,7 @@ public final class ChainRestore {
         ProvenHeaders headers = ProvenHeaders.into(chain, consensus, trusted, clock.millis());
         List<Path> files = base == 0 ? folder.files() : folder.filesFrom(base + 1);
         BackupFolder.prove(files, headers);
-        headers.requireTrustedBlockBy(headers.last().height());
+        headers.requireTrustedBlockBy(headers.last().height(), ResultCode.FAILED);
         ChainImport bodies = new ChainImport(chain, () -> {}, clock, progress);
         for (Path file : files) {
             try (InputStream in = BackupFolder.open(file)) {
@@ -185,7 +197,7 @@ public final class ChainRestore {
             throw new MaintenanceException(
                     "The backup is invalid: block " + (chain.head().height() + 1) + " cannot be applied.");
         }
-        return new Built(genesis, headers, consensus);
+        return new Built(genesis, headers, consensus, base);
     }
 
     /** Installs the newest state that is intact, or only the one with which the backup begins. */
@@ -248,16 +260,16 @@ public final class ChainRestore {
         progress.say(built.headers().end());
     }
 
-    private interface Work {
-        void run() throws IOException;
+    private interface Work<T> {
+        T run() throws IOException;
     }
 
     /** Deletes what a crash has left in the directory, and afterwards what the work leaves. */
-    private void withScratch(Path scratch, Work work) {
+    private <T> T withScratch(Path scratch, Work<T> work) {
         try {
             Folders.delete(scratch);
             try {
-                work.run();
+                return work.run();
             } finally {
                 Folders.delete(scratch);
             }

@@ -101,7 +101,7 @@ public final class HttpBackupSource implements BackupSource, AutoCloseable {
                 + (after.length == 0 ? "" : "&after=" + HexFormat.of().formatHex(after)));
     }
 
-    /** Tells the node to delete no block above a height. Returns a warning if that has failed. */
+    /** Tells the node to delete no block above a height. Returns the reason if that has failed. */
     public Optional<String> holdAbove(long height, Optional<String> adminKey) {
         String path = "/history/backup/" + height;
         try {

@@ -4,7 +4,18 @@ package dev.rensa.node.maintenance;
 public final class MaintenanceException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final ResultCode code;
+
     public MaintenanceException(String sentence) {
+        this(ResultCode.FAILED, sentence);
+    }
+
+    MaintenanceException(ResultCode code, String sentence) {
         super(sentence);
+        this.code = code;
+    }
+
+    public ResultCode code() {
+        return code;
     }
 }

@@ -158,23 +158,38 @@ final class ProvenHeaders {
         }
     }
 
-    /** The lost history has valid certificates, and it continues the backup from which the ledger was restored. */
+    /** Refuses a block of the folder that contradicts the trusted block. */
     static void requireAllowedBy(TrustedBlock trusted, BlockHeader header, BlockHash hash) {
+        requireAllowedBy(trusted, header, hash, ResultCode.FAILED);
+    }
+
+    /** The lost history has valid certificates, and it continues the backup from which the ledger was restored. */
+    private static void requireAllowedBy(TrustedBlock trusted, BlockHeader header, BlockHash hash, ResultCode code) {
         if (trusted.excludes(header.height(), hash) || trusted.abandons(header)) {
             String what = trusted.abandons(header) ? "the history that was lost at the restore" : "another history";
-            throw new MaintenanceException("According to rensa.trusted-block=" + trusted + ", block " + header.height()
-                    + " belongs to " + what + ". If it comes from a node, use another node. If the folder has it, see"
-                    + " docs/backup.md. To save or restore that history on purpose, use a folder of its own and run"
-                    + " without this setting.");
+            throw new MaintenanceException(
+                    code,
+                    "According to rensa.trusted-block=" + trusted + ", block " + header.height() + " belongs to " + what
+                            + ". If it comes from a node, use another node. If the folder has it, see docs/backup.md."
+                            + " To save or restore that history on purpose, use a folder of its own and run without"
+                            + " this setting.");
         }
     }
 
+    /** The same for a block that a node offers. Only this refusal has a code that blames the node. */
+    void requireAllowedOffer(BlockHeader header, BlockHash hash) {
+        trusted.ifPresent(block -> requireAllowedBy(
+                block, header, hash, block.abandons(header) ? ResultCode.LOST_HISTORY : ResultCode.OTHER_HISTORY));
+    }
+
     /** Blocks that end below the trusted block can belong to any history. */
-    void requireTrustedBlockBy(long height) {
+    void requireTrustedBlockBy(long height, ResultCode otherwise) {
         trusted.filter(block -> height < block.height()).ifPresent(block -> {
-            throw new MaintenanceException("The blocks end at height " + height + ", below rensa.trusted-block=" + block
-                    + ", so they may belong to another history. Use another node or a newer backup. To use these"
-                    + " blocks on purpose, run without this setting.");
+            throw new MaintenanceException(
+                    otherwise,
+                    "The blocks end at height " + height + ", below rensa.trusted-block=" + block
+                            + ", so they may belong to another history. Use another node or a newer backup. To use"
+                            + " these blocks on purpose, run without this setting.");
         });
     }
 

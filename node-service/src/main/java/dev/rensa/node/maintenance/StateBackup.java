@@ -30,8 +30,10 @@ final class StateBackup {
     /**
      * Saves a state once the blocks since the last one take as much space as that. So states at most double what a backup
      * writes, and a restore applies about as much as the state has.
+     *
+     * @return false if a state was due, and the node lacks it
      */
-    void saveIfDue(BlockHeader end) throws IOException {
+    boolean saveIfDue(BlockHeader end) throws IOException {
         long height = checkpointOf(end.height());
         // A higher state belongs to blocks that were moved out of the folder.
         Optional<Path> previous = folder.states().stream()
@@ -48,9 +50,18 @@ final class StateBackup {
                     Files.delete(state);
                 }
             }
-        } else if (isDue) {
+        } else if (isDue && isSealed(height)) {
             progress.say("The node cannot give the state after block " + height + ". A later run saves a newer one.");
+            return false;
         }
+        return true;
+    }
+
+    /** No node can prove a checkpoint from before the switch to rules 3. */
+    private boolean isSealed(long checkpoint) throws IOException {
+        return folder.headerAt(checkpoint + 1)
+                .filter(next -> Seal.isAt(genesis.checkpointInterval(), next.version(), next.height()))
+                .isPresent();
     }
 
     private boolean isOutgrown(Path state, long height) throws IOException {

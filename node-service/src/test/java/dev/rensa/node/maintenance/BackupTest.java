@@ -99,7 +99,8 @@ class BackupTest {
             }
         };
 
-        backUp(catchingUp);
+        assertThat(ChainBackup.run(catchingUp, folder(), trusted, progress).code())
+                .isEqualTo(ResultCode.BLOCKS_MISSING);
 
         assertValidUpTo(4);
         assertRefused(() -> backUp(catchingUp), "no certificate for its blocks above 4");
@@ -164,9 +165,9 @@ class BackupTest {
         backUp(node.grow(3).source());
         FinalChain other = new FinalChain("backup").grow(1).pay(2);
 
-        assertRefused(() -> backUp(other.source()), "has only 2 blocks");
-        assertRefused(() -> backUp(other.grow(1).source()), "another history");
-        assertRefused(() -> backUp(other.grow(1).source()), "another history");
+        assertRefused(() -> backUp(other.source()), "has only 2 blocks", ResultCode.NODE_BEHIND);
+        assertRefused(() -> backUp(other.grow(1).source()), "another history", ResultCode.OTHER_HISTORY);
+        assertRefused(() -> backUp(other.grow(1).source()), "another history", ResultCode.OTHER_HISTORY);
         assertRefused(() -> backUp(new FinalChain("other").grow(5).source()), "belongs to the network");
         assertThat(new BackupFolder(folder()).files()).containsExactly(file(1));
 
@@ -182,7 +183,7 @@ class BackupTest {
         trusted = Optional.of(TrustedBlock.restoredAt(node.chain().head().header(), LATER));
         node.consensus().trust(trusted.get());
 
-        assertRefused(() -> backUp(survivor.source()), "block 3 belongs to the history that was lost");
+        assertRefused(() -> backUp(survivor.source()), "block 3 belongs to the history that was lost", ResultCode.LOST_HISTORY);
 
         backUp(node.grow(1).source());
         assertValidUpTo(3);
@@ -207,7 +208,7 @@ class BackupTest {
         backUp(node.grow(2).source());
         trusted = Optional.of(new TrustedBlock(9, node.grow(1).chain().head().hash()));
 
-        assertRefused(() -> backUp(node.source()), "end at height 3, below rensa.trusted-block");
+        assertRefused(() -> backUp(node.source()), "end at height 3, below rensa.trusted-block", ResultCode.NODE_BEHIND);
         assertRefused(this::verify, "end at height 2, below rensa.trusted-block");
         assertRefused(() -> restorer(LATER).restore(store()), "end at height 2, below rensa.trusted-block");
     }
@@ -356,7 +357,14 @@ class BackupTest {
     }
 
     private static void assertRefused(ThrowingCallable command, String why) {
-        assertThatThrownBy(command).isInstanceOf(MaintenanceException.class).hasMessageContaining(why);
+        assertRefused(command, why, ResultCode.FAILED);
+    }
+
+    private static void assertRefused(ThrowingCallable command, String why, ResultCode code) {
+        assertThatThrownBy(command)
+                .hasMessageContaining(why)
+                .isInstanceOfSatisfying(
+                        MaintenanceException.class, e -> assertThat(e.code()).isEqualTo(code));
     }
 
     private static void copy(Path from, Path to) {

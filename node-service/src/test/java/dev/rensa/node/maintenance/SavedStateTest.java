@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
@@ -172,10 +173,29 @@ class SavedStateTest {
         pruned.pruneBelow(21);
         List<Long> ends = new ArrayList<>();
 
-        ChainBackup.run(List.of(pruned.source(), node.grow(20).source()), folder(), trusted, ends::add, progress);
+        MaintenanceResult result = backUp(ends::add, pruned.source(), node.grow(20).source());
 
         assertThat(text()).contains("oldest block is 21, and the backup needs the blocks from 13", "Added 20 blocks");
         assertThat(ends).containsExactly(12L, 32L);
+        assertThat(result.code()).isEqualTo(ResultCode.BLOCKS_MISSING);
+    }
+
+    @Test
+    void shouldReportAStateThatNoNodeCouldGive() throws IOException {
+        BackupSource stateless = mixed(node, chain(), "statePage");
+
+        assertThat(backUp(_ -> {}, stateless).code()).isEqualTo(ResultCode.STATE_NOT_SAVED);
+        assertThat(backUp(_ -> {}, stateless, node.source()).code()).isEqualTo(ResultCode.DONE);
+        assertThat(states()).containsExactly(5L);
+    }
+
+    @Test
+    void shouldMissNoStateBeforeTheFirstOneExists() {
+        FinalChain young = chain();
+
+        for (int height = 1; height <= 11; height++) {
+            assertThat(backUp(_ -> {}, young.grow(1).source()).failures()).isEmpty();
+        }
     }
 
     @Test
@@ -187,7 +207,7 @@ class SavedStateTest {
         List<Long> held = new ArrayList<>();
 
         assertRefused(
-                () -> ChainBackup.run(List.of(node.grow(10).source()), folder(), trusted, held::add, progress),
+                () -> backUp(held::add, node.grow(10).source()),
                 "No space left on device. Its finished files stay valid");
 
         assertThat(held).containsExactly(12L);
@@ -268,8 +288,9 @@ class SavedStateTest {
         FinalChain stuck = chain().grow(1).addValidator().grow(3);
         FinalChain other = chain().pay(2).grow(20);
 
-        ChainBackup.run(List.of(stuck.source(), node.source(), other.source()), folder(), trusted, _ -> {}, progress);
+        MaintenanceResult result = backUp(_ -> {}, stuck.source(), node.source(), other.source());
 
+        assertThat(result.toJson()).isEqualTo("{\"code\":\"done\",\"addedBlocks\":12}\n");
         assertThat(text()).contains("Added 5 blocks", "Added 7 blocks", "another history");
         assertThat(text().lines()).last().asString().startsWith("The backup ends with block 12 ");
     }
@@ -302,6 +323,12 @@ class SavedStateTest {
 
     private void backUp(BackupSource source) {
         ChainBackup.run(source, folder(), trusted, progress);
+    }
+
+    private MaintenanceResult backUp(LongConsumer atEnd, BackupSource... nodes) {
+        MaintenanceResult result = new MaintenanceResult();
+        new ChainBackup(folder(), trusted, atEnd, progress, result).takeFrom(List.of(nodes));
+        return result;
     }
 
     private ChainRestore restorer() {

@@ -1,0 +1,50 @@
+package dev.rensa.node.maintenance;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What one command has done so far, and what it has failed to do. Only the command's thread uses it. */
+public final class MaintenanceResult {
+    private final ObjectNode facts = JsonNodeFactory.instance.objectNode();
+    private final List<String> failures = new ArrayList<>();
+    private ResultCode code = ResultCode.DONE;
+
+    /** Notes a failure. The first one decides the code. */
+    public void fail(ResultCode cause, String sentence) {
+        if (failures.isEmpty()) {
+            code = cause;
+        }
+        failures.add(sentence);
+    }
+
+    /** Counts blocks whose file is on the disk. */
+    public void addBlocks(long count) {
+        facts.put("addedBlocks", facts.path("addedBlocks").asLong() + count);
+    }
+
+    public void restored(ChainRestore.Restored chain) {
+        facts.put("trustedBlock", chain.trustedBlock().toString())
+                .put("height", chain.trustedBlock().height())
+                .put("baseHeight", chain.baseHeight());
+    }
+
+    public ResultCode code() {
+        return code;
+    }
+
+    public List<String> failures() {
+        return List.copyOf(failures);
+    }
+
+    /** The content of the file that {@code --result} names. */
+    public String toJson() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("code", code.code());
+        json.setAll(facts);
+        if (!failures.isEmpty()) {
+            json.put("message", String.join(" ", failures));
+        }
+        return json + "\n";
+    }
+}
