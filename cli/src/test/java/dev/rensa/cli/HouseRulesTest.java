@@ -26,7 +26,7 @@ class HouseRulesTest extends PackageRules {
                         "demo",
                         Set.of("rest", "local"),
                         "status",
-                        Set.of("rest", "local"),
+                        Set.of("rest", "local", "terminal", "session"),
                         "training",
                         Set.of("rest")));
     }

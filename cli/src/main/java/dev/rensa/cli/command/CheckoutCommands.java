@@ -6,12 +6,10 @@ import dev.rensa.cli.local.RensaScript;
 import dev.rensa.cli.session.ThisMachine;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.status.Status;
+import dev.rensa.cli.status.WalletStatusReport;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.cli.terminal.TextTable;
-import dev.rensa.client.json.JsonObject;
-import dev.rensa.client.view.ServiceStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -43,35 +41,10 @@ public final class CheckoutCommands {
     static void status(@Mixin WalletSession session) {
         Terminal terminal = session.terminal();
         if (session.isLocal() && terminal.script().isPresent() && !terminal.wantsJson()) {
-            Status.print(network(terminal).nodes(), terminal.out());
+            Status.print(network(terminal).nodes(), terminal);
             return;
         }
-        ServiceStatus status = session.rensa().status();
-        String withoutAssets = status.isReady() ? "no" : "unknown";
-        TextTable table = new TextTable()
-                .row("network", status.networkName().orElse("unknown"))
-                .row("assets", status.hasAssets() ? "yes" : withoutAssets)
-                .row("open payments", status.openPayments());
-        for (JsonObject node : status.json().list("nodes", each -> each)) {
-            table.row(
-                    node.findText("name").orElse(node.text("url")),
-                    node.text("state")
-                            + node.find("height")
-                                    .map(height -> ", height " + height)
-                                    .orElse("")
-                            + node.findText("reason")
-                                    .map(reason -> ": " + reason)
-                                    .orElse(""));
-        }
-        terminal.say("The wallet at " + session.rensa().connection().url()
-                + (status.isReady() ? " is ready." : " is not ready."));
-        terminal.say(table);
-        if (!status.isReady()) {
-            throw new CommandFailure(
-                            ExitStatus.UNAVAILABLE, "not-ready", "The wallet needs its database and a usable node.")
-                    .with("status", status.json());
-        }
-        terminal.result(status.json());
+        WalletStatusReport.print(session);
     }
 
     private static NetworkSettings network(Terminal terminal) {

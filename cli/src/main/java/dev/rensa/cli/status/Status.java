@@ -4,6 +4,7 @@ import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.cli.rest.RefusedException;
 import dev.rensa.cli.rest.UnansweredException;
+import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.protocol.api.StatusView;
 import java.io.PrintStream;
 import java.net.URI;
@@ -17,7 +18,8 @@ public final class Status {
     private Status() {}
 
     /** Prints one line a node, how the nodes found each other, and the verdict. */
-    public static void print(List<URI> nodes, PrintStream out) {
+    public static void print(List<URI> nodes, Terminal terminal) {
+        PrintStream out = terminal.out();
         List<StatusView> answers = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         List<String> discoveries = new ArrayList<>();

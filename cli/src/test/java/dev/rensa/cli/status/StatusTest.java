@@ -3,6 +3,7 @@ package dev.rensa.cli.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.rensa.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StatusTest {
@@ -44,7 +46,7 @@ class StatusTest {
         try {
             Status.print(
                     List.of(URI.create("http://127.0.0.1:" + node.getAddress().getPort())),
-                    new PrintStream(output, true, StandardCharsets.UTF_8));
+                    new Terminal(System.in, new PrintStream(output), System.err, Map.of(), false));
         } finally {
             node.stop(0);
         }
