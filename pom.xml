@@ -25,6 +25,7 @@
         <module>wallet-service</module>
         <module>explorer-service</module>
         <module>client</module>
+        <module>transport</module>
         <module>cli</module>
     </modules>
 
@@ -130,6 +131,11 @@
             <dependency>
                 <groupId>dev.rensa</groupId>
                 <artifactId>rensa-client-junit</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.rensa</groupId>
+                <artifactId>rensa-transport</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

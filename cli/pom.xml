@@ -28,6 +28,10 @@
             <artifactId>rensa-protocol</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.rensa</groupId>
+            <artifactId>rensa-transport</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>

@@ -29,6 +29,10 @@
             <artifactId>rensa-service-base</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.rensa</groupId>
+            <artifactId>rensa-transport</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-rest-jackson</artifactId>
         </dependency>

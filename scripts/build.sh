@@ -24,7 +24,7 @@ build_native_artifact() {
 build_sources() {
     local module=$1
     shift
-    find "$root/pom.xml" "$root"/{protocol,service-base,client,"$module"}/{pom.xml,src/main} "$root/service-base/src/pages" \
+    find "$root/pom.xml" "$root"/{protocol,service-base,client,transport,"$module"}/{pom.xml,src/main} "$root/service-base/src/pages" \
         "$@" -print | head -n 1
 }
 

@@ -1,12 +1,12 @@
 package dev.rensa.cli;
 
-import dev.rensa.cli.route.ServiceRoute;
 import dev.rensa.cli.session.Explainer;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.transport.ServiceRoute;
 import java.io.BufferedOutputStream;
 import java.io.Console;
 import java.io.FileDescriptor;

@@ -1,6 +1,6 @@
 package dev.rensa.cli;
 
-import dev.rensa.cli.route.ServiceRoute;
+import dev.rensa.transport.ServiceRoute;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 

@@ -1,11 +1,15 @@
 package dev.rensa.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.rensa.transport.NoAnswerException;
+import dev.rensa.transport.NodeConnection;
+import dev.rensa.transport.RouteVariables;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +163,30 @@ class ReachingTest {
 
         assertThat(last.getRequestURI()).hasHost("far.test");
         assertThat(last.getRequestHeaders().getFirst("Proxy-Authorization")).isEqualTo("Basic dXNlcjpzZWNyZXQ=");
+    }
+
+    @Test
+    void shouldReachANodeInThePrivateNetworkDespiteInheritedVariables() throws IOException {
+        Map<String, String> inherited = Map.of(
+                "all_proxy", "socks5://127.0.0.1", "CURL_CA_BUNDLE", "pom.xml", "SSL_CERT_FILE", authority.toString());
+
+        assertThat(askNode(secure("wallet.test"), inherited)).isEqualTo(200);
+    }
+
+    @Test
+    void shouldUseTheProxyForANodeOfAClusterOnlyFromOutside() throws IOException {
+        String proxy = "127.0.0.1:" + plain.getAddress().getPort();
+        String pod = "http://rensa-node-0.rensa-peers.shop.svc:8080";
+
+        assertThat(askNode(pod, Map.of("http_proxy", proxy))).isEqualTo(200);
+        assertThatThrownBy(() -> askNode(pod, Map.of("http_proxy", proxy, "KUBERNETES_SERVICE_HOST", "set")))
+                .isInstanceOf(NoAnswerException.class);
+    }
+
+    private static int askNode(String url, Map<String, String> environment) throws IOException {
+        return new NodeConnection(url, RouteVariables.of(environment), Duration.ofMinutes(1), Map.of())
+                .get("/status")
+                .status();
     }
 
     private String secure(String host) {

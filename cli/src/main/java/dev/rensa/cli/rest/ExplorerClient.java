@@ -3,7 +3,6 @@ package dev.rensa.cli.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 
 /** The explorer, asked over HTTP. */
 public final class ExplorerClient {
@@ -20,7 +19,7 @@ public final class ExplorerClient {
 
     /** Posts an object, written as JSON. */
     public JsonNode post(String path, Object body) {
-        return http.post(path, body, Map.of(), JsonNode.class);
+        return http.post(path, body, JsonNode.class);
     }
 
     /** The HTML of a page. */

@@ -22,7 +22,6 @@ import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** One node, asked over HTTP. It has the calls that commands need; tests add theirs in a subclass. */
@@ -85,7 +84,7 @@ public class NodeClient {
 
     /** Submits one transaction in its JSON form. */
     public SubmissionView submit(TransactionRequest transaction) {
-        return http.post("/transactions", transaction, Map.of(), SubmissionView.class);
+        return http.post("/transactions", transaction, SubmissionView.class);
     }
 
     /** Mines blocks for the node itself. */
@@ -100,7 +99,7 @@ public class NodeClient {
 
     /** Lets the miner run, or stops it. */
     public MiningView setMining(boolean on) {
-        return http.post(on ? "/mining/start" : "/mining/stop", null, Map.of(), MiningView.class);
+        return http.post(on ? "/mining/start" : "/mining/stop", null, MiningView.class);
     }
 
     public ValidatorsView validators() {
@@ -118,7 +117,7 @@ public class NodeClient {
     }
 
     private List<MinedBlockView> mine(MineRequest request) {
-        return http.post("/mine", request, Map.of(), MinedView.class).blocks();
+        return http.post("/mine", request, MinedView.class).blocks();
     }
 
     private <T> Optional<T> found(String path, Class<T> type) {

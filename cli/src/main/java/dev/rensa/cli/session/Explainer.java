@@ -16,6 +16,7 @@ import dev.rensa.client.receipt.UnprovenReceiptException;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentApproval;
 import dev.rensa.client.view.PayoutSummary;
+import dev.rensa.transport.RouteException;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,6 +34,10 @@ public final class Explainer {
     public CommandFailure explain(Throwable thrown) {
         return switch (thrown) {
             case CommandFailure failure -> failure;
+            case RouteException route
+            when route.isUnknownHost() ->
+                new CommandFailure(ExitStatus.UNAVAILABLE, "no-answer", String.valueOf(route.getMessage()));
+            case RouteException route -> CommandFailure.usage(String.valueOf(route.getMessage()));
             case RefusalException refusal -> onTheWay(refusal, refusal.code()).orElseGet(() -> refused(refusal));
             case WalletUnavailableException lost -> onTheWay(lost, lost.code()).orElseGet(() -> unavailable(lost));
             case UnknownOutcomeException unknown -> unknown(unknown);

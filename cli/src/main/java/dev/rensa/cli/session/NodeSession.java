@@ -1,19 +1,20 @@
 package dev.rensa.cli.session;
 
-import dev.rensa.cli.route.ServiceRoute;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.client.Rensa;
 import dev.rensa.client.error.RefusalException;
-import dev.rensa.client.error.RensaException;
 import dev.rensa.client.http.HttpCall;
-import dev.rensa.client.http.WalletConnection;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.transport.NoAnswerException;
+import dev.rensa.transport.NodeAnswer;
+import dev.rensa.transport.NodeConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -41,8 +42,8 @@ public final class NodeSession {
         this.terminal = terminal;
     }
 
-    /** A node with the status that it had at first. The library's connection works with any of the services. */
-    public record Reached(WalletConnection http, JsonObject status) {
+    /** A node with the status that it had at first. */
+    public record Reached(NodeConnection http, JsonObject status) {
 
         public String name() {
             return status.findText("name").orElse(http.url().toString());
@@ -59,17 +60,38 @@ public final class NodeSession {
         /** Sends a call, and names this node in a failure. */
         public JsonObject ask(HttpCall call) {
             try {
-                return http.json(call);
-            } catch (RefusalException e) {
-                String hint = e.code().startsWith("admin-key") ? " Put its admin key into RENSA_ADMIN_KEY." : "";
-                String detail = e.detail().replaceAll("\\??force=true", "--force");
-                throw new CommandFailure(ExitStatus.REFUSED, e.code(), name() + " refuses: " + detail + "." + hint);
-            } catch (RensaException e) {
-                throw new CommandFailure(
-                        call.toString().startsWith("GET") ? ExitStatus.UNAVAILABLE : ExitStatus.OPEN,
-                        "no-answer",
-                        name() + " does not answer. Look at its state before you repeat the command.");
+                NodeAnswer answer = http.send(call.method(), call.target(), call.headers(), call.content());
+                if (answer.isSuccess()) {
+                    return answer.json();
+                }
+                RefusalException refusal = answer.refusal();
+                throw isTemporary(refusal) ? unanswered(call) : refused(refusal);
+            } catch (NoAnswerException | IllegalArgumentException e) {
+                throw unanswered(call);
             }
+        }
+
+        private static boolean isTemporary(RefusalException refusal) {
+            return refusal.status() >= 500
+                    || refusal.status() == 408
+                    || (refusal.status() == 429 && refusal.code().isEmpty());
+        }
+
+        private CommandFailure refused(RefusalException refusal) {
+            String hint = switch (refusal.code()) {
+                case "admin-key-required" -> " Put its admin key into RENSA_ADMIN_KEY.";
+                case "unsafe-change" -> " To insist with this command, add --force.";
+                default -> "";
+            };
+            return new CommandFailure(
+                    ExitStatus.REFUSED, refusal.code(), name() + " refuses: " + refusal.detail() + "." + hint);
+        }
+
+        private CommandFailure unanswered(HttpCall call) {
+            return new CommandFailure(
+                    call.method().equals("GET") ? ExitStatus.UNAVAILABLE : ExitStatus.OPEN,
+                    "no-answer",
+                    name() + " does not answer. Look at its state before you repeat the command.");
         }
     }
 
@@ -86,13 +108,16 @@ public final class NodeSession {
     public List<Reached> reach() {
         List<Reached> nodes = new ArrayList<>();
         for (String url : addresses()) {
-            WalletConnection http = connect(url);
+            NodeConnection http = connect(url);
             try {
-                nodes.add(new Reached(
-                        http, http.send(HttpCall.get("status"), json -> json.with("nodeKey", json.text("nodeKey")))));
-            } catch (RensaException e) {
+                JsonObject status = http.get("/status").json();
+                // Neither a problem document nor another service's status has this field.
+                nodes.add(new Reached(http, status.with("nodeKey", status.text("nodeKey"))));
+            } catch (NoAnswerException | IllegalArgumentException e) {
                 terminal.note("No node answers at " + url + ".");
-                new ServiceRoute(url, terminal).advice(e).ifPresent(terminal::note);
+                if (e instanceof NoAnswerException lost) {
+                    lost.advice().ifPresent(terminal::note);
+                }
             }
         }
         if (nodes.isEmpty()) {
@@ -155,14 +180,12 @@ public final class NodeSession {
                 .toList();
     }
 
-    private WalletConnection connect(String url) {
+    private NodeConnection connect(String url) {
+        Map<String, String> headers = new HashMap<>(
+                Map.of("Accept", "application/json, application/problem+json", "Prefer", "handling=strict"));
+        terminal.variable("RENSA_ADMIN_KEY").ifPresent(key -> headers.put("X-Rensa-Admin-Key", key.strip()));
         try {
-            Rensa.Builder node = new ServiceRoute(url, terminal)
-                    .client()
-                    .timeout(ANSWER_TIME)
-                    .retryTime(Duration.ZERO);
-            terminal.variable("RENSA_ADMIN_KEY").ifPresent(key -> node.header("X-Rensa-Admin-Key", key.strip()));
-            return node.build().connection();
+            return new NodeConnection(url, terminal::variable, ANSWER_TIME, headers);
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
                     "A node's URL must look like http://127.0.0.1:8081, without a password or parameters.");

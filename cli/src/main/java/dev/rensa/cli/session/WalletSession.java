@@ -1,6 +1,5 @@
 package dev.rensa.cli.session;
 
-import dev.rensa.cli.route.ServiceRoute;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
@@ -12,6 +11,7 @@ import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.ServiceStatus;
+import dev.rensa.transport.ServiceRoute;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,7 +89,7 @@ public final class WalletSession {
     }
 
     ServiceRoute route() {
-        return new ServiceRoute(url(), terminal);
+        return new ServiceRoute(url(), terminal::variable);
     }
 
     String url() {

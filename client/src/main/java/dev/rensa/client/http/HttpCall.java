@@ -113,6 +113,26 @@ public final class HttpCall {
         return new HttpCall(method, target, headers, body, RetryPauses.bounded(time), repeatable);
     }
 
+    /** The HTTP method. */
+    public String method() {
+        return method;
+    }
+
+    /** The encoded path with its parameters. */
+    public String target() {
+        return target;
+    }
+
+    /** The headers that were set. */
+    public Map<String, String> headers() {
+        return Map.copyOf(headers);
+    }
+
+    /** The bytes of the body; none if it has no body. */
+    public byte[] content() {
+        return body.clone();
+    }
+
     /** The method and the path. Parameters and headers are left out, because they may be confidential. */
     @Override
     public String toString() {

@@ -15,11 +15,12 @@ import javax.net.ssl.TrustManager;
  * Stands in for TLS where the URL is plain HTTP. Otherwise the JDK's client loads every cipher and root certificate,
  * which takes a third of a second. From Java 26 on, that client asks every context which protocols it supports.
  */
-final class NoTls extends SSLContextSpi {
+public final class NoTls extends SSLContextSpi {
 
     private NoTls() {}
 
-    static SSLContext context() {
+    /** A context for an {@code HttpClient} that makes only plain HTTP calls. */
+    public static SSLContext context() {
         return new SSLContext(new NoTls(), null, "none") {};
     }
 

@@ -80,7 +80,14 @@ class LeftOverBuildTest {
         put(checkout, "pom.xml");
         put(checkout, "service-base/src/pages/theme.css");
         for (String module : List.of(
-                "protocol", "service-base", "node-service", "wallet-service", "explorer-service", "client", "cli")) {
+                "protocol",
+                "service-base",
+                "node-service",
+                "wallet-service",
+                "explorer-service",
+                "client",
+                "transport",
+                "cli")) {
             put(checkout, module + "/pom.xml");
             put(checkout, module + "/src/main/java/A.java");
             put(checkout, module + "/target/quarkus-app/quarkus-run.jar");

@@ -38,7 +38,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -257,19 +256,20 @@ final class MaintenanceCommands {
 
     private void backUpNodes(Path folder, String urls, boolean holds, MaintenanceResult result) {
         Optional<String> adminKey = holds ? NodeSettings.api(settings.get()).adminKey() : Optional.empty();
-        List<HttpBackupSource> nodes = new ArrayList<>();
-        try {
-            Stream.of(urls.split(",", -1)).forEach(url -> nodes.add(new HttpBackupSource(url.strip())));
-            // Only a node's last answer counts.
-            Map<HttpBackupSource, Optional<String>> refusals = new LinkedHashMap<>();
-            LongConsumer hold = height -> nodes.forEach(node -> refusals.put(node, node.holdAbove(height, adminKey)));
-            new ChainBackup(folder, trustedBlock(), holds ? hold : _ -> {}, progress, result).takeFrom(nodes);
-            refusals.values().stream()
-                    .flatMap(Optional::stream)
-                    .forEach(refusal -> result.fail(ResultCode.NOT_HELD, refusal));
-        } finally {
-            nodes.forEach(HttpBackupSource::close);
+        List<HttpBackupSource> nodes = Stream.of(urls.split(",", -1))
+                .filter(url -> !url.isBlank())
+                .map(HttpBackupSource::new)
+                .toList();
+        if (nodes.isEmpty()) {
+            throw new MaintenanceException("--from names no node.");
         }
+        // Only a node's last answer counts.
+        Map<HttpBackupSource, Optional<String>> refusals = new LinkedHashMap<>();
+        LongConsumer hold = height -> nodes.forEach(node -> refusals.put(node, node.holdAbove(height, adminKey)));
+        new ChainBackup(folder, trustedBlock(), holds ? hold : _ -> {}, progress, result).takeFrom(nodes);
+        refusals.values().stream()
+                .flatMap(Optional::stream)
+                .forEach(refusal -> result.fail(ResultCode.NOT_HELD, refusal));
     }
 
     private void backUpStore(Path folder, MaintenanceResult result) {

@@ -2,6 +2,7 @@ package dev.rensa.node.app;
 
 import dev.rensa.node.app.settings.CannotStartException;
 import dev.rensa.service.node.NameMemory;
+import dev.rensa.transport.ServiceRoute;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusBindException;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -21,6 +22,7 @@ public final class NodeMain {
     public static void main(String... arguments) {
         NameMemory.limit(NAMES_SECONDS, 0);
         if (arguments.length > 0) {
+            ServiceRoute.prepareJdk();
             System.exit(MaintenanceCommands.ofProcess().run(List.of(arguments)));
         }
         Quarkus.run(null, NodeMain::exit, arguments);

@@ -11,49 +11,37 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.service.node.CommandHttp;
-import dev.rensa.service.output.Printable;
+import dev.rensa.transport.NoAnswerException;
+import dev.rensa.transport.NodeAnswer;
+import dev.rensa.transport.NodeConnection;
+import dev.rensa.transport.RouteException;
+import dev.rensa.transport.RouteVariables;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** A running node, read by the public calls of its API. */
-public final class HttpBackupSource implements BackupSource, AutoCloseable {
+public final class HttpBackupSource implements BackupSource {
 
-    /** For a whole response, so that a scheduled backup cannot hang. */
-    private static final long TIMEOUT_SECONDS = 120;
+    /** A page of blocks or a large genesis may come over a slow link. */
+    private static final Duration ANSWER_TIME = Duration.ofMinutes(2);
 
-    /** More than the largest block, and than a genesis document with a million accounts. */
-    private static final long MAX_RESPONSE_BYTES = 256L << 20;
-
-    /** A node under load asks its clients to come back. */
-    private static final Set<Integer> BUSY = Set.of(429, 503);
-
-    private static final int ATTEMPTS = 10;
-    private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final int MAX_QUOTED_BYTES = 400;
-
-    private final HttpClient http;
-    private final String node;
+    private final NodeConnection node;
 
     /** Takes the URL of a node's API. */
-    public HttpBackupSource(String node) {
-        this.node = node.replaceAll("/+$", "");
-        this.http = CommandHttp.to(node, Duration.ofSeconds(10), MaintenanceException::new);
+    public HttpBackupSource(String url) {
+        try {
+            this.node = new NodeConnection(url, RouteVariables.of(System.getenv()), ANSWER_TIME, Map.of());
+        } catch (IllegalArgumentException e) {
+            throw new MaintenanceException(
+                    "--from takes the URL of a node such as http://127.0.0.1:8081, without a password or parameters.");
+        }
     }
 
     @Override
@@ -105,13 +93,12 @@ public final class HttpBackupSource implements BackupSource, AutoCloseable {
     public Optional<String> holdAbove(long height, Optional<String> adminKey) {
         String path = "/history/backup/" + height;
         try {
-            bodyOf(path, call(path, request -> {
-                adminKey.ifPresent(key -> request.header(NodeApi.ADMIN_KEY_HEADER, key));
-                return request.PUT(HttpRequest.BodyPublishers.noBody());
-            }));
+            Map<String, String> headers =
+                    adminKey.map(key -> Map.of(NodeApi.ADMIN_KEY_HEADER, key)).orElse(Map.of());
+            bodyOf(path, call("PUT", path, headers));
             return Optional.empty();
         } catch (MaintenanceException e) {
-            return Optional.of(Printable.line("A node was not told where the backup ends. " + e.getMessage()));
+            return Optional.of("A node was not told where the backup ends. " + e.getMessage());
         }
     }
 
@@ -129,61 +116,31 @@ public final class HttpBackupSource implements BackupSource, AutoCloseable {
     }
 
     private byte[] get(String path) {
-        return bodyOf(path, call(path, HttpRequest.Builder::GET));
+        return bodyOf(path, call("GET", path, Map.of()));
     }
 
     /** Earlier releases do not know the path, and answer like a node that lacks the data. */
     private Optional<byte[]> find(String path) {
-        HttpResponse<byte[]> answer = call(path, HttpRequest.Builder::GET);
-        return answer.statusCode() == 404 ? Optional.empty() : Optional.of(bodyOf(path, answer));
+        NodeAnswer answer = call("GET", path, Map.of());
+        return answer.status() == 404 ? Optional.empty() : Optional.of(bodyOf(path, answer));
     }
 
-    private byte[] bodyOf(String path, HttpResponse<byte[]> answer) {
-        byte[] body = answer.body();
-        if (answer.statusCode() != 200) {
-            throw new MaintenanceException(node + path + " answers with status " + answer.statusCode() + ": "
-                    + new String(body, 0, Math.min(body.length, MAX_QUOTED_BYTES), StandardCharsets.UTF_8));
+    private byte[] bodyOf(String path, NodeAnswer answer) {
+        if (!answer.isSuccess()) {
+            throw new MaintenanceException(node.url() + path + " answers with " + answer);
         }
-        return body;
+        return answer.body();
     }
 
-    private HttpResponse<byte[]> call(String path, UnaryOperator<HttpRequest.Builder> method) {
+    private NodeAnswer call(String method, String path, Map<String, String> headers) {
         try {
-            HttpRequest request = method.apply(HttpRequest.newBuilder(URI.create(node + path)))
-                    .build();
-            HttpResponse<byte[]> answer = send(request);
-            for (int attempt = 1; attempt < ATTEMPTS && BUSY.contains(answer.statusCode()); attempt++) {
-                Thread.sleep(PAUSE);
-                answer = send(request);
-            }
-            return answer;
-        } catch (ExecutionException e) {
-            throw new MaintenanceException(node + " does not answer: " + e.getCause() + ".");
-        } catch (TimeoutException e) {
-            throw new MaintenanceException(node + path + " has not answered within " + TIMEOUT_SECONDS + " s.");
-        } catch (IllegalArgumentException e) {
-            throw new MaintenanceException(
-                    "--from takes the URL of a node such as http://127.0.0.1:8081, not " + node + ".");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MaintenanceException("Interrupted.");
+            return node.send(method, path, headers, new byte[0]);
+        } catch (NoAnswerException | RouteException e) {
+            throw new MaintenanceException(String.valueOf(e.getMessage()));
         }
-    }
-
-    private HttpResponse<byte[]> send(HttpRequest request)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        return http.sendAsync(
-                        request,
-                        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES))
-                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private MaintenanceException notANode(Exception why) {
-        return new MaintenanceException(node + " does not respond like a node: " + why.getMessage() + ".");
-    }
-
-    @Override
-    public void close() {
-        http.shutdownNow();
+        return new MaintenanceException(node.url() + " does not respond like a node: " + why.getMessage() + ".");
     }
 }

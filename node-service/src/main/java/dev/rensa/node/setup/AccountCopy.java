@@ -1,6 +1,5 @@
 package dev.rensa.node.setup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -21,15 +20,17 @@ import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
-import dev.rensa.service.node.CommandHttp;
+import dev.rensa.transport.NoAnswerException;
+import dev.rensa.transport.NodeAnswer;
+import dev.rensa.transport.NodeConnection;
+import dev.rensa.transport.RouteException;
+import dev.rensa.transport.RouteVariables;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -41,7 +42,7 @@ import java.util.Optional;
 record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEntry> assetEntries, long timeMillis) {
 
     private static final int PAGE_BLOCKS = 1_000;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration ANSWER_TIME = Duration.ofMinutes(2);
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -53,11 +54,10 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
      * @param height of the last block that counts; the newest without it
      */
     static AccountCopy read(URI node, Optional<Long> height) {
-        try (HttpClient http = CommandHttp.to(node.toString(), TIMEOUT, SetupException::new)) {
-            Reader reader = new Reader(http, node);
-            Genesis genesis = GenesisDocument.parse(reader.text("/genesis"));
-            long newest =
-                    JSON.readValue(reader.text("/status"), StatusView.class).height();
+        NodeConnection http = connect(node);
+        try {
+            Genesis genesis = GenesisDocument.parse(new String(get(http, "/genesis"), StandardCharsets.UTF_8));
+            long newest = JSON.readValue(get(http, "/status"), StatusView.class).height();
             long last = height.orElse(newest);
             if (last < 0 || last > newest) {
                 throw new SetupException("--at must be 0 to " + newest + ", the newest block of that network.");
@@ -65,43 +65,34 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEnt
             Balances balances = new Balances(genesis);
             long next = 1;
             while (next <= last) {
-                byte[] page =
-                        reader.bytes("/chain/raw?from=" + next + "&limit=" + Math.min(PAGE_BLOCKS, last - next + 1));
+                byte[] page = get(http, "/chain/raw?from=" + next + "&limit=" + Math.min(PAGE_BLOCKS, last - next + 1));
                 next = balances.apply(page, next);
             }
             return new AccountCopy(genesis, balances.allocations(), balances.assetEntries(), balances.timeMillis);
-        } catch (JsonProcessingException | InvalidGenesisException | MalformedException e) {
+        } catch (IOException | InvalidGenesisException | MalformedException e) {
             throw new SetupException(node + " does not respond like a node: " + e.getMessage() + ".");
         }
     }
 
-    /** GET requests to the node. */
-    private record Reader(HttpClient http, URI node) {
-
-        String text(String path) {
-            return new String(bytes(path), StandardCharsets.UTF_8);
+    private static NodeConnection connect(URI node) {
+        try {
+            return new NodeConnection(node.toString(), RouteVariables.of(System.getenv()), ANSWER_TIME, Map.of());
+        } catch (IllegalArgumentException e) {
+            throw new SetupException(
+                    "--accounts-of takes the URL of a node such as http://127.0.0.1:8081, not " + node + ".");
         }
+    }
 
-        byte[] bytes(String path) {
-            try {
-                URI address = URI.create(node.toString().replaceAll("/+$", "") + path);
-                HttpResponse<byte[]> answer = http.send(
-                        HttpRequest.newBuilder(address).timeout(TIMEOUT).build(),
-                        HttpResponse.BodyHandlers.ofByteArray());
-                if (answer.statusCode() != 200) {
-                    throw new SetupException(address + " answers with status " + answer.statusCode() + ": "
-                            + new String(answer.body(), StandardCharsets.UTF_8) + " The node must have every block.");
-                }
-                return answer.body();
-            } catch (IOException e) {
-                throw new SetupException(node + " does not answer: " + e + ".");
-            } catch (IllegalArgumentException e) {
+    private static byte[] get(NodeConnection node, String path) {
+        try {
+            NodeAnswer answer = node.get(path);
+            if (!answer.isSuccess()) {
                 throw new SetupException(
-                        "--accounts-of takes the URL of a node such as http://127.0.0.1:8081, not " + node + ".");
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new SetupException("The copy was interrupted.");
+                        node.url() + path + " answers with " + answer + " The node must have every block.");
             }
+            return answer.body();
+        } catch (NoAnswerException | RouteException e) {
+            throw new SetupException(String.valueOf(e.getMessage()));
         }
     }
 

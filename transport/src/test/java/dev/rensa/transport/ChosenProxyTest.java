@@ -1,10 +1,8 @@
-package dev.rensa.cli.route;
+package dev.rensa.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rensa.cli.terminal.Terminal;
-import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -66,9 +64,20 @@ class ChosenProxyTest {
                 .hasMessageNotContaining("hidden");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "10.1.2.3, true",
+        "100.64.0.1, true",
+        "100.128.0.1, false",
+        "192.0.2.7, false",
+        "fd12::1, true",
+        "2001:db8::1, false"
+    })
+    void shouldKnowTheAddressesOfPrivateNetworks(String address, boolean isPrivate) {
+        assertThat(HostUrl.isPrivate(HostUrl.literal(address).orElseThrow())).isEqualTo(isPrivate);
+    }
+
     private static Optional<ChosenProxy> choose(String url, Map<String, String> environment) {
-        return ChosenProxy.of(
-                HostUrl.parse(url),
-                new Terminal(InputStream.nullInputStream(), System.out, System.err, environment, false));
+        return ChosenProxy.of(HostUrl.parse(url), RouteVariables.of(environment));
     }
 }

@@ -1,7 +1,5 @@
-package dev.rensa.cli.route;
+package dev.rensa.transport;
 
-import dev.rensa.cli.terminal.CommandFailure;
-import dev.rensa.cli.terminal.Terminal;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,11 +38,11 @@ final class TlsTrust {
     private TlsTrust() {}
 
     /** Takes the name that the certificate must have, if the connection is made to an address instead. */
-    static SSLContext context(Terminal terminal, Optional<String> name) {
+    static SSLContext context(RouteVariables variables, Optional<String> name) {
         try {
             Set<Certificate> authorities = new HashSet<>(List.of(manager(null).getAcceptedIssuers()));
-            authorities.addAll(ofBundle(terminal));
-            authorities.addAll(ofFolders(terminal.variable("SSL_CERT_DIR").orElse("")));
+            authorities.addAll(ofBundle(variables));
+            authorities.addAll(ofFolders(variables.get("SSL_CERT_DIR").orElse("")));
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
             for (Certificate authority : authorities) {
@@ -58,22 +56,26 @@ final class TlsTrust {
                     null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
-            throw CommandFailure.usage("Java's trust store or key store cannot be used: " + e.getMessage()
+            throw RouteException.misconfigured("Java's trust store or key store cannot be used: " + e.getMessage()
                     + ". Check the properties javax.net.ssl in JAVA_TOOL_OPTIONS.");
         }
     }
 
-    private static List<Certificate> ofBundle(Terminal terminal) {
+    /** Both variables count, so that an inherited one cannot hide the authority that the chart gives to a backup. */
+    private static List<Certificate> ofBundle(RouteVariables variables) {
+        List<Certificate> named = new ArrayList<>();
+        List<String> given = new ArrayList<>();
         for (String variable : List.of("CURL_CA_BUNDLE", "SSL_CERT_FILE")) {
-            Optional<String> file = terminal.variable(variable);
-            if (file.isPresent()) {
-                List<Certificate> named = read(Path.of(file.get()));
-                if (named.isEmpty()) {
-                    throw CommandFailure.usage(
-                            variable + " names " + file.get() + ", which is no readable file of PEM certificates.");
-                }
-                return named;
-            }
+            variables.get(variable).ifPresent(file -> {
+                named.addAll(read(Path.of(file)));
+                given.add(variable + " names " + file);
+            });
+        }
+        if (!named.isEmpty()) {
+            return named;
+        }
+        if (!given.isEmpty()) {
+            throw RouteException.misconfigured(given.getFirst() + ", which is no readable file of PEM certificates.");
         }
         if (System.getProperty("javax.net.ssl.trustStore") != null) {
             // The user has chosen the authorities.

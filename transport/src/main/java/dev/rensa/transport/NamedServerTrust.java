@@ -1,4 +1,4 @@
-package dev.rensa.cli.route;
+package dev.rensa.transport;
 
 import java.net.Socket;
 import java.security.cert.CertificateException;

@@ -1,7 +1,5 @@
-package dev.rensa.cli.route;
+package dev.rensa.transport;
 
-import dev.rensa.cli.terminal.CommandFailure;
-import dev.rensa.cli.terminal.Terminal;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,21 +27,25 @@ record ChosenProxy(String variable, InetSocketAddress address, Optional<String> 
     private static final int DEFAULT_PORT = 1080;
 
     /** Unlike curl, it never sends plain HTTP for this machine to a proxy: the proxy would see the key, and miss the service. */
-    static Optional<ChosenProxy> of(HostUrl url, Terminal terminal) {
-        String exceptions = terminal.variable("no_proxy")
-                .or(() -> terminal.variable("NO_PROXY"))
+    static Optional<ChosenProxy> of(HostUrl url, RouteVariables variables) {
+        return variableFor(url, variables)
+                .map(name -> parse(name, variables.get(name).orElseThrow().strip()));
+    }
+
+    /** The variable that names a proxy for a URL, whatever its value is. */
+    static Optional<String> variableFor(HostUrl url, RouteVariables variables) {
+        String exceptions = variables.get("no_proxy")
+                .or(() -> variables.get("NO_PROXY"))
                 .orElse("");
         if ((url.isLoopback() && !url.isTls())
                 || Stream.of(exceptions.split("[,\\s]+")).anyMatch(entry -> covers(entry, url))) {
             return Optional.empty();
         }
         // Web servers let any client set HTTP_PROXY for their scripts, so curl ignores it.
-        List<String> variables = url.isTls()
+        List<String> names = url.isTls()
                 ? List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY")
                 : List.of("http_proxy", "all_proxy", "ALL_PROXY");
-        return variables.stream()
-                .flatMap(name -> terminal.variable(name).map(value -> parse(name, value.strip())).stream())
-                .findFirst();
+        return names.stream().filter(name -> variables.get(name).isPresent()).findFirst();
     }
 
     /** No message quotes the value, because it may contain a password. */
@@ -61,7 +63,7 @@ record ChosenProxy(String variable, InetSocketAddress address, Optional<String> 
         } catch (IllegalArgumentException e) {
             // Answered below, like another scheme.
         }
-        throw CommandFailure.usage(
+        throw RouteException.misconfigured(
                 variable + " must look like http://proxy:3128 or http://user:password@proxy:3128."
                         + " Other kinds of proxy, such as SOCKS, are not supported. To connect directly, add the host to no_proxy.");
     }

@@ -1,6 +1,7 @@
-package dev.rensa.cli.route;
+package dev.rensa.transport;
 
 import java.net.IDN;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -78,6 +79,21 @@ record HostUrl(String scheme, String host, int port, String path) {
         } catch (UnknownHostException e) {
             return List.of();
         }
+    }
+
+    /** Whether Kubernetes gives such names to its Services and their pods. */
+    boolean isClusterName() {
+        return name().endsWith(".svc") || name().endsWith(".svc.cluster.local");
+    }
+
+    /** Whether the internet has no route to an address (RFC 1918, RFC 4193 and RFC 6598). */
+    static boolean isPrivate(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return address.isLoopbackAddress()
+                || address.isSiteLocalAddress()
+                || (address instanceof Inet4Address
+                        ? bytes[0] == 100 && (bytes[1] & 0xc0) == 64
+                        : (bytes[0] & 0xfe) == 0xfc);
     }
 
     /** Whether the JDK's HTTP client accepts and finds this host. */
