@@ -2,10 +2,12 @@ package dev.rensa.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.fixture.GitRepository;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,6 +207,45 @@ class OutputTest {
         assertThat(CliRun.of(verify("statement"), Map.of(), "", out).status()).isZero();
 
         assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("The proof is valid. This statement is final");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void shouldVerifyASavedFileWithTheGenesisOfTheCheckout(String charset) throws IOException {
+        Path genesis = Files.createDirectory(folder.resolve("network")).resolve("genesis.json");
+        Files.copy(Path.of(VECTORS + "genesis.json"), genesis);
+        String receipt = "\uFEFF" + Files.readString(Path.of(VECTORS + "payment.json"));
+        Path file = Files.writeString(folder.resolve("saved.json"), receipt, Charset.forName(charset));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        CliRun run = CliRun.of("verify " + file + " --json", checkout(), "", out);
+
+        assertThat(run.status()).isZero();
+        assertThat(run.err()).contains(genesis.toString());
+        assertThat(JsonObject.parse(out.toString(StandardCharsets.UTF_8)).names())
+                .contains("transactionId", "epochId");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, statement, 0, (?s)The proof is valid. This statement is final:\\n  network      .* signed\\n.*",
+        "false, payment, 0, (?s)The receipt is valid. This is final in block .*  epoch .* signed\\n.*",
+        "true, copy-payment, 1, The receipt is invalid: it belongs to another network.*\\n",
+        "false, copy-payment, 1, ''",
+        "true, missing, 1, ''",
+        "false, missing, 2, ''"
+    })
+    void shouldKeepTheVerdictsThatScriptsRead(boolean inCheckout, String sample, int status, String output) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        CliRun run = CliRun.of(verify(sample), inCheckout ? checkout() : Map.of(), "", out);
+
+        assertThat(run.status()).isEqualTo(status);
+        assertThat(out.toString(StandardCharsets.UTF_8)).matches(output);
+    }
+
+    private Map<String, String> checkout() {
+        return Map.of("RENSA_SCRIPT", folder.resolve("rensa").toString(), "RENSA_HOME", folder.toString());
     }
 
     private static String verify(String sample) {

@@ -5,13 +5,9 @@ import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExportKind;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.json.JsonObject;
-import dev.rensa.client.receipt.ProvenPayment;
-import dev.rensa.client.receipt.ReceiptVerifier;
 import dev.rensa.client.request.Where;
-import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +22,6 @@ import picocli.CommandLine.Parameters;
 
 /** Saves and checks proofs. */
 public final class ReceiptCommands {
-
-    /** A genesis with a million accounts has about half of this. */
-    private static final int MAX_BYTES = 256 << 20;
 
     private ReceiptCommands() {}
 
@@ -93,7 +86,6 @@ public final class ReceiptCommands {
         return found.getFirst().id();
     }
 
-    /** In the checkout, {@code ./rensa verify} runs the node's verifier instead, which also checks backups. */
     @Command(
             name = "verify",
             description = {
@@ -105,9 +97,9 @@ public final class ReceiptCommands {
             @Parameters(paramLabel = "FILE", description = "the receipt or the proof") Path file,
             @Option(
                             names = "--genesis",
-                            required = true,
                             paramLabel = "FILE",
-                            description = "the network's genesis, from a source that you trust")
+                            description = "the network's genesis, from a source that you trust (default: that of ./rensa up)")
+                    @Nullable
                     Path genesis,
             @Option(
                             names = "--trust",
@@ -123,44 +115,6 @@ public final class ReceiptCommands {
                     @Nullable
                     List<String> restores,
             @Mixin Terminal terminal) {
-        ReceiptVerifier verifier = ReceiptVerifier.of(text(genesis, terminal));
-        for (String restore : Objects.requireNonNullElse(restores, List.<String>of())) {
-            verifier = verifier.restored(restore);
-        }
-        describe((anchor == null ? verifier : verifier.trusting(anchor)).verify(text(file, terminal)), terminal);
-        if (anchor == null) {
-            terminal.say("This relies on the keys of all validators, also former ones. To exclude those, use --trust.");
-        }
-    }
-
-    private static void describe(ProvenPayment proven, Terminal terminal) {
-        TextTable table = new TextTable().row("from", proven.sender());
-        proven.recipient()
-                .ifPresent(
-                        to -> table.row("coins", Display.number(proven.coins().value()) + " to " + to)
-                                .row("memo", proven.memo()));
-        for (OperationDetails operation : proven.operations()) {
-            table.row(
-                    operation.kind(),
-                    operation.quantity().map(Display::amount).orElse(operation.symbol())
-                            + operation.holder().map(holder -> " of " + holder).orElse("")
-                            + operation.recipient().map(to -> " to " + to).orElse(""),
-                    operation.memo());
-        }
-        terminal.result(proven.json());
-        String verdict = proven.statements().isEmpty()
-                ? "The receipt is valid. This is"
-                : "The proof is valid. This statement is";
-        terminal.say(verdict + " final in block " + proven.height() + " of " + proven.time() + ":");
-        terminal.say(table.row("transaction", proven.transactionId()));
-        for (ProvenPayment.Period period : proven.statements()) {
-            terminal.say(period.issued().asset() + " from " + period.first() + " to " + period.last());
-            terminal.say(StatementCommand.figures(period.opening(), period.closing()));
-            terminal.say("This proves the figures of the ledger. It does not prove that money backs them.");
-        }
-    }
-
-    private static String text(Path file, Terminal terminal) {
-        return new String(UserFiles.read(file, MAX_BYTES, terminal), StandardCharsets.UTF_8);
+        new ReceiptCheck(anchor, Objects.requireNonNullElse(restores, List.of()), terminal).run(file, genesis);
     }
 }

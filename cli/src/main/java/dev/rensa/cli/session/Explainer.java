@@ -12,7 +12,6 @@ import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.error.WalletUnavailableException;
-import dev.rensa.client.receipt.UnprovenReceiptException;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentApproval;
 import dev.rensa.client.view.PayoutSummary;
@@ -45,9 +44,6 @@ public final class Explainer {
             case PaymentFailedException failed -> failed(failed.payment());
             case ApprovalPendingException pending -> pending(pending.approval());
             case PayoutIncompleteException incomplete -> incomplete(incomplete.payout());
-            case UnprovenReceiptException unproven ->
-                new CommandFailure(
-                        ExitStatus.REFUSED, "invalid-receipt", Display.sentence(String.valueOf(unproven.getMessage())));
             default -> internal(thrown);
         };
     }

@@ -40,6 +40,10 @@ public final class CommandFailure extends RuntimeException {
         return status;
     }
 
+    public String code() {
+        return code;
+    }
+
     List<String> details() {
         return details;
     }

@@ -6,7 +6,15 @@ import dev.rensa.client.error.RensaException;
 public final class UnprovenReceiptException extends RensaException {
     private static final long serialVersionUID = 1;
 
+    private final String reason;
+
     UnprovenReceiptException(String reason) {
         super("the receipt is not valid: " + reason, null);
+        this.reason = reason;
+    }
+
+    /** Why, for people: a clause such as "the block does not contain the transaction". */
+    public String reason() {
+        return reason;
     }
 }

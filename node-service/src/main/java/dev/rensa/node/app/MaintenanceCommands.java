@@ -27,7 +27,7 @@ import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.setup.SetupCommands;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.service.output.Printable;
+import dev.rensa.protocol.text.Printable;
 import io.quarkus.runtime.configuration.ConfigUtils;
 import io.smallrye.config.ConfigValidationException;
 import java.io.Console;

@@ -1,7 +1,7 @@
 package dev.rensa.node.maintenance;
 
 import dev.rensa.node.chain.AuditProgress;
-import dev.rensa.service.output.Printable;
+import dev.rensa.protocol.text.Printable;
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

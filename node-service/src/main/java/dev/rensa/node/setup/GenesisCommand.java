@@ -17,7 +17,7 @@ import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.state.AssetState;
-import dev.rensa.service.output.Printable;
+import dev.rensa.protocol.text.Printable;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;

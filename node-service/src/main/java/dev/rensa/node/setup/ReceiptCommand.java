@@ -3,18 +3,16 @@ package dev.rensa.node.setup;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
-import dev.rensa.protocol.quorum.Validators;
-import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
-import dev.rensa.service.output.Printable;
+import dev.rensa.protocol.receipt.ReceiptText;
+import dev.rensa.protocol.text.DocumentText;
+import dev.rensa.protocol.text.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,16 +93,11 @@ final class ReceiptCommand implements Callable<Integer> {
                         + receipt.transaction().id() + ".");
                 return INVALID;
             }
-            new ReceiptText(receipt, genesis).lines().forEach(out::println);
-            describeSigners(receipt, genesis, out);
-            if (ReceiptText.certifies(receipt)) {
-                out.println("This proves the figures of the ledger. It does not prove that money backs them.");
-            }
-            if (restored.stream()
-                    .anyMatch(restore -> receipt.headers().getLast().height() < restore.height())) {
-                out.println("--restored cannot check a block below the restored one. To exclude a second ledger of the"
-                        + " same validators, use --trust with the block's hash.");
-            }
+            long restoredHeight =
+                    restored.stream().mapToLong(TrustedBlock::height).max().orElse(0);
+            new ReceiptText(receipt, genesis)
+                    .lines(trust != null, restoredHeight)
+                    .forEach(out::println);
             return 0;
         } catch (InvalidReceiptException e) {
             out.println("The receipt is invalid: " + Printable.line(String.valueOf(e.getMessage())) + ".");
@@ -116,28 +109,6 @@ final class ReceiptCommand implements Callable<Integer> {
 
     private static boolean excludes(TrustedBlock restore, Receipt receipt) {
         return receipt.headers().stream().anyMatch(header -> restore.excludes(header.height(), header.hash()));
-    }
-
-    private void describeSigners(Receipt receipt, Genesis genesis, PrintWriter out) {
-        Validators validators = receipt.validators(genesis);
-        long epoch = receipt.changes().size();
-        List<PublicKey> signers = receipt.certificate().votes(validators).stream()
-                .map(Vote::validator)
-                .toList();
-        out.println("  block hash   " + receipt.headers().getFirst().hash().toHex());
-        out.println(
-                "  epoch        " + epoch + ", id " + validators.epochId(epoch).toHex());
-        for (PublicKey key : validators.keys()) {
-            out.println("  validator    " + key.toHex() + (signers.contains(key) ? " signed" : " not needed"));
-        }
-        if (signers.size() < validators.keys().size()) {
-            out.println("A block is final with the signatures of " + validators.quorum() + " of the "
-                    + validators.keys().size() + " validators.");
-        }
-        if (trust == null) {
-            out.println(
-                    "This relies on the keys of these and all earlier validators. To exclude former ones, use --trust.");
-        }
     }
 
     private static TrustedBlock restore(String text) {
@@ -163,10 +134,7 @@ final class ReceiptCommand implements Callable<Integer> {
 
     private static String read(Path path) {
         try {
-            byte[] bytes = Files.readAllBytes(path);
-            // Windows tools write UTF-16, which begins with a byte order mark.
-            boolean isWide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe;
-            return new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+            return DocumentText.decode(Files.readAllBytes(path));
         } catch (IOException e) {
             throw new SetupException("The file " + path + " cannot be read: " + e + ".");
         }

@@ -1,6 +1,6 @@
 package dev.rensa.node.setup;
 
-import dev.rensa.service.output.Printable;
+import dev.rensa.protocol.text.Printable;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

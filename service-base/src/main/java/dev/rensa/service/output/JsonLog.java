@@ -2,6 +2,7 @@ package dev.rensa.service.output;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rensa.protocol.text.Printable;
 import io.quarkus.logging.LoggingFilter;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;

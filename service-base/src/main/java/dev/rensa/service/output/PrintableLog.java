@@ -1,5 +1,6 @@
 package dev.rensa.service.output;
 
+import dev.rensa.protocol.text.Printable;
 import io.quarkus.logging.LoggingFilter;
 import java.io.PrintWriter;
 import java.io.StringWriter;

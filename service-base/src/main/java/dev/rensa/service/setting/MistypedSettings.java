@@ -1,7 +1,7 @@
 package dev.rensa.service.setting;
 
+import dev.rensa.protocol.text.Printable;
 import dev.rensa.service.output.JsonLog;
-import dev.rensa.service.output.Printable;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;

@@ -1,6 +1,6 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.service.output.Printable;
+import dev.rensa.protocol.text.Printable;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;

@@ -1,4 +1,4 @@
-package dev.rensa.node.setup;
+package dev.rensa.protocol.receipt;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -6,8 +6,9 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.receipt.CertifiedPeriod;
-import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.text.Printable;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Appoint;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
@@ -26,22 +27,65 @@ import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.service.output.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** What a valid receipt proves, as lines for a terminal. Names and memos are a stranger's text, so they are escaped. */
-record ReceiptText(Receipt receipt, Genesis genesis) {
+public record ReceiptText(Receipt receipt, Genesis genesis) {
 
-    /** Whether the receipt states totals of an asset. */
-    static boolean certifies(Receipt receipt) {
-        return receipt.transaction() instanceof AssetTransaction assets
-                && assets.operations().stream().anyMatch(Certify.class::isInstance);
+    /**
+     * The verdict, the content, the signers and the limits of the proof.
+     *
+     * @param isAnchored whether a trust anchor was checked
+     * @param restoredHeight the highest block at which a checked restore has continued, or 0
+     */
+    public List<String> lines(boolean isAnchored, long restoredHeight) {
+        List<String> lines = content();
+        lines.addAll(signers());
+        if (!isAnchored) {
+            lines.add(
+                    "This relies on the keys of these and all earlier validators. To exclude former ones, use --trust.");
+        }
+        if (receipt.transaction() instanceof AssetTransaction assets
+                && assets.operations().stream().anyMatch(Certify.class::isInstance)) {
+            lines.add("This proves the figures of the ledger. It does not prove that money backs them.");
+        }
+        restoreWarning(restoredHeight).ifPresent(lines::add);
+        return lines;
     }
 
-    List<String> lines() {
+    /** The block's hash, the epoch, and which of its validators have signed. */
+    public List<String> signers() {
+        Validators validators = receipt.validators(genesis);
+        long epoch = receipt.changes().size();
+        List<PublicKey> signers = receipt.certificate().votes(validators).stream()
+                .map(Vote::validator)
+                .toList();
+        List<String> lines = new ArrayList<>();
+        lines.add(row("block hash", receipt.headers().getFirst().hash().toHex()));
+        lines.add(row("epoch", epoch + ", id " + validators.epochId(epoch).toHex()));
+        for (PublicKey key : validators.keys()) {
+            lines.add(row("validator", key.toHex() + (signers.contains(key) ? " signed" : " not needed")));
+        }
+        if (signers.size() < validators.keys().size()) {
+            lines.add("A block is final with the signatures of " + validators.quorum() + " of the "
+                    + validators.keys().size() + " validators.");
+        }
+        return lines;
+    }
+
+    /** Empty unless the receipt ends below the height of a restore. */
+    public Optional<String> restoreWarning(long restoredHeight) {
+        return receipt.headers().getLast().height() < restoredHeight
+                ? Optional.of("--restored cannot check a block below the restored one. To exclude a second ledger of"
+                        + " the same validators, use --trust with the block's hash.")
+                : Optional.empty();
+    }
+
+    private List<String> content() {
         List<String> lines = new ArrayList<>();
         Transaction transaction = receipt.transaction();
         lines.add(verdict());

@@ -1,4 +1,4 @@
-package dev.rensa.service.output;
+package dev.rensa.protocol.text;
 
 import java.util.regex.Pattern;
 
@@ -23,7 +23,7 @@ public final class Printable {
     }
 
     /** The text with all lines after the first indented, so that it stays one entry of a log. */
-    static String entry(String text) {
+    public static String entry(String text) {
         return String.join(
                 "\n\t", LINE_END.splitAsStream(text).map(Printable::line).toList());
     }

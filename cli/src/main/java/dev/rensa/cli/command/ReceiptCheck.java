@@ -1,0 +1,132 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.cli.terminal.UserFiles;
+import dev.rensa.client.receipt.ProvenPayment;
+import dev.rensa.client.receipt.ReceiptVerifier;
+import dev.rensa.client.receipt.UnprovenReceiptException;
+import dev.rensa.client.view.OperationDetails;
+import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.receipt.InvalidReceiptException;
+import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.receipt.ReceiptText;
+import dev.rensa.protocol.text.DocumentText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies one receipt with the library, which needs no native code.
+ *
+ * <p>Scripts read the lines and exit statuses of {@code ./rensa verify} and of a copied command line, and these differ.
+ * So a checkout writes what the node's command {@code receipt} writes, and a copy begins with a summary.
+ *
+ * @param anchor the value of {@code --trust}
+ * @param restores the values of {@code --restored}
+ */
+record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal terminal) {
+    /** A genesis with a million accounts has about half of this. */
+    private static final int MAX_BYTES = 256 << 20;
+
+    void run(Path file, @Nullable Path genesis) {
+        try {
+            check(text(genesis == null ? localGenesis() : genesis), text(file));
+        } catch (UnprovenReceiptException e) {
+            throw invalid(e.reason());
+        } catch (InvalidReceiptException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        } catch (CommandFailure e) {
+            throw unusable(e.code(), String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw unusable("usage", Display.sentence(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private CommandFailure unusable(String code, String message) {
+        return new CommandFailure(isInCheckout() ? ExitStatus.REFUSED : ExitStatus.USAGE, code, message);
+    }
+
+    private void check(String genesis, String receipt) throws InvalidReceiptException {
+        ReceiptVerifier verifier = ReceiptVerifier.of(genesis);
+        long restoredHeight = 0;
+        for (String restore : restores) {
+            verifier = verifier.restored(restore);
+            restoredHeight = Math.max(restoredHeight, Long.parseLong(restore.substring(0, restore.indexOf(':'))));
+        }
+        ProvenPayment proven = (anchor == null ? verifier : verifier.trusting(anchor)).verify(receipt);
+        ReceiptText text = new ReceiptText(Receipt.parse(receipt), GenesisDocument.parse(genesis));
+        if (terminal.wantsJson()) {
+            text.restoreWarning(restoredHeight).ifPresent(terminal::note);
+            terminal.result(proven.json());
+        } else if (isInCheckout()) {
+            text.lines(anchor != null, restoredHeight).forEach(terminal::say);
+        } else {
+            summarise(proven);
+            text.signers().forEach(terminal::say);
+            text.restoreWarning(restoredHeight).ifPresent(terminal::say);
+            if (anchor == null) {
+                terminal.say(
+                        "This relies on the keys of all validators, also former ones. To exclude those, use --trust.");
+            }
+        }
+    }
+
+    private CommandFailure invalid(String reason) {
+        String message = "The receipt is not valid: " + reason + ".";
+        if (isInCheckout() && !terminal.wantsJson()) {
+            terminal.say("The receipt is invalid: " + reason + ".");
+            message = "Do not accept it as a proof.";
+        }
+        return new CommandFailure(ExitStatus.REFUSED, "invalid-receipt", message);
+    }
+
+    private Path localGenesis() {
+        Path genesis = terminal.variable("RENSA_HOME")
+                .filter(_ -> isInCheckout())
+                .map(home -> Path.of(home, "network", "genesis.json"))
+                .filter(Files::exists)
+                .orElseThrow(() -> CommandFailure.usage("Name the genesis document of the receipt's network: "
+                        + terminal.command("verify FILE --genesis genesis.json") + "."));
+        terminal.note("Verifying with the genesis of this machine's network, " + genesis + ".");
+        return genesis;
+    }
+
+    private boolean isInCheckout() {
+        return terminal.script().isPresent();
+    }
+
+    private void summarise(ProvenPayment proven) {
+        TextTable table = new TextTable().row("from", proven.sender());
+        proven.recipient()
+                .ifPresent(
+                        to -> table.row("coins", Display.number(proven.coins().value()) + " to " + to)
+                                .row("memo", proven.memo()));
+        for (OperationDetails operation : proven.operations()) {
+            table.row(
+                    operation.kind(),
+                    operation.quantity().map(Display::amount).orElse(operation.symbol())
+                            + operation.holder().map(holder -> " of " + holder).orElse("")
+                            + operation.recipient().map(to -> " to " + to).orElse(""),
+                    operation.memo());
+        }
+        String verdict = proven.statements().isEmpty()
+                ? "The receipt is valid. This is"
+                : "The proof is valid. This statement is";
+        terminal.say(verdict + " final in block " + proven.height() + " of " + proven.time() + ":");
+        terminal.say(table.row("transaction", proven.transactionId()));
+        for (ProvenPayment.Period period : proven.statements()) {
+            terminal.say(period.issued().asset() + " from " + period.first() + " to " + period.last());
+            terminal.say(StatementCommand.figures(period.opening(), period.closing()));
+            terminal.say("This proves the figures of the ledger. It does not prove that money backs them.");
+        }
+    }
+
+    private String text(Path file) {
+        return DocumentText.decode(UserFiles.read(file, MAX_BYTES, terminal));
+    }
+}
