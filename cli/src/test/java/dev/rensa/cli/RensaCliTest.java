@@ -270,8 +270,7 @@ class RensaCliTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         401 | {'code':'credentials-refused'}                              | 1 | does not accept the key in RENSA_API_KEY
         422 | {'code':'day-limit','limitMon':150000000}                   | 1 | limit of 1.5 RNS within 24 hours
-        404 | {'code':'not-found','detail':'see /q/openapi'}              | 2 | is not a wallet service
-        404 | {'code':'not-found','detail':'its blocks are mined'}        | 1 | Its blocks are mined.
+        404 | {'code':'not-found','detail':'in other words'}              | 2 | is not a wallet service
         202 | {'id':'p1','state':'expired'}                               | 1 | ended unpaid
         503 | {'code':'no-node','detail':'no node answers'}               | 3 | cannot do this now: no node answers
         202 | {'id':'p1','state':'submitted','idempotencyKey':'k1'}       | 4 | --idempotency-key k1
@@ -285,6 +284,30 @@ class RensaCliTest {
         assertThat(run.err()).contains(sentence);
         assertThat(run.status()).isEqualTo(status);
         assertThat(run.out()).isEmpty();
+    }
+
+    @Test
+    void shouldTellAMissingReceiptFromAnotherService() {
+        wallet.on("GET /transfers/p1/receipt", 404, "{'code':'not-found','detail':'its blocks are mined'}");
+
+        wallet.on("GET /status", "{'openTransfers':0}");
+        assertThat(run("receipt p1")).isEqualTo(new Run(1, "", "Its blocks are mined.\n"));
+
+        wallet.on("GET /status", "{'nodeKey':'k'}");
+        assertThat(run("receipt p1").err()).contains("is not a wallet service");
+    }
+
+    @Test
+    void shouldOfferForceByTheCodeOfARefusal() {
+        String key = "ab".repeat(32);
+        wallet.on("GET /status", "{'nodeKey':'k','role':'validator'}")
+                .on("GET /validators", "{'validators':[]}")
+                .on("PUT /validators/" + key, 409, "{'code':'unsafe-change','detail':'in other words'}");
+
+        CliRun run = CliRun.of("validators add " + key + " --yes --node-url " + wallet.url(), Map.of());
+
+        assertThat(run.err()).contains("in other words", "add --force");
+        assertThat(run.status()).isEqualTo(1);
     }
 
     @Test

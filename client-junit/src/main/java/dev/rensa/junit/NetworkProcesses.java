@@ -45,6 +45,14 @@ final class NetworkProcesses implements AutoCloseable {
     private final WalletClients wallet;
     private volatile boolean closed;
 
+    private static final class ServiceEndedException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        ServiceEndedException(String message) {
+            super(message);
+        }
+    }
+
     private NetworkProcesses() throws IOException {
         this.ports = freePorts(5);
         this.folder = Files.createTempDirectory("rensa-network").toAbsolutePath();
@@ -58,10 +66,9 @@ final class NetworkProcesses implements AutoCloseable {
                 return new NetworkProcesses().launch(installed);
             } catch (IOException e) {
                 throw new UncheckedIOException("Rensa's test network cannot start: " + e.getMessage(), e);
-            } catch (IllegalStateException e) {
+            } catch (ServiceEndedException e) {
                 // Another program can take a port between its choice and the start of the service.
-                if (attempt == START_ATTEMPTS
-                        || !String.valueOf(e.getMessage()).matches("(?s).*(in use|already bound).*")) {
+                if (attempt == START_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -98,7 +105,7 @@ final class NetworkProcesses implements AutoCloseable {
         while (!condition.getAsBoolean()) {
             for (WatchedJvm service : services) {
                 if (!service.process().isAlive()) {
-                    throw new IllegalStateException("Rensa's " + service.name() + " ended with status "
+                    throw new ServiceEndedException("Rensa's " + service.name() + " ended with status "
                             + service.process().exitValue() + " while the test waited for " + what + ".\n" + logs());
                 }
             }

@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.session.Intent;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
@@ -51,13 +52,18 @@ public final class ReceiptCommands {
         if (file != null) {
             UserFiles.requireWritable(file, ExportKind.RECEIPT, terminal);
         }
-        String receipt = session.rensa().payments().receipt(id == null ? withMemo(memo, session) : id);
+        String receipt = fetch(id == null ? withMemo(memo, session) : id, session);
         if (file == null) {
             terminal.out().println(Display.harmless(JsonObject.parse(receipt).toJson()));
         } else {
             save(receipt, file, "receipt", session);
             terminal.result(JsonObject.EMPTY.with("file", file.toString()));
         }
+    }
+
+    static String fetch(String paymentId, WalletSession session) {
+        session.intends(new Intent.Proof());
+        return session.rensa().payments().receipt(paymentId);
     }
 
     static void save(String receipt, Path file, String noun, WalletSession session) {

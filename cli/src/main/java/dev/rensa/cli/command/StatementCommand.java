@@ -269,7 +269,7 @@ public final class StatementCommand {
                 certifier == null ? session.issuer(asset) : session.names().wallet(certifier);
         PaymentOrder order = wallet.certify(asset.symbol(), days.first(), days.last())
                 .account(certifier == null ? asset.issuerAccount() : 0);
-        return session.rensa().payments().receipt(sending.send(order).id());
+        return ReceiptCommands.fetch(sending.send(order).id(), session);
     }
 
     private void ofWallet(RensaWallet wallet, @Nullable String symbol, PeriodOptions period, WalletSession session) {

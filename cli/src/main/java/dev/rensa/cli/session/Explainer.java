@@ -16,6 +16,8 @@ import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentApproval;
 import dev.rensa.client.view.PayoutSummary;
 import dev.rensa.transport.RouteException;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
 import java.util.Optional;
 import java.util.Set;
 
@@ -59,9 +61,8 @@ public final class Explainer {
 
     private CommandFailure refused(RefusalException refusal) {
 
-        // Other answers with the code not-found are a node's, which the wallet passes on.
         if (Set.of("", "not-acceptable").contains(refusal.code())
-                || (refusal.status() == 404 && refusal.detail().contains("/q/openapi"))) {
+                || (refusal.code().equals("not-found") && !isAboutAReceipt())) {
             return new CommandFailure(
                     ExitStatus.USAGE,
                     "no-wallet",
@@ -72,13 +73,23 @@ public final class Explainer {
         return new CommandFailure(status, refusal.code(), new RefusalAdvice(session, refusal).message());
     }
 
+    /** The wallet has a code for each thing that it lacks. Its not-found means a path, or a receipt that no node has. */
+    private boolean isAboutAReceipt() {
+        try {
+            return session.intent() instanceof Intent.Proof
+                    && session.rensa().status().json().has("openTransfers");
+        } catch (RensaException e) {
+            return !(e instanceof RefusalException refusal && refusal.status() == 404);
+        }
+    }
+
     private CommandFailure unavailable(WalletUnavailableException failure) {
         String next =
                 session.isLocal() ? "`./rensa up` starts what is down." : "Check the address, or try again later.";
-        String reason = String.valueOf(failure.getMessage()).replaceFirst("^[A-Z]+ \\S+ failed: ", "");
-        String message = reason.startsWith("nobody answers")
+        Throwable cause = failure.getCause();
+        String message = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException
                 ? "The wallet at " + session.url() + " does not answer. " + next
-                : "The wallet cannot do this now: " + reason + ". "
+                : "The wallet cannot do this now: " + failure.reason() + ". "
                         + (failure.code().isEmpty() ? next : "Try again later.");
         return new CommandFailure(
                 ExitStatus.UNAVAILABLE, failure.code().isEmpty() ? "no-answer" : failure.code(), message);

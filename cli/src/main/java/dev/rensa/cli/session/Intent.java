@@ -18,6 +18,9 @@ public sealed interface Intent {
     /** The faucet pays. */
     record TestCoins() implements Intent {}
 
+    /** The wallet gets a receipt from a node. */
+    record Proof() implements Intent {}
+
     /** Anything else. It costs at most a fee. */
     record Other() implements Intent {}
 }

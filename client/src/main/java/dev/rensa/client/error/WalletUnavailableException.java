@@ -9,6 +9,7 @@ public final class WalletUnavailableException extends RensaException {
 
     private final String code;
     private final Duration retryAfter;
+    private final String reason;
 
     /**
      * Creates one.
@@ -21,7 +22,14 @@ public final class WalletUnavailableException extends RensaException {
 
     /** Creates one with the pause that the last answer asked for. */
     public WalletUnavailableException(String message, String code, @Nullable Throwable cause, Duration retryAfter) {
+        this(message, message, code, cause, retryAfter);
+    }
+
+    /** Creates one whose message names the call as well as the reason. */
+    public WalletUnavailableException(
+            String message, String reason, String code, @Nullable Throwable cause, Duration retryAfter) {
         super(message, cause);
+        this.reason = reason;
         this.code = code;
         this.retryAfter = retryAfter.isNegative() ? Duration.ZERO : retryAfter;
     }
@@ -29,6 +37,11 @@ public final class WalletUnavailableException extends RensaException {
     /** The problem code of the last answer, such as {@code no-node}; empty if the wallet did not answer. */
     public String code() {
         return code;
+    }
+
+    /** Why the call failed, for people. Unlike the message, it does not name the call. */
+    public String reason() {
+        return reason;
     }
 
     /** The pause that the last answer asked for with {@code Retry-After}; zero if it named none. */

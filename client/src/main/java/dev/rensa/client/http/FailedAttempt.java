@@ -112,7 +112,8 @@ final class FailedAttempt extends Exception {
     RensaException unchanged(HttpCall call) {
         return getCause() instanceof RefusalException refusal
                 ? refusal
-                : new WalletUnavailableException(call + " failed: " + getMessage(), code, getCause(), retryAfter);
+                : new WalletUnavailableException(
+                        call + " failed: " + getMessage(), String.valueOf(getMessage()), code, getCause(), retryAfter);
     }
 
     private static RefusalException problem(int status, byte[] body) {

@@ -68,7 +68,8 @@ record SubmittedBatch(List<Transaction> transactions, List<Integer> indices, Lis
                                     e.rejection().reason(),
                                     e.rejection().detail()
                                             + ". The start of the next transaction is unknown, so the rest of the batch was not read",
-                                    e.rejection().operation()));
+                                    e.rejection().operation(),
+                                    e.rejection().cause()));
                     break;
                 }
                 batch.reject(index, e.rejection());

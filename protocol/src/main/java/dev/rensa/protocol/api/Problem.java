@@ -38,14 +38,12 @@ public record Problem(
 
     /** The problem document of a rejection. */
     public static Problem of(int status, Rejection rejection) {
-        return of(status, rejection.reason().code(), rejection.detail()).inOperation(rejection.operation());
+        return of(status, rejection.reason().code(), rejection.detail())
+                .inOperation(rejection.operation(), rejection.cause());
     }
 
-    /** The same with the position of the operation that caused it. */
-    public Problem inOperation(@Nullable Integer index) {
-        String bare = index != null && detail != null && detail.startsWith("operation " + index)
-                ? detail.substring(detail.indexOf(':') + 1).strip()
-                : null;
+    /** The same with the position of the operation that caused it, and with the detail that lacks this position. */
+    public Problem inOperation(@Nullable Integer index, @Nullable String bare) {
         return new Problem(
                 type, title, status, detail, code, index, bare, neededMon, availableMon, reservedMon, limitMon);
     }

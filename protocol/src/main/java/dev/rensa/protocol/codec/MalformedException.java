@@ -13,9 +13,7 @@ public final class MalformedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final RejectionReason reason;
-    private final String detail;
-    private final @Nullable Integer operation;
+    private final transient Rejection rejection;
 
     public MalformedException(RejectionReason reason, String detail) {
         this(new Rejection(reason, detail));
@@ -23,13 +21,11 @@ public final class MalformedException extends RuntimeException {
 
     public MalformedException(Rejection rejection) {
         super(rejection.detail(), null, false, false);
-        this.reason = rejection.reason();
-        this.detail = rejection.detail();
-        this.operation = rejection.operation();
+        this.rejection = rejection;
     }
 
     /** The reason and its sentence. */
     public Rejection rejection() {
-        return new Rejection(reason, detail, operation);
+        return rejection;
     }
 }

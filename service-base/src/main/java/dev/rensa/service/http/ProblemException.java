@@ -75,6 +75,7 @@ public final class ProblemException extends RuntimeException {
         return new Rejection(
                 RejectionReason.valueOf(problem.code().toUpperCase(Locale.ROOT).replace('-', '_')),
                 Objects.requireNonNullElse(problem.detail(), ""),
-                problem.operation());
+                problem.operation(),
+                problem.cause());
     }
 }

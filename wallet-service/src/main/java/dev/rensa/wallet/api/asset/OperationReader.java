@@ -110,7 +110,7 @@ public final class OperationReader {
         Problem problem = cause.problem();
         return new ProblemException(
                 Problem.of(problem.status(), problem.code(), "operation " + index + kind + ": " + problem.detail())
-                        .inOperation(index));
+                        .inOperation(index, problem.detail()));
     }
 
     /** The definitions of the assets that were named or defined. */

@@ -70,7 +70,7 @@ public final class RefundLimit {
                             + " of the sale's " + asset.format(sale.redeemed()) + " are left to refund";
                     return Optional.of(WalletProblem.REFUND_ABOVE_SALE
                             .problem("operation " + index + " (refund): " + cause)
-                            .inOperation(index));
+                            .inOperation(index, cause));
                 }
             }
         }
