@@ -98,6 +98,9 @@ class RensaCliTest {
         assertThat(run("statement POINT --month 2026-11 --shop cafe").out())
                 .contains("Redeemed at cafe", "1,200 POINT", "may be too low")
                 .doesNotContain("not over");
+        Run run = run("statement POINT --month 2026-11 --shop cafe --json");
+        assertThat(run.status()).isEqualTo(6);
+        assertThat(JsonObject.parse(run.out()).names()).contains("quantity", "complete", "error");
     }
 
     @Test
@@ -336,6 +339,15 @@ class RensaCliTest {
                 .isEqualTo("rw-------");
         assertThat(run("wallet create jiro --save-words " + file).err()).contains("exists already");
         assertThat(wallet.sent).hasSize(1);
+    }
+
+    @Test
+    void shouldFailIfTheWordsOfAnExistingWalletWereNeverSaved(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("words");
+
+        assertThat(run("wallet create cafe --save-words " + file).status()).isEqualTo(6);
+        Files.writeString(file, "abandon ability");
+        assertThat(run("wallet create cafe --save-words " + file).status()).isZero();
     }
 
     @Test

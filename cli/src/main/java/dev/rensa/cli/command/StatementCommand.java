@@ -220,11 +220,16 @@ public final class StatementCommand {
         if (!sum.isClosed()) {
             terminal.say(NOT_OVER);
         }
-        terminal.result(JsonObject.EMPTY
+        JsonObject result = JsonObject.EMPTY
                 .with("shop", sum.shop())
                 .with("quantity", sum.redeemed().value().toPlainString())
                 .with("closed", sum.isClosed())
-                .with("complete", sum.isComplete()));
+                .with("complete", sum.isComplete());
+        if (!sum.isComplete()) {
+            throw CommandFailure.partial(
+                    result, "incomplete-sum", "Do not settle this sum. Give the wallet a node that has all blocks.");
+        }
+        terminal.result(result);
     }
 
     static TextTable figures(Totals opening, Totals closing) {

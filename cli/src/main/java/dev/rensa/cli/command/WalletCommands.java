@@ -83,6 +83,10 @@ public final class WalletCommands {
             sending.tell(payment, "the faucet's first " + Display.amount(session.quantity(coins)) + " for " + name);
             result = result.with("faucet", payment.json());
         }
+        // A repetition finds the file of its first run.
+        if (wordsFile != null && wallet.mnemonic().isEmpty() && wordsFile.toFile().length() == 0) {
+            throw CommandFailure.partial(result, "no-words", "Create another wallet if you need words.");
+        }
         terminal.result(result);
     }
 

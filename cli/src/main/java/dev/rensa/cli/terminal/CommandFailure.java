@@ -12,6 +12,7 @@ public final class CommandFailure extends RuntimeException {
     private final String code;
     private transient List<String> details = List.of();
     private transient JsonObject facts = JsonObject.EMPTY;
+    private transient JsonObject done = JsonObject.EMPTY;
 
     /** Takes a problem code for programs, such as {@code unknown-name}. */
     public CommandFailure(ExitStatus status, String code, String message) {
@@ -22,6 +23,13 @@ public final class CommandFailure extends RuntimeException {
 
     public static CommandFailure usage(String message) {
         return new CommandFailure(ExitStatus.USAGE, "usage", message);
+    }
+
+    /** Ends a command that has done only a part. The JSON has the fields of its result beside the error. */
+    public static CommandFailure partial(JsonObject result, String code, String message) {
+        CommandFailure failure = new CommandFailure(ExitStatus.PARTIAL, code, message);
+        failure.done = result;
+        return failure;
     }
 
     /** Adds lines below the message, such as candidates. */
@@ -46,6 +54,10 @@ public final class CommandFailure extends RuntimeException {
 
     List<String> details() {
         return details;
+    }
+
+    JsonObject done() {
+        return done;
     }
 
     JsonObject json() {

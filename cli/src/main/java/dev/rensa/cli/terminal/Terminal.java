@@ -159,7 +159,7 @@ public final class Terminal {
     public void report(CommandFailure failure) {
         note(String.valueOf(failure.getMessage()));
         failure.details().forEach(this::note);
-        result(JsonObject.EMPTY.with("error", failure.json()));
+        result(failure.done().with("error", failure.json()));
         out.flush();
     }
 
