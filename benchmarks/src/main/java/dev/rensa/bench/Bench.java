@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -47,6 +48,7 @@ public final class Bench {
 
     /** Takes a folder for what is generated, then what {@link BenchOptions} describes. */
     public static void main(String[] arguments) throws IOException {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         Path work = Path.of(arguments[0]).toAbsolutePath();
         BenchOptions options;
         try {

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine;
@@ -44,6 +45,7 @@ public final class RensaCli {
 
     @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
     public static void main(String[] arguments) {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         ServiceRoute.prepareJdk();
         Console console = System.console();
         boolean watched = console != null && console.isTerminal();

@@ -117,7 +117,7 @@ public final class TrainingLoad {
         nodes.get(miner).mine(1);
         while (!nodes.stream().allMatch(node -> node.account(address).balance() == balance)) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("Not every node shows a balance of %d after %d s: %s"
+                throw new IllegalStateException("Not every node shows a balance of %s after %s s: %s"
                         .formatted(
                                 balance,
                                 BOUND.toSeconds(),

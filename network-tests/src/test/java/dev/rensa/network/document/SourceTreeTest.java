@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,30 @@ class SourceTreeTest {
     @Test
     void shouldLogThroughOneApi() throws IOException {
         assertThat(sources()).noneMatch(file -> contains(file, "System.getLogger("));
+    }
+
+    /** Some languages have their own digits. This also covers the logs, and what libraries format. */
+    @Test
+    void shouldStartEachProgramWithNeutralFormats() throws IOException {
+        assertThat(sources())
+                .filteredOn(file ->
+                        contains(file, "@QuarkusMain") || file.endsWith("RensaCli.java") || file.endsWith("Bench.java"))
+                .hasSize(5)
+                .allMatch(file -> contains(file, "Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);"));
+    }
+
+    /** These modules also run in programs of others. Write {@code %s}, or name a locale. */
+    @Test
+    void shouldFormatNoNumberOfALibraryInTheDefaultLocale() throws IOException {
+        Pattern number = Pattern.compile("%([0-9]+\\$)?[-+,0-9.]*[df]");
+        for (Path file : sources()) {
+            if (Stream.of("protocol", "client", "client-junit").anyMatch(ROOT.relativize(file)::startsWith)) {
+                assertThat(Files.readString(file).split(";\\R", -1))
+                        .filteredOn(number.asPredicate())
+                        .as("statements in %s", file)
+                        .allMatch(statement -> statement.contains("Locale.ROOT"));
+            }
+        }
     }
 
     /** Qute ignores the first operand of such a condition. */

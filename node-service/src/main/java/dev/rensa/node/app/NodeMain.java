@@ -8,6 +8,7 @@ import io.quarkus.runtime.QuarkusBindException;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import io.smallrye.config.ConfigValidationException;
 import java.util.List;
+import java.util.Locale;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ public final class NodeMain {
     private NodeMain() {}
 
     public static void main(String... arguments) {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         NameMemory.limit(NAMES_SECONDS, 0);
         if (arguments.length > 0) {
             ServiceRoute.prepareJdk();

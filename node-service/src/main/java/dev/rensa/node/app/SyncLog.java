@@ -72,7 +72,7 @@ final class SyncLog {
     private static String duration(long millis) {
         Duration left = Duration.ofMillis(millis);
         return left.toHours() > 0
-                ? "%d h %d min".formatted(left.toHours(), left.toMinutesPart())
-                : "%d min %d s".formatted(left.toMinutes(), left.toSecondsPart());
+                ? "%s h %s min".formatted(left.toHours(), left.toMinutesPart())
+                : "%s min %s s".formatted(left.toMinutes(), left.toSecondsPart());
     }
 }

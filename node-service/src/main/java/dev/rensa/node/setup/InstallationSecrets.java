@@ -47,8 +47,8 @@ final class InstallationSecrets {
             """.formatted(name, randomHex(), randomHex(), name, randomHex()));
         for (int i = 0; i < keys.size(); i++) {
             byte[] secret = keys.get(i).toBytes();
-            yaml.append("  node-%d.key: \"%s\"\n".formatted(i, HexFormat.of().formatHex(secret)));
-            yaml.append("  node-%d.admin-key: \"%s\"\n".formatted(i, randomHex()));
+            yaml.append("  node-%s.key: \"%s\"\n".formatted(i, HexFormat.of().formatHex(secret)));
+            yaml.append("  node-%s.admin-key: \"%s\"\n".formatted(i, randomHex()));
             Arrays.fill(secret, (byte) 0);
         }
         return yaml.toString();
@@ -59,7 +59,7 @@ final class InstallationSecrets {
         return """
             # More replicas than validators are followers.
             node:
-              replicas: %d
+              replicas: %s
               validators:
                 existingSecret: %s-validators
                 ownAdminKeys: true

@@ -102,7 +102,7 @@ final class NetworkFolder {
                 apiVersion: v1
                 kind: ConfigMap
                 metadata:
-                  name: %s-%d
+                  name: %s-%s
                 immutable: true
                 binaryData:
                   %s: "%s"

@@ -47,7 +47,7 @@ public final class Asert {
             long halfLifeMillis,
             CompactTarget easiest) {
         if (tipHeight < anchorHeight || spacingMillis <= 0 || halfLifeMillis <= 0) {
-            throw new IllegalArgumentException("tip height %d, anchor height %d, spacing %d ms, half-life %d ms"
+            throw new IllegalArgumentException("tip height %s, anchor height %s, spacing %s ms, half-life %s ms"
                     .formatted(tipHeight, anchorHeight, spacingMillis, halfLifeMillis));
         }
         BigInteger blocks = difference(tipHeight, anchorHeight).add(BigInteger.ONE);

@@ -50,7 +50,7 @@ public final class Messages implements NamespaceResolver {
     public String text(Locale language, String key, Object... arguments) {
         MessageText message = messages(language).get(key);
         if (message == null || message.parameters().size() != arguments.length) {
-            throw new IllegalArgumentException("messages/%s.properties has no text %s with %d parameters."
+            throw new IllegalArgumentException("messages/%s.properties has no text %s with %s parameters."
                     .formatted(language.getLanguage(), key, arguments.length));
         }
         if (arguments.length == 0) {

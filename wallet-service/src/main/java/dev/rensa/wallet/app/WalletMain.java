@@ -4,6 +4,7 @@ import dev.rensa.service.node.NameMemory;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.util.List;
+import java.util.Locale;
 
 /** Starts the service, or runs a command instead. */
 @QuarkusMain
@@ -14,6 +15,7 @@ public final class WalletMain {
     private WalletMain() {}
 
     public static void main(String... arguments) {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         NameMemory.limit(NAMES_SECONDS, NAMES_SECONDS);
         if (CommandStart.isCommand(List.of(arguments))) {
             CommandStart.run(List.of(arguments));
