@@ -113,7 +113,10 @@ final class GuardianOrder {
                     "no-native-library",
                     "This command needs the native library secp256k1, which this copy cannot load on "
                             + System.getProperty("os.name") + " (" + System.getProperty("os.arch")
-                            + "). Build the command line on this machine, or run it where it was built.");
+                            + "). If the temporary folder " + System.getProperty("java.io.tmpdir")
+                            + " is mounted with noexec or is read-only, name another one with"
+                            + " JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=FOLDER. Otherwise build the command line on this"
+                            + " machine, or run it where it was built.");
         }
     }
 

@@ -5,6 +5,7 @@ import dev.rensa.node.app.settings.GenesisChoice;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.app.settings.NodeSettings;
 import dev.rensa.node.app.settings.SettingsBounds;
+import dev.rensa.node.app.settings.TemporaryFolder;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.chain.ProofOfWork;
@@ -125,8 +126,7 @@ final class MaintenanceCommands {
     int run(List<String> words) {
         MaintenanceResult result = new MaintenanceResult();
         if (SetupCommands.know(words)) {
-            int status = SetupCommands.run(words, out, err);
-            return status == DONE ? report(result) : status;
+            return setUp(words, result);
         }
         String unknown = "There is no command '" + String.join(" ", words) + "'.";
         MaintenanceArguments command = MaintenanceArguments.of(words.getFirst()).orElse(null);
@@ -148,6 +148,16 @@ final class MaintenanceCommands {
         } catch (IOException e) {
             err.println(Printable.line("The file of --result cannot be written: " + e + "."));
             return FAILED;
+        }
+    }
+
+    private int setUp(List<String> words, MaintenanceResult result) {
+        try {
+            int status = SetupCommands.run(words, out, err);
+            return status == DONE ? report(result) : status;
+        } catch (LinkageError e) {
+            result.fail(ResultCode.FAILED, unexpected(e));
+            return report(result);
         }
     }
 
@@ -175,9 +185,15 @@ final class MaintenanceCommands {
         } catch (StorageException e) {
             result.fail(ResultCode.FAILED, "The chain cannot be used (rensa.data-dir): " + e.getMessage() + ".");
         } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
-            e.printStackTrace(err);
-            result.fail(ResultCode.FAILED, "The command failed unexpectedly: " + e + ".");
+            result.fail(ResultCode.FAILED, unexpected(e));
         }
+    }
+
+    private String unexpected(Throwable failure) {
+        return TemporaryFolder.explain(failure).orElseGet(() -> {
+            failure.printStackTrace(err);
+            return "The command failed unexpectedly: " + failure + ".";
+        });
     }
 
     private void carryOut(MaintenanceArguments command, MaintenanceResult result) {

@@ -1,6 +1,7 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.app.settings.CannotStartException;
+import dev.rensa.node.app.settings.TemporaryFolder;
 import dev.rensa.service.node.NameMemory;
 import dev.rensa.transport.ServiceRoute;
 import io.quarkus.runtime.Quarkus;
@@ -53,6 +54,6 @@ public final class NodeMain {
                 return;
             }
         }
-        log.error("The node cannot start", failure);
+        TemporaryFolder.explain(failure).ifPresentOrElse(log::error, () -> log.error("The node cannot start", failure));
     }
 }
