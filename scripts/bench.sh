@@ -1,13 +1,13 @@
-# ./rensa bench: checks its arguments, builds, and runs the benchmarks.
+# ./rensa bench: builds and runs the benchmarks.
 
-# bench_check reads the parts and the options from this text. BenchOptionsTest compares it with the program.
+# The help is here, so that it needs no build. BenchOptionsTest compares it with the program.
 bench_help() {
     cat <<'TEXT'
 Usage: ./rensa bench [PART…] [options]
        ./rensa bench jmh [options of JMH]      single steps, such as decoding a block
 
 Measures the named parts, by default all but soak, history and backup. docs/benchmarks.md has the figures.
-"bench wallet books", "bench wallet,books" and "bench ik" are the same.
+"bench wallet books", "bench wallet,books" and "bench ik" are the same. Letters that look like a word need commas.
 
   a  throughput    transfers that a network confirms per second
   b  catch-up      a new node that downloads the chain
@@ -52,41 +52,8 @@ Options, with the parts that they apply to:
 TEXT
 }
 
-# Finds mistyped parts, options and numbers before a build that may take minutes. The program checks the rest.
-bench_check() {
-    local text part
-    text=$(bench_help)
-    while [ $# -gt 0 ]; do
-        case $1:${2:-} in
-            --quick:* | --peers: | --peers:[!0-9]*) ;;
-            --*)
-                case $text in
-                    *$'\n'"  $1 "[NF]*) ;;
-                    *) bench_refuse "bench has no option '$1'." ;;
-                esac
-                [ $# -gt 1 ] || bench_refuse "$1 takes a value."
-                [[ $1 = --markdown || $2, =~ ^(0*[1-9][0-9]*q?,)+$ ]] || bench_refuse "$1 takes numbers above 0, not '$2'."
-                shift
-                ;;
-            *)
-                for part in ${1//,/ }; do
-                    [[ $part =~ ^[a-t]+$ || $text =~ $'\n'\ \ [a-t]\ \ "$part"\  ]] || bench_refuse "bench has no part '$part'."
-                done
-                ;;
-        esac
-        shift
-    done
-}
-
-# The program ends with the same status for a wrong argument.
-bench_refuse() {
-    say "$1 ./rensa bench --help lists parts and options." >&2
-    exit 2
-}
-
 # The benchmarks start nodes of their own, on free ports, beside a network that may run; noise is the reader's matter.
 bench_command() {
-    [ "${1:-}" = jmh ] || bench_check "$@"
     jdk_use
     build_if_needed benchmarks
     mkdir -p "$home/bench"

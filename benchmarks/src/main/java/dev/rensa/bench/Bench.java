@@ -46,18 +46,18 @@ public final class Bench {
 
     private Bench() {}
 
-    /** Takes a folder for what is generated, then what {@link BenchOptions} describes. */
+    /** Takes a folder for what is generated, then what {@link BenchArguments} describes. */
     public static void main(String[] arguments) throws IOException {
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         Path work = Path.of(arguments[0]).toAbsolutePath();
         BenchOptions options;
         try {
-            options = BenchOptions.parse(List.of(arguments).subList(1, arguments.length));
+            options = BenchArguments.parse(List.of(arguments).subList(1, arguments.length));
             if (!options.markdown().isEmpty()) {
                 Report.requireReplaceable(Path.of(options.markdown()));
             }
         } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage());
+            System.err.println(e.getMessage() + " ./rensa bench --help lists parts and options.");
             System.exit(2);
             return;
         }

@@ -14,12 +14,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Model.CommandSpec;
 
 class BenchOptionsTest {
 
     @Test
     void shouldMeasureEverythingUnlessToldOtherwise() {
-        BenchOptions options = BenchOptions.parse(List.of());
+        BenchOptions options = BenchArguments.parse(List.of());
 
         assertThat(options.parts()).startsWith("abcdefghijkl").doesNotContain("o");
         assertThat(options.soak().duration()).hasHours(2);
@@ -29,7 +32,7 @@ class BenchOptionsTest {
 
     @Test
     void shouldTakePartsAndSizes() {
-        BenchOptions options = BenchOptions.parse(
+        BenchOptions options = BenchArguments.parse(
                 List.of("ad", "--quick", "--seconds", "5", "--store-blocks", "100,200", "--markdown", "table.md"));
 
         assertThat(options.parts()).isEqualTo("ad");
@@ -41,25 +44,39 @@ class BenchOptionsTest {
 
     @Test
     void shouldTakeNamesBesideLetters() {
-        assertThat(BenchOptions.parse(List.of("wallet,books", "--quick", "catch-up", "pq"))
+        assertThat(BenchArguments.parse(List.of("wallet,books", "--quick", "catch-up", "pq"))
                         .parts())
                 .isEqualTo("ikbpq");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"abcfij", "qfa", "hij", "rs", "qrs", "s,a,l,e", "abcdefghijklmnopqrst"})
+    void shouldTakeRowsOfLetters(String row) {
+        assertThat(BenchArguments.parse(List.of(row)).parts()).isEqualTo(row.replace(",", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sale", "slaes", "asset", "book", "diks", "ops", "hist", "til"})
+    void shouldNotTakeAMisspeltNameForLetters(String word) {
+        assertThatThrownBy(() -> BenchArguments.parse(List.of(word))).hasMessageContaining("no part '" + word + "'");
+    }
+
     @Test
-    void shouldHaveThePartsAndOptionsThatTheScriptChecks() throws IOException {
+    void shouldHaveThePartsAndOptionsOfItsHelp() throws IOException {
         String script = Files.readString(Path.of(System.getProperty("rensa.root"), "scripts/bench.sh"));
 
         assertThat(Pattern.compile("(?m)^  ([a-z])  (\\S+)").matcher(script).results())
-                .hasSameSizeAs(BenchOptions.NAMES)
+                .hasSameSizeAs(BenchParts.NAMES)
                 .allSatisfy(part -> assertThat(
-                                BenchOptions.parse(List.of(part.group(2))).parts())
+                                BenchArguments.parse(List.of(part.group(2))).parts())
                         .isEqualTo(part.group(1)));
-        assertThat(Pattern.compile("(?m)^  (--\\S+) [NF]")
+        assertThat(Pattern.compile("(?m)^  (--\\S+)")
                         .matcher(script)
                         .results()
                         .map(option -> option.group(1)))
-                .containsExactlyInAnyOrderElementsOf(BenchOptions.USUAL.keySet());
+                .hasSameElementsAs(CommandSpec.forAnnotatedObject(new BenchArguments())
+                        .optionsMap()
+                        .keySet());
     }
 
     @Test
@@ -78,7 +95,7 @@ class BenchOptionsTest {
 
     @Test
     void shouldPlanAShortSoakWithManyBlocks() {
-        BenchOptions options = BenchOptions.parse(List.of("o", "--seconds", "300", "--spacing", "1", "--rate", "400"));
+        BenchOptions options = BenchArguments.parse(List.of("o", "--seconds", "300", "--spacing", "1", "--rate", "400"));
 
         assertThat(options.parts()).isEqualTo("o");
         assertThat(options.soak()).isEqualTo(new SoakBench.Plan(Duration.ofMinutes(5), Optional.of(1), 400, 100_000));
@@ -86,24 +103,24 @@ class BenchOptionsTest {
 
     @Test
     void shouldCompareWithOtherProgramsWhenPeersHasNoNumber() {
-        assertThat(BenchOptions.parse(List.of("--peers")))
+        assertThat(BenchArguments.parse(List.of("--peers")))
                 .returns(true, BenchOptions::otherPrograms)
                 .returns("fq", BenchOptions::parts);
-        assertThat(BenchOptions.parse(List.of("--peers", "af", "--quick")))
+        assertThat(BenchArguments.parse(List.of("--peers", "af", "--quick")))
                 .returns(true, BenchOptions::otherPrograms)
                 .returns("af", BenchOptions::parts);
-        assertThat(BenchOptions.parse(List.of("--peers", "2")))
+        assertThat(BenchArguments.parse(List.of("--peers", "2")))
                 .returns(false, BenchOptions::otherPrograms)
                 .returns(2, BenchOptions::peers);
     }
 
     @Test
     void shouldSayWhatIsWrong() {
-        assertThatThrownBy(() -> BenchOptions.parse(List.of("b", "--peers"))).hasMessageContaining("Add part f");
-        assertThatThrownBy(() -> BenchOptions.parse(List.of("x"))).hasMessageContaining("no part 'x'");
-        assertThatThrownBy(() -> BenchOptions.parse(List.of("--seconds", "0"))).hasMessageContaining("not '0'");
-        assertThatThrownBy(() -> BenchOptions.parse(List.of("--seconds"))).hasMessageContaining("takes a value");
-        assertThatThrownBy(() -> BenchOptions.parse(List.of("--colour", "red")))
-                .hasMessageContaining("no option '--colour'");
+        assertThatThrownBy(() -> BenchArguments.parse(List.of("b", "--peers"))).hasMessageContaining("Add part f");
+        assertThatThrownBy(() -> BenchArguments.parse(List.of("x"))).hasMessageContaining("no part 'x'");
+        assertThatThrownBy(() -> BenchArguments.parse(List.of("--seconds", "0"))).hasMessageContaining("not '0'");
+        assertThatThrownBy(() -> BenchArguments.parse(List.of("--seconds"))).hasMessageContaining("--seconds");
+        assertThatThrownBy(() -> BenchArguments.parse(List.of("--colour", "red")))
+                .hasMessageContaining("'--colour'");
     }
 }

@@ -55,20 +55,6 @@ class CommandLineTest {
         assertThat(rensa.run("help", "environment").output()).contains("RENSA_HOME");
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        wallet,bokx --quick                     | bench has no part 'bokx'
-        --peers ik --colour red                 | bench has no option '--colour'
-        --peers 2 --seconds                     | --seconds takes a value
-        catch-up --networks 3,4q --nodes 3,0    | --nodes takes numbers above 0, not '3,0'
-        all --markdown t.md --peers             | it builds
-        """)
-    void shouldCheckTheArgumentsOfBenchBeforeItBuilds(String arguments, String sentence) throws Exception {
-        String lines = "jdk_use() { fail it builds; }; bench_command " + arguments;
-
-        assertThat(ScriptParts.run(home, "console bench", lines).output()).startsWith(sentence);
-    }
-
     @Test
     void shouldAskBeforeTheChartReplacesOtherManifests() throws Exception {
         Path own = Files.writeString(
