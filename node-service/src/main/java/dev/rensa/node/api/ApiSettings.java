@@ -7,14 +7,19 @@ import java.util.Set;
  * The settings of the API.
  *
  * @param adminKey required for administrative calls; without one they are allowed only on loopback
+ * @param holdKey also permits the call with which a backup holds blocks
  * @param maxTransactionBodyBytes maximum body size of a single submission
  * @param maxBatch maximum number of transactions in a batch
  * @param allowedHosts additional host names that clients on this machine may use to call the node
  */
 public record ApiSettings(
-        Optional<String> adminKey, int maxTransactionBodyBytes, int maxBatch, Set<String> allowedHosts) {
+        Optional<String> adminKey,
+        Optional<String> holdKey,
+        int maxTransactionBodyBytes,
+        int maxBatch,
+        Set<String> allowedHosts) {
 
-    /** Without the key. */
+    /** Without the keys. */
     @Override
     public String toString() {
         return "ApiSettings[adminKey " + (adminKey.isPresent() ? "set" : "not set") + "]";

@@ -21,6 +21,7 @@ import dev.rensa.service.origin.AdminKey;
 import dev.rensa.service.origin.BrowserGuard;
 import dev.rensa.service.origin.RequestOrigin;
 import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import jakarta.enterprise.event.Observes;
@@ -29,6 +30,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The node's rules for the HTTP layer. Its problem codes are the protocol's {@link RejectionReason}s. */
@@ -41,6 +43,8 @@ class NodeHttp implements HttpRules {
             (_, value) -> value.isEmpty(),
             HttpProblem.MALFORMED_REQUEST,
             HttpProblem.MALFORMED_REQUEST);
+
+    private static final Pattern HOLD = Pattern.compile("/history/backup/[0-9]+");
 
     private final Provider<ApiSettings> settings;
 
@@ -96,8 +100,17 @@ class NodeHttp implements HttpRules {
 
     @Override
     public void requireAdmin(HttpServerRequest request) {
-        new AdminKey(settings.get().adminKey(), "rensa.admin-key")
-                .require(RequestOrigin.of(request), request.getHeader(NodeApi.ADMIN_KEY_HEADER));
+        String given = request.getHeader(NodeApi.ADMIN_KEY_HEADER);
+        if (!permitsHold(request.method(), request.path(), given)) {
+            new AdminKey(settings.get().adminKey(), "rensa.admin-key").require(RequestOrigin.of(request), given);
+        }
+    }
+
+    /** Whether the call is the hold of a backup, and has the key for that. */
+    boolean permitsHold(HttpMethod method, String path, @Nullable String key) {
+        return method.equals(HttpMethod.PUT)
+                && HOLD.matcher(path).matches()
+                && new AdminKey(settings.get().holdKey(), "rensa.history.hold-key").matches(key);
     }
 
     @Override

@@ -44,7 +44,9 @@ final class InstallationSecrets {
             stringData:
               # One admin key for all nodes, as a lab needs it. It is used only if node.admin.existingSecret names this Secret.
               admin-key: "%s"
-            """.formatted(name, randomHex(), randomHex(), name, randomHex()));
+              # For backup.hold. It permits only the call with which the backup tells the nodes where it ends.
+              hold-key: "%s"
+            """.formatted(name, randomHex(), randomHex(), name, randomHex(), randomHex()));
         for (int i = 0; i < keys.size(); i++) {
             byte[] secret = keys.get(i).toBytes();
             yaml.append("  node-%s.key: \"%s\"\n".formatted(i, HexFormat.of().formatHex(secret)));

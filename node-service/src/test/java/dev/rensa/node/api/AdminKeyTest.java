@@ -34,7 +34,10 @@ class AdminKeyTest {
         @Override
         public Map<String, String> getConfigOverrides() {
             return Map.of(
-                    "rensa.admin-key", "open sesame", "rensa.mining.mode", "on-demand", "rensa.lab.enabled", "true");
+                    "rensa.admin-key", "open sesame",
+                    "rensa.history.hold-key", "only hold",
+                    "rensa.mining.mode", "on-demand",
+                    "rensa.lab.enabled", "true");
         }
     }
 
@@ -98,6 +101,10 @@ class AdminKeyTest {
         expectProblem(given().put("/history/backup/7").then(), 403, "admin-key-required");
         expectProblem(given().delete("/history/backup").then(), 403, "admin-key-required");
 
+        given().header("X-Rensa-Admin-Key", "only hold")
+                .put("/history/backup/6")
+                .then()
+                .statusCode(200);
         lab().put("/history/backup/7").then().statusCode(200);
         given().get("/history").then().body("backupHeight", is(7)).body("oldestBlock", is(0));
         lab().delete("/history/backup").then().statusCode(200).body("backupHeight", nullValue());

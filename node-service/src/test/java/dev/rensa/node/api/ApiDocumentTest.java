@@ -23,7 +23,7 @@ class ApiDocumentTest {
     @Test
     void shouldShowTheTransactionOfTheProtocolAsJson() throws IOException {
         ObjectMapper json = new ObjectMapper();
-        new NodeHttp(() -> new ApiSettings(Optional.empty(), 1_000, 10, Set.of())).customize(json);
+        new NodeHttp(() -> new ApiSettings(Optional.empty(), Optional.empty(), 1_000, 10, Set.of())).customize(json);
         String example = only("api-node.md", "```json\n(.*?)```");
         String id = only("protocol.md", "(?m)^id +([0-9a-f]{64})$");
 

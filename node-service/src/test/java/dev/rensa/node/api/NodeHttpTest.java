@@ -3,6 +3,7 @@ package dev.rensa.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.chain.storage.StorageException;
+import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -13,7 +14,17 @@ import org.junit.jupiter.api.Test;
 /** Which I/O errors are the client's, and so are not logged. */
 class NodeHttpTest {
 
-    private final NodeHttp rules = new NodeHttp(() -> new ApiSettings(Optional.empty(), 1_000, 10, Set.of()));
+    private final NodeHttp rules =
+            new NodeHttp(() -> new ApiSettings(Optional.empty(), Optional.of("hold"), 1_000, 10, Set.of()));
+
+    @Test
+    void shouldPermitOnlyTheHoldWithItsKey() {
+        assertThat(rules.permitsHold(HttpMethod.PUT, "/history/backup/7", "hold")).isTrue();
+        assertThat(rules.permitsHold(HttpMethod.PUT, "/history/backup/7", "other")).isFalse();
+        assertThat(rules.permitsHold(HttpMethod.PUT, "/history/backup/7", null)).isFalse();
+        assertThat(rules.permitsHold(HttpMethod.DELETE, "/history/backup", "hold")).isFalse();
+        assertThat(rules.permitsHold(HttpMethod.PUT, "/validators/rules/3", "hold")).isFalse();
+    }
 
     @Test
     void shouldExpectThatAClientGoesAway() {

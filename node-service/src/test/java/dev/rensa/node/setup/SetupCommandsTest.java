@@ -130,14 +130,14 @@ class SetupCommandsTest {
     }
 
     @Test
-    void shouldGiveEachValidatorItsOwnAdminKey() throws IOException {
+    void shouldGiveEachValidatorAndTheBackupAKeyOfItsOwn() throws IOException {
         run("genesis", "--name", "ours");
 
-        assertThat(Pattern.compile("node-[0-3]\\.admin-key: (\\S+)")
+        assertThat(Pattern.compile("(?:node-[0-3]\\.admin|hold)-key: (\\S+)")
                         .matcher(read("network/secrets.yaml"))
                         .results()
                         .map(key -> key.group(1)))
-                .hasSize(4)
+                .hasSize(5)
                 .doesNotHaveDuplicates();
         assertThat(read("network/values.yaml")).contains("ownAdminKeys: true").containsOnlyOnce("-validators");
     }

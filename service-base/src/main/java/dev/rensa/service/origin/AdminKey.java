@@ -37,11 +37,16 @@ public final class AdminKey {
                     "this call needs an admin key, and none is set (" + setting + "): without one, the call is"
                             + " accepted only from the service's own machine, and not through a proxy");
         }
-        if (expected.isPresent() && (given == null || !MessageDigest.isEqual(expected.get(), hash(given)))) {
+        if (expected.isPresent() && !matches(given)) {
             throw new ProblemException(
                     HttpProblem.ADMIN_KEY_REQUIRED,
                     "this call needs the admin key (" + setting + ") in the header " + NodeApi.ADMIN_KEY_HEADER);
         }
+    }
+
+    /** Whether a key is set, and the caller has presented it. */
+    public boolean matches(@Nullable String given) {
+        return expected.isPresent() && given != null && MessageDigest.isEqual(expected.get(), hash(given));
     }
 
     private static byte[] hash(String key) {

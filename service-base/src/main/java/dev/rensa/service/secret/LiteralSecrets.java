@@ -26,7 +26,7 @@ public final class LiteralSecrets implements ConfigSourceInterceptor {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    private static final Pattern SECRET = Pattern.compile("rensa\\..*(admin-key|password|passphrase)");
+    private static final Pattern SECRET = Pattern.compile("rensa\\..*(admin-key|hold-key|password|passphrase)");
 
     /** One expression with the name that it refers to, and perhaps a default. */
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w.-]+)(:.*)?}");

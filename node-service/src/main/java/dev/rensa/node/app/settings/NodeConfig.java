@@ -246,6 +246,9 @@ public interface NodeConfig {
         /** How long blocks are kept, such as {@code 30d}; for ever if unset. It takes effect under rules 3. */
         Optional<Duration> window();
 
+        /** A key that permits the hold of a backup, and no other administrative call. */
+        Optional<String> holdKey();
+
         /** Whether the window may be shorter than a day. */
         @WithDefault("false")
         boolean allowShortWindow();

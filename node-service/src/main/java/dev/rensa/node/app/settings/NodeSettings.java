@@ -60,6 +60,7 @@ public final class NodeSettings {
     public static ApiSettings api(NodeConfig config) {
         return new ApiSettings(
                 AdminKeyChoice.of(config.adminKey(), config.adminKeyFile()),
+                config.history().holdKey().filter(key -> !key.isBlank()),
                 config.api().maxTransactionBody(),
                 config.api().maxBatch(),
                 config.api().allowedHosts().orElse(List.of()).stream()
