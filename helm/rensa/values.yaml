@@ -50,6 +50,8 @@ node:
   replicas: 3
   # -- Stops all nodes and the backup of the chain, and changes no other pod. A restore needs it
   stopped: false
+  # -- Stops the pod with this number and all higher ones, and changes no other pod; 0 for none. An import from the backup needs it
+  stoppedFrom: 0
   image:
     # -- Repository
     repository: rensa/node
@@ -71,6 +73,8 @@ node:
     window: ""
     # -- Numbers of the pods that keep all blocks, such as `[4]`. They apply every block, and the backup asks them first
     keepAll: []
+    # -- Size of a volume with all blocks: that of each pod in `keepAll`, and a temporary one that verifies the backup. By default `node.persistence.size`
+    allBlocksSize: ""
   sync:
     # -- How the other pods fill an empty volume: `auto`, `full` or `snapshot`
     mode: auto
@@ -330,9 +334,9 @@ backup:
   existingClaim: ""
   # -- Schedule of the backup. A restore loses the payments after the last run
   schedule: "*/10 * * * *"
-  # -- Whether nodes with a window keep the blocks that the backup lacks. The backup then gets the key in `node.admin.existingSecret`
+  # -- Whether nodes with a window keep the blocks that the backup lacks. The backup then gets `hold-key` from the validators' Secret, which permits nothing else, or the key in `node.admin.existingSecret` if that is set
   hold: false
-  # -- Schedule on which a CronJob verifies the whole backup, such as `0 3 * * 0`. It needs temporary space for all blocks, up to the size of a node's volume
+  # -- Schedule on which a CronJob verifies the whole backup, such as `0 3 * * 0`. It needs temporary space for all blocks: a volume of `node.history.allBlocksSize`, or else the machine's disk
   verifySchedule: ""
   # -- Annotations of the pods that back up, verify and restore. Use them to switch off a sidecar that would keep these Jobs running
   podAnnotations: {}

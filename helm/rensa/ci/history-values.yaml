@@ -1,5 +1,6 @@
-# Four validators that keep a month of blocks, and one follower that keeps all. Add these to the values of ./rensa genesis.
-# The sizes are those of docs/sizing.md for a year at one payment per second. Set them before the first installation.
+# Four validators that keep a month of blocks, and one follower that keeps all. With the values of ./rensa genesis, leave out the
+# genesis and the names of the Secrets. The sizes are those of docs/sizing.md for a year: at 20 payments per second for the nodes,
+# and at one for wallet and explorer. Set them before the first installation.
 production: true
 genesis:
   existingConfigMap: points-genesis
@@ -11,6 +12,7 @@ node:
   history:
     window: 30d
     keepAll: [4]
+    allBlocksSize: 240Gi
   persistence:
     size: 20Gi
 wallet:

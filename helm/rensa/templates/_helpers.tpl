@@ -127,11 +127,9 @@ Takes (dict "root" $ "component" "node" "set" (dict …)).
 {{- $all := deepCopy .set }}
 {{- range $key, $value := $more }}{{ if not (kindIs "invalid" $value) }}{{ $_ := set $all $key $value }}{{ end }}{{ end }}
 {{- range $key := keys $all | sortAlpha }}
-{{- $value := get $all $key }}
-{{- /* Numbers of YAML are floating-point: as text 134217728 would be 1.34217728e+08. */}}
-{{- if kindIs "float64" $value }}{{ $value = toJson $value }}{{ end }}
+{{- $value := include "rensa.settingText" (get $all $key) }}
 {{- /* Texts that YAML writes with > or | end with a line feed. */}}
-{{ $key }}={{ $value | toString | trimSuffix "\n" | replace "\\" "\\\\" | replace "\n" "\\n" }}
+{{ $key }}={{ $value | trimSuffix "\n" | replace "\\" "\\\\" | replace "\n" "\\n" }}
 {{- end }}
 {{- end }}
 

@@ -10,6 +10,27 @@
 {{- toJson $pods }}
 {{- end }}
 
+{{- define "rensa.allBlocksSize" -}}
+{{- with .Values.node.history }}{{ .allBlocksSize | default "" }}{{ end }}
+{{- end }}
+
+{{/* The number of pods that are not stopped. */}}
+{{- define "rensa.runningNodes" -}}
+{{- if .Values.node.stopped }}0{{ else }}{{ .Values.node.stoppedFrom | default .Values.node.replicas | int }}{{ end }}
+{{- end }}
+
+{{/*
+The secretKeyRef of the key that permits only the backup's hold. Nothing without a hold, or if all nodes share an admin key.
+It is optional, because a missing key must stop neither the nodes nor the backup. The hold then fails.
+*/}}
+{{- define "rensa.holdKey" -}}
+{{- if and (.Values.backup).hold (not .Values.node.admin.existingSecret) -}}
+name: {{ include "rensa.validatorsSecret" . }}
+key: hold-key
+optional: true
+{{- end }}
+{{- end }}
+
 {{/*
 Adds the window and the mode of synchronisation to the nodes' settings. All pods share one file, so an expression gives a pod its
 own value. Defaults are left out, because older images refuse them. Takes (dict "root" $ "set" …).
@@ -40,7 +61,10 @@ lead to any node, also to one that has lost its volume.
 {{- $urls := list }}
 {{- range $pods }}
 {{- $host := printf "%s-node-%s.%s.%s.svc" (include "rensa.fullname" $) . (include "rensa.peersName" $) $.Release.Namespace }}
+{{- /* A hold on a stopped pod would fail each run. */}}
+{{- if lt (int .) ($.Values.node.stoppedFrom | default $.Values.node.replicas | int) }}
 {{- $urls = append $urls (printf $pattern $host) }}
+{{- end }}
 {{- end }}
 {{- join "," $urls }}
 {{- end }}

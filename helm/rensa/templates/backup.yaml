@@ -41,8 +41,12 @@ template:
           - name: RENSA_ADMIN_KEY
             valueFrom:
               secretKeyRef:
+                {{- with include "rensa.holdKey" .root }}
+                {{- . | nindent 16 }}
+                {{- else }}
                 name: {{ $v.node.admin.existingSecret }}
                 key: {{ $v.node.admin.key }}
+                {{- end }}
           {{- end }}
           {{- if $tls }}
           - name: SSL_CERT_FILE
@@ -88,16 +92,7 @@ template:
 {{- define "rensa.fillNode" -}}
 {{- $name := include "rensa.fullname" .root }}
 {{- $claim := printf "data-%s-node-%s" $name .pod -}}
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: {{ $claim }}
-  labels:
-    {{- include "rensa.selector" (dict "root" .root "component" "node") | nindent 4 }}
-  annotations:
-    {{- include "rensa.notPruned" . | nindent 4 }}
-spec:
-  {{- include "rensa.claim" .root.Values.node.persistence | nindent 2 }}
+{{ include "rensa.nodeClaim" . }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -109,10 +104,20 @@ spec:
   {{- $data := dict "persistentVolumeClaim" (dict "claimName" $claim) }}
   {{- include "rensa.backupJob" (dict "root" .root "args" .args "data" $data) | nindent 2 }}
 {{- end }}
+{{- /* Takes (dict "root" $ "pod" "4"). */}}
+{{- define "rensa.importNode" -}}
+{{- include "rensa.fillNode" (dict "root" .root "pod" .pod "job" (printf "import-%s" .pod) "args" (list "import" "/backup/chain")) }}
+{{- end }}
 {{- if include "rensa.backupClaim" . }}
 {{- $name := include "rensa.fullname" . }}
 {{- $labels := include "rensa.labels" (dict "root" $ "component" "backup") }}
 {{- $scratch := dict "emptyDir" (dict "sizeLimit" .Values.node.persistence.size) }}
+{{- $allBlocks := $scratch }}
+{{- /* A machine's own disk is rarely that large. */}}
+{{- with include "rensa.allBlocksSize" . }}
+{{- $spec := include "rensa.claim" (dict "size" . "storageClass" $.Values.node.persistence.storageClass) | fromYaml }}
+{{- $allBlocks = dict "ephemeral" (dict "volumeClaimTemplate" (dict "spec" $spec)) }}
+{{- end }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -147,7 +152,11 @@ spec:
     spec:
       # A week. A large ledger takes long, but a run that never ends would block all later ones.
       activeDeadlineSeconds: 604800
-      {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $scratch) | nindent 6 }}
+      {{- if $allBlocks.ephemeral }}
+      # The temporary volume exists as long as the Job. Three days leave time to read the log.
+      ttlSecondsAfterFinished: 259200
+      {{- end }}
+      {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $allBlocks) | nindent 6 }}
 {{- end }}
 ---
 # Manifests for kubectl create; see docs/kubernetes.md. No value starts a restore, because a value stays set.
@@ -166,17 +175,21 @@ data:
       annotations:
         {{- include "rensa.notPruned" . | nindent 8 }}
     spec:
-      {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $scratch) | nindent 6 }}
+      {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $allBlocks) | nindent 6 }}
   restore: |
     {{- $keepAll := include "rensa.keepAll" . | fromJsonArray }}
-    {{- $restore := list "restore" "/backup/chain" }}
     {{- /* The first node begins at a saved state only if it needs no older blocks, or gets them from another pod. */}}
-    {{- if or (has "0" $keepAll) (not (or $keepAll (include "rensa.window" .))) }}{{ $restore = append $restore "--all" }}{{ end }}
+    {{- $needsAll := or (has "0" $keepAll) (not (or $keepAll (include "rensa.window" .))) }}
+    {{- $restore := list "restore" "/backup/chain" (ternary "--all" "--newest-state" $needsAll) }}
     {{- include "rensa.fillNode" (dict "root" $ "pod" "0" "job" "restore" "args" $restore) | nindent 4 }}
     {{- range without $keepAll "0" }}
     ---
-    {{- include "rensa.fillNode" (dict "root" $ "pod" . "job" (printf "import-%s" .) "args" (list "import" "/backup/chain")) | nindent 4 }}
+    {{- include "rensa.importNode" (dict "root" $ "pod" .) | nindent 4 }}
     {{- end }}
+  {{- range $keepAll }}
+  import-{{ . }}: |
+    {{- include "rensa.importNode" (dict "root" $ "pod" .) | nindent 4 }}
+  {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1

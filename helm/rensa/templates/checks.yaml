@@ -34,8 +34,21 @@
 {{- fail (printf "node.history.keepAll names pod %s, but the numbers of the %d pods begin with 0: correct it, or raise node.replicas." . (int $v.node.replicas)) }}
 {{- end }}
 {{- end }}
-{{- if and (default dict $v.backup).hold (not (and (include "rensa.backupClaim" .) $v.node.admin.existingSecret)) }}
-{{- fail "backup.hold needs backup.existingClaim, and one admin key for all nodes in node.admin.existingSecret. No Job gets the validators' own admin keys: with those, name a follower in node.history.keepAll instead." }}
+{{- if and $v.node.stoppedFrom (ge (int $v.node.stoppedFrom) (int $v.node.replicas)) }}
+{{- fail (printf "node.stoppedFrom names no pod, because the numbers of the %d pods begin with 0: correct it." (int $v.node.replicas)) }}
+{{- end }}
+{{- if and (include "rensa.allBlocksSize" .) (not (or $v.node.history.keepAll (include "rensa.backupClaim" .))) }}
+{{- fail "node.history.allBlocksSize is for the pods in node.history.keepAll and for verifying the backup, and there are neither: use node.persistence.size." }}
+{{- end }}
+{{- if and ($v.backup).hold (not (and (include "rensa.backupClaim" .) (or (include "rensa.validatorsSecret" .) $v.node.admin.existingSecret))) }}
+{{- fail "backup.hold needs backup.existingClaim, and a key: name the Secret with hold-key in node.validators.existingSecret, as the values of ./rensa genesis do." }}
+{{- end }}
+{{- if include "rensa.holdKey" . }}
+{{- with lookup "v1" "Secret" .Release.Namespace (include "rensa.validatorsSecret" .) }}
+{{- if not (dig "data" "hold-key" "" .) }}
+{{- fail (printf "backup.hold needs hold-key in the Secret %s. Add it, also to your copy of that Secret:\nkubectl --namespace %s patch secret %[1]s --patch \"stringData: {hold-key: '$(openssl rand -hex 32)'}\"" .metadata.name $.Release.Namespace) }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- if and $v.production (not (include "rensa.genesisConfigMap" .)) }}
 {{- fail "production=true refuses the development network, because its faucet key is public: set your own genesis in genesis.document or genesis.existingConfigMap (see docs/operations-node.md)." }}

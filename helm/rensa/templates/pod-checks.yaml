@@ -20,6 +20,15 @@
 {{- $names = append $names .name }}
 {{- end }}
 
+{{- /* The chart's variables would override config, and jvmOptions would override them. The StatefulSet explains the exception. */}}
+{{- $own := without $names "RENSA_NEW_NETWORK" }}
+{{- range (index $.Values $component).extraEnv }}{{ $own = without $own .name }}{{ end }}
+{{- range include "rensa.givenSettings" (list $ $component) | fromJsonArray }}
+{{- if has .variable $own }}
+{{- fail (printf "%s collides with the variable %s, which the chart sets: remove it." .where .variable) }}
+{{- end }}
+{{- end }}
+
 {{- $paths := list }}
 {{- range .volumeMounts }}
 {{- if has .mountPath $paths }}

@@ -9,7 +9,7 @@ metadata:
   labels:
     {{- include "rensa.labels" (dict "root" $ "component" "node") | nindent 4 }}
 spec:
-  replicas: {{ if .Values.node.stopped }}0{{ else }}{{ .Values.node.replicas }}{{ end }}
+  replicas: {{ include "rensa.runningNodes" . }}
   serviceName: {{ include "rensa.peersName" . }}
   # Nodes start in parallel. Each can start the network alone.
   podManagementPolicy: Parallel
@@ -19,7 +19,7 @@ spec:
       {{- include "rensa.selector" (dict "root" $ "component" "node") | nindent 6 }}
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: {{ .Values.node.persistence.retention }}
-    whenScaled: {{ .Values.node.persistence.retention }}
+    whenScaled: {{ if .Values.node.stoppedFrom }}Retain{{ else }}{{ .Values.node.persistence.retention }}{{ end }}
   template:
     metadata:
       labels:
@@ -95,6 +95,12 @@ spec:
             {{- if $ownAdminKeys }}
             - name: RENSA_ADMIN_KEY_FILE
               value: /etc/rensa/validators/node-$(POD_INDEX).admin-key
+            {{- end }}
+            {{- with include "rensa.holdKey" . }}
+            - name: RENSA_HISTORY_HOLD_KEY
+              valueFrom:
+                secretKeyRef:
+                  {{- . | nindent 18 }}
             {{- end }}
             {{- include "rensa.env" .Values.node | nindent 12 }}
           {{- with .Values.node.extraEnvFrom }}

@@ -58,13 +58,60 @@ class ChartHistoryTest {
     }
 
     @Test
+    void shouldHoldWithoutAnAdminKey() {
+        List<Manifest> objects = HISTORY.render("--set", "backup.hold=true");
+
+        assertThat(List.of(
+                        Scenario.find(objects, "CronJob", "rensa-backup"),
+                        Scenario.find(objects, "StatefulSet", "rensa-node")))
+                .allSatisfy(object -> assertThat(object.pod().findValues("secretKeyRef"))
+                        .map(key -> key.path("name").asText() + "/" + key.path("key").asText())
+                        .containsExactly("points-validators/hold-key"));
+    }
+
+    @Test
+    void shouldGiveAllBlocksTheirOwnSize() {
+        Manifest claim = HISTORY.object("PersistentVolumeClaim", "data-rensa-node-4");
+        List<Manifest> restore = restoreOf(HISTORY);
+        Manifest verify = offered(HISTORY.objects(), "verify").getFirst();
+        KubernetesModel.parse(verify);
+
+        assertThat(List.of(claim, verify)).map(ChartHistoryTest::storage).containsOnly("240Gi");
+        assertThat(claim.at("/metadata/annotations/helm.sh~1resource-policy").asText())
+                .isEqualTo("keep");
+        assertThat(restore).map(Manifest::tree).contains(claim.tree());
+        assertThat(List.of(
+                        HISTORY.object("StatefulSet", "rensa-node"),
+                        Scenario.find(restore, "PersistentVolumeClaim", "data-rensa-node-0")))
+                .map(ChartHistoryTest::storage)
+                .containsOnly("20Gi");
+    }
+
+    @Test
+    void shouldStopOnlyTheFollowerForItsImport() {
+        List<Manifest> objects = HISTORY.render("--set", "node.stoppedFrom=4,node.persistence.retention=Delete");
+        Manifest nodes = Scenario.find(objects, "StatefulSet", "rensa-node");
+
+        assertThat(nodes.at("/spec/replicas").asInt()).isEqualTo(4);
+        assertThat(nodes.tree().findValuesAsText("whenScaled")).containsExactly("Retain");
+        assertThat(nodes.pod())
+                .isEqualTo(HISTORY.object("StatefulSet", "rensa-node").pod());
+        assertThat(arguments(Scenario.find(objects, "CronJob", "rensa-backup")).getLast())
+                .contains("rensa-node-3")
+                .doesNotContain("rensa-node-4");
+        assertThat(offered(objects, "import-4"))
+                .map(Manifest::name)
+                .containsExactly("data-rensa-node-4", "rensa-import-4");
+    }
+
+    @Test
     void shouldRestoreFromAStateOnlyIfNoOldBlockIsLeftBehind() {
         List<Manifest> restore = restoreOf(HISTORY);
         restore.forEach(KubernetesModel::parse);
         Manifest follower = Scenario.find(restore, "Job", "rensa-import-4");
 
         assertThat(arguments(Scenario.find(restore, "Job", "rensa-restore")))
-                .containsExactly("restore", "/backup/chain");
+                .containsExactly("restore", "/backup/chain", "--newest-state");
         assertThat(arguments(follower)).containsExactly("import", "/backup/chain");
         assertThat(follower.pod().findValuesAsText("claimName")).contains("data-rensa-node-4");
         assertThat(restore).map(Manifest::name).contains("data-rensa-node-4");
@@ -102,8 +149,17 @@ class ChartHistoryTest {
     }
 
     private static List<Manifest> restoreOf(Scenario scenario) {
-        return Manifest.allOf(
-                scenario.object("ConfigMap", "rensa-backup").at("/data/restore").asText());
+        return offered(scenario.objects(), "restore");
+    }
+
+    private static List<Manifest> offered(List<Manifest> objects, String task) {
+        return Manifest.allOf(Scenario.find(objects, "ConfigMap", "rensa-backup")
+                .at("/data/" + task)
+                .asText());
+    }
+
+    private static String storage(Manifest object) {
+        return object.tree().findPath("storage").asText();
     }
 
     private static List<String> arguments(Manifest job) {

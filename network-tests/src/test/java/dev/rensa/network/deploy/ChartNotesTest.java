@@ -41,6 +41,8 @@ class ChartNotesTest {
         genesis.existingConfigMap=g,node.history.window=9d,node.sync.mode=full  | set the mode to auto
         backup.verifySchedule=@weekly                                           | there is no backup
         wallet.backup.existingClaim=rensa-wallet,wallet.backup.existingSecret=s | both would be lost together
+        genesis.existingConfigMap=g,node.history.window=9d,node.history.keepAll[0]=2 | set node.history.allBlocksSize
+        node.config.rensa\\.sync\\.mode=full,node.jvmOptions=-Drensa.sync.mode=auto | in node.config has no effect
         """)
     void shouldWarnOfRiskyValues(String values, String warning) {
         assertThat(notes(values)).contains(warning);

@@ -245,7 +245,7 @@ class ChartQuorumTest {
                 .toList();
 
         assertThat(pods)
-                .hasSize(7)
+                .hasSize(8)
                 .allSatisfy(pod -> assertThat(
                                 elements(pod.at("/spec/affinity/podAffinity").findPath("values")))
                         .containsAll(components));

@@ -108,7 +108,14 @@ class ChartTest {
         node.history.window=30d                            | only for quorum networks
         node.history.keepAll[0]=3                          | the numbers of the 3 pods begin with 0
         node.history.keepAll[0]=2,node.config.rensa\\.history\\.window=30d | use node.history.window instead
-        backup.hold=true,backup.existingClaim=b            | name a follower in node.history.keepAll instead
+        backup.hold=true,backup.existingClaim=b            | name the Secret with hold-key
+        node.stoppedFrom=3                                 | node.stoppedFrom names no pod
+        node.history.allBlocksSize=1Ti                     | use node.persistence.size
+        production=true,genesis.existingConfigMap=g,wallet.masterSecret.existingSecret=m,node.extraEnv[0].name=RENSA_PRODUCTION,node.extraEnv[0].value=false | in node.extraEnv contradicts production
+        production=true,genesis.existingConfigMap=g,wallet.masterSecret.existingSecret=m,wallet.extraEnv[0].name=RENSA_PRODUCTION,wallet.extraEnv[0].valueFrom.secretKeyRef.key=k | in wallet.extraEnv contradicts production
+        production=true,genesis.existingConfigMap=g,wallet.masterSecret.existingSecret=m,node.extraEnv[0].name=JDK_JAVA_OPTIONS,node.extraEnv[0].value=-D%prod.rensa.production=false | contradicts production
+        node.mining.mode=manual,node.jvmOptions=-Drensa.mining.mode=continuous | contradicts node.mining.mode
+        node.validators.existingSecret=v,node.config.rensa\\.key-file=/k | collides with the variable RENSA_KEY_FILE
         node.validators.ownAdminKeys=true                  | name it in node.validators.existingSecret
         node.validators.ownAdminKeys=true,node.validators.existingSecret=v,node.admin.existingSecret=a | is one for each: choose one
         node.validators.ownAdminKeys=true,node.validators.existingSecret=v,lab.enabled=true | one admin key for all nodes: set

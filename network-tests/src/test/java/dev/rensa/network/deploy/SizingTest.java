@@ -52,7 +52,10 @@ class SizingTest {
     void shouldGiveTheExampleRoomForAYear() {
         JsonNode example = Manifest.read(KubeTools.CHART.resolve("ci/history-values.yaml"));
 
-        assertThat(size(example, "node")).isGreaterThanOrEqualTo(needed("node", 365, 1));
+        assertThat(size(example, "node")).isGreaterThanOrEqualTo(needed("node", 30, 20));
+        assertThat(Integer.parseInt(
+                        example.at("/node/history/allBlocksSize").asText().replace("Gi", "")))
+                .isGreaterThanOrEqualTo(needed("node", 365, 20));
         assertThat(size(example, "wallet")).isGreaterThanOrEqualTo(needed("wallet", 365, 1));
         assertThat(size(example, "explorer")).isGreaterThanOrEqualTo(needed("explorer", 30, 1));
     }

@@ -63,12 +63,7 @@ class ClusterLedgerIT {
     void shouldPayAgainAfterAllClaimsAreLost() {
         GeneratedFiles files = GeneratedFiles.by(directory, "genesis", "--name=points", "--for-tests");
         files.applySecrets(namespace);
-        namespace.apply("""
-            apiVersion: v1
-            kind: PersistentVolumeClaim
-            metadata: {name: backup}
-            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-            """);
+        createBackupClaim();
         network.install(files.values(), ClusterIT.VALUES, WITH_FAUCET, WITH_BACKUP);
         Shop shop = new Shop(namespace, network);
         shop.payDuring(() -> network.backUp("under-load"));
@@ -89,6 +84,44 @@ class ClusterLedgerIT {
         network.awaitIndex();
         assertThat(network.askNode(0, "/validators").required("evidence")).isEmpty();
         network.backUp("after-the-restore");
+    }
+
+    @Test
+    void shouldBringBackTheNodeThatKeepsAllBlocks() {
+        String claim = "pvc/data-rensa-node-1";
+        GeneratedFiles files =
+                GeneratedFiles.by(directory, "genesis", "--name=points", "--validators=1", "--heartbeat=5");
+        files.applySecrets(namespace);
+        createBackupClaim();
+        network.install(
+                files.values(),
+                WITH_BACKUP,
+                "--set=wallet.enabled=false,explorer.enabled=false,backup.hold=true,node.replicas=2",
+                "--set=node.history.window=30d,node.history.keepAll={1},node.history.allBlocksSize=11Gi");
+        assertThat(sizeOf(claim)).isEqualTo("11Gi");
+        String validator = namespace.field("pod/rensa-node-0", ".metadata.uid");
+        network.await(
+                "there are blocks",
+                () -> network.askNode(0, "/status").path("height").asLong() > 1);
+
+        network.deleteVolume(1);
+        network.awaitAgreement(2);
+        network.install("--reset-then-reuse-values", "--set=node.stoppedFrom=1");
+        network.backUp("last");
+        assertThat(network.askNode(0, "/history").path("backupHeight").asLong()).isPositive();
+        network.runJobOfChart("verify");
+        namespace.kubectl("delete", claim);
+        network.runJobOfChart("import-1");
+        String imported = namespace.field(claim, ".metadata.uid");
+        network.install("--reset-then-reuse-values", "--set=node.stoppedFrom=0");
+
+        network.awaitAgreement(2);
+        assertThat(sizeOf(claim)).isEqualTo("11Gi");
+        assertThat(namespace.field("pod/rensa-node-0", ".metadata.uid")).isEqualTo(validator);
+
+        network.install("--reset-then-reuse-values", "--set=node.history.allBlocksSize=");
+        assertThat(namespace.field(claim, ".metadata.uid")).isEqualTo(imported);
+        assertThat(namespace.field(claim, ".metadata.deletionTimestamp")).isEmpty();
     }
 
     @Test
@@ -122,6 +155,19 @@ class ClusterLedgerIT {
                 .isEqualTo(member.amount());
         assertThat(namespace.ofPods(Installation.PODS, ".status.containerStatuses[0].restartCount"))
                 .containsOnly("0");
+    }
+
+    private void createBackupClaim() {
+        namespace.apply("""
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: backup}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            """);
+    }
+
+    private String sizeOf(String claim) {
+        return namespace.field(claim, ".spec.resources.requests.storage");
     }
 
     /** What a node at block 0 answers. Its genesis has the faucet and 999,999 other accounts. */

@@ -1,0 +1,33 @@
+{{- /* A claim template has one size and cannot change, so the chart itself creates the claims of the pods that keep all blocks. */ -}}
+{{- with $size := include "rensa.allBlocksSize" . }}
+{{- range $pod := include "rensa.keepAll" $ | fromJsonArray }}
+{{- $name := printf "data-%s-node-%s" (include "rensa.fullname" $) $pod }}
+{{- $claim := dict "root" $ "pod" $pod }}
+{{- $runs := lt (int $pod) (include "rensa.runningNodes" $ | int) }}
+{{- $existing := lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $name }}
+{{- with $existing }}
+{{- /* An existing claim keeps its size and class. A refused change would leave half an upgrade. */}}
+{{- $present := toString .spec.resources.requests.storage }}
+{{- $_ := set $claim "persistence" (dict "size" $present "storageClass" (and $.Values.node.persistence.storageClass .spec.storageClassName)) }}
+{{- $patches := list }}
+{{- if not (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) }}
+{{- $patches = append $patches (pick (include "rensa.nodeClaim" $claim | fromYaml) "metadata") }}
+{{- end }}
+{{- if lt (include "rensa.bytes" $present | int64) (include "rensa.bytes" $size | int64) }}
+{{- $patches = append $patches (dict "spec" (dict "resources" (dict "requests" (dict "storage" $size)))) }}
+{{- end }}
+{{- if and $runs $patches }}
+{{- $commands := "" }}
+{{- range $patches }}
+{{- $commands = printf "%s\nkubectl --namespace %s patch pvc %s --patch '%s'" $commands $.Release.Namespace $name (toJson .) }}
+{{- end }}
+{{- fail (printf "The claim %s exists with %s. For node.history.allBlocksSize it must belong to this release and have %s. Run the following, which keeps its data, and repeat this command. If the pod has lost its blocks, import the backup instead (docs/kubernetes.md).%s" $name $present $size $commands) }}
+{{- end }}
+{{- end }}
+{{- /* The import creates the claim of a stopped pod. */}}
+{{- if or $runs $existing }}
+---
+{{ include "rensa.nodeClaim" $claim }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,77 @@
+package dev.rensa.network.deploy;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A claim or a Secret that the chart finds in a stand-in for an API server.
+ *
+ * @param name such as {@code secrets/keys}
+ */
+record ExistingObject(String name, String json) {
+
+    private static final String RESOURCES = """
+            {"kind": "APIResourceList", "groupVersion": "v1",
+             "resources": [{"name": "persistentvolumeclaims", "kind": "PersistentVolumeClaim", "namespaced": true},
+                           {"name": "secrets", "kind": "Secret", "namespaced": true}]}""";
+
+    /** Renders only one template, because the stand-in knows no other kinds of objects. */
+    List<Manifest> render(Path directory, Scenario scenario, String template, String values) throws IOException {
+        Map<String, String> answers = Map.of(
+                "/version",
+                "{\"major\": \"1\", \"minor\": \"35\", \"gitVersion\": \"v1.35.0\"}",
+                "/api",
+                "{\"versions\": [\"v1\"]}",
+                "/api/v1",
+                RESOURCES,
+                "/api/v1/namespaces/chain/" + name,
+                json);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", call -> {
+            try (call) {
+                call.getResponseHeaders().set("Content-Type", "application/json");
+                call.sendResponseHeaders(200, 0);
+                call.getResponseBody()
+                        .write(answers.getOrDefault(call.getRequestURI().getPath(), "{}")
+                                .getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        server.start();
+        try {
+            Path config = Files.writeString(directory.resolve("config"), """
+            current-context: test
+            contexts: [{name: test, context: {cluster: test}}]
+            clusters: [{name: test, cluster: {server: "http://127.0.0.1:%d"}}]
+            """.formatted(
+                            server.getAddress().getPort()));
+            return scenario.renderFrom(
+                    chartOf(template, directory),
+                    "--is-upgrade",
+                    "--dry-run=server",
+                    "--disable-openapi-validation",
+                    "--kubeconfig=" + config,
+                    "--set=" + values);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private static Path chartOf(String template, Path directory) throws IOException {
+        Path chart = Files.createTempDirectory(directory, "chart");
+        Path templates = Files.createDirectory(chart.resolve("templates"));
+        for (String file : List.of("Chart.yaml", "values.yaml")) {
+            Files.copy(KubeTools.CHART.resolve(file), chart.resolve(file));
+        }
+        for (String file : List.of("_helpers.tpl", "_claims.tpl", "_history.tpl", "_overrides.tpl", template)) {
+            Files.copy(KubeTools.CHART.resolve("templates/" + file), templates.resolve(file.replace('/', '-')));
+        }
+        return chart;
+    }
+}
