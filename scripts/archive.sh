@@ -102,8 +102,8 @@ archive_check() {
     case " $ARCHIVE_SOURCE_COMMANDS " in
         *" $1 "*) fail "$1 needs Rensa's sources, which this archive does not contain. Run it in a checkout of version $(cat "$root/VERSION")." ;;
     esac
-    # A network can be stopped and inspected without its programs.
-    case $1 in down | kill | logs | reset) return 0 ;; esac
+    # A network can be stopped and inspected without the services' programs.
+    case $1 in down | kill | logs | reset) [ ! -e "$(build_artifact cli)" ] || return 0 ;; esac
     [ -z "$(archive_missing)" ] || fail "$root lacks the program of $(archive_missing). Unpack the archive again."
     [[ $OSTYPE != darwin* ]] || archive_runs_on_macos \
         || fail "This archive runs only on Linux, because it was built without $MAVEN_MACOS_LIBRARY. Use a checkout, or another archive."

@@ -1,45 +1,74 @@
-# Hands commands to the command line, the Java program of the module cli.
+# Builds and starts the command line, the Java program of the module cli.
 
-CLI_COMMANDS='wallet pay payout move-in redeem faucet balance history statement payment receipt asset issue freeze unfreeze admit reclaim revoke guardian card charge earn refund sales contact key approval validators clock completion'
-# The other commands of ./rensa, for completion.
-CLI_OTHER_COMMANDS='up demo logs kill start down reset genesis validator-key verify backup restore node images native kind minikube publish install test fuzz bench chart archive release jdk help'
-
-# Whether these arguments of ./rensa are for the command line.
-cli_owns() {
-    [ "${1:-}" != --yes ] || shift
-    [ "${1:-}" != help ] || shift
-    case ${1:-} in
-        '' | *' '*) return 1 ;;
-        --json | --wallet-url* | --node-url*) return 0 ;;
-        status) [ -n "${RENSA_WALLET_URL:-}" ] || { [ $# -gt 1 ] && [ "$*" != 'status --yes' ]; } ;;
-        *) case " $CLI_COMMANDS " in *" $1 "*) ;; *) return 1 ;; esac ;;
-    esac
-}
-
-# Replaces this shell. It builds a missing program, and leaves the search for newer sources to ./rensa up.
+# Replaces this shell. Takes the name of the command, and then all arguments.
 cli_run() {
-    archive_check cli
-    home_check_readable
+    local command=$1
+    shift
     jdk_use >&2
     build_wait
-    [ -e "$(build_artifact cli)" ] || build_alone cli_build >&2 || exit
-    export RENSA_HOME=$home RENSA_SCRIPT=$root/rensa RENSA_SCRIPT_COMMANDS=$CLI_OTHER_COMMANDS
-    exec sh "$root/cli/target/rensa-cli/rensa" "$@"
+    export RENSA_HOME=$home RENSA_SCRIPT=$root/rensa
+    case $command in
+        up) cli_build_network "$@" ;;
+        genesis | validator-key | backup | restore | verify) [ -e "$(build_artifact node-service)" ] || build_if_needed >&2 ;;
+        # It plays on this machine's network.
+        demo) unset RENSA_WALLET_URL ;;
+    esac
+    cli_is_usable || build_alone cli_build_if_unusable >&2 || exit
+    cli_start "$command" "$@"
+}
+
+cli_start() {
+    local variable
+    case $1 in
+        up | start | demo | down | kill | logs | reset | genesis | validator-key | backup | restore | node)
+            # These options are meant for the services. The command line passes them on.
+            for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
+                [ -z "${!variable:-}" ] || export "RENSA_SERVICE_$variable=${!variable}"
+                unset "$variable"
+            done
+            ;;
+    esac
+    # Some other shells drop variables with a dot in their names, which may be settings.
+    exec "$BASH" "$root/cli/target/rensa-cli/rensa" "${@:2}"
+}
+
+# Only ./rensa up looks for newer sources, so a network can be stopped while they do not compile. But a build with another
+# launcher belongs to another release, and may lack the command.
+cli_is_usable() {
+    local source=$root/cli/src/main/bin/rensa built=$root/cli/target/rensa-cli/rensa
+    [ -e "$(build_artifact cli)" ] && [ -e "$built" ] && { [ ! -e "$source" ] || [ "$(<"$source")" = "$(<"$built")" ]; }
 }
 
 # Another command may have built it meanwhile.
+cli_build_if_unusable() {
+    cli_is_usable || cli_build
+}
+
+# Running services do not notice this, because they have their own copies of the shared modules.
 cli_build() {
-    [ ! -e "$(build_artifact cli)" ] || return 0
     say "Building the command line …"
     build_product --projects cli --also-make || fail "The build failed."
 }
 
-# cli_run in a shell of its own.
-cli_run_here() {
-    (cli_run "$@")
+# Takes the arguments of up. The command line checks them before the long build of the services.
+cli_build_network() {
+    case " $* " in
+        *' help '* | *' -h '* | *' --help '* | *' --check '* | *' --no-build '*) ;;
+        *' --json '*) cli_build_services "$@" >&2 ;;
+        *) cli_build_services "$@" ;;
+    esac
 }
 
-# Records the launcher's class archive while the services start, so that the first command is fast too.
-cli_prepare() {
-    sh "$root/cli/target/rensa-cli/rensa" --prepare || true
+cli_build_services() {
+    build_wait_for_lock
+    build_is_stale || return 0
+    if build_network_runs; then
+        say "The sources are newer than the running network. ./rensa down and ./rensa up build them."
+        return
+    fi
+    if ! cli_is_usable || [ -n "$(find "$root/cli/src/main" -newer "$(build_artifact cli)")" ]; then
+        cli_build
+    fi
+    (cli_start up "$@" --check >/dev/null) || exit
+    build_if_needed
 }

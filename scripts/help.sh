@@ -2,20 +2,9 @@
 
 help_command() {
     case $1 in
-        up | test | node | images | environment) "help_$1" ;;
+        test | images | environment) "help_$1" ;;
         bench) bench_help ;;
         help | -h | --help) usage ;;
-        demo) help_short demo "Plays a payment, a crash, a recovery and, with validators, a café on the running network. It checks each step." ;;
-        status) help_short status "Shows all processes, their addresses, and whether the nodes agree." ;;
-        logs) help_short 'logs [NAME…] [-f]' "Shows the last lines of all logs, or of some (node-1, wallet, explorer). -f follows them." ;;
-        kill) help_short 'kill NAME' "Kills a process, such as node-1 or wallet, without warning (SIGKILL). ./rensa start NAME starts it again." ;;
-        start) help_short 'start NAME' "Starts a process that is down, such as node-1 or wallet, and waits until it is healthy." ;;
-        down) help_short down "Stops everything and keeps the data. ./rensa up continues with it." ;;
-        reset) help_short 'reset [--yes]' "Stops everything, and deletes the chain, the wallets and the logs. It asks first." ;;
-        backup) help_short 'backup FOLDER [--from URL[,URL] [--hold]]' "Adds the new final blocks of a running node (default node-1) to a backup." \
-            "./rensa verify FOLDER [--genesis FILE] checks a backup completely, without a node. See docs/backup.md." ;;
-        restore) help_short 'restore FOLDER [--all]' "Restores a lost ledger from a backup. It asks before it stops nodes or puts a chain aside." \
-            "It begins with the newest saved state, and with --all with the first block. See docs/backup.md." ;;
         install) help_short "install $INSTALL_OPTIONS" "Installs the Java library and its JUnit extension for your own Maven projects. See docs/client.md." \
             "--maven-repository deploys them to that repository instead. ID names its server in ~/.m2/settings.xml." ;;
         native) help_short 'native [node] [wallet] [explorer]' "Builds native programs, with GRAALVM_HOME or in a container." ;;
@@ -43,29 +32,6 @@ help_short() {
     printf '%s\n' "$@"
 }
 
-help_up() {
-    cat <<'TEXT'
-Usage: ./rensa up [options]
-
-Starts nodes, a wallet and an explorer. It builds first if the sources have changed. The options are remembered until reset.
-
-  --quorum N                  a network in which N validators (1 to 9) make blocks final by votes, instead of mining.
-                              Further nodes only follow them. The smallest network is --quorum 1 --nodes 1
-  --nodes N                   number of nodes, 1 to 9 (default 3); you can add nodes to a running network
-  --rules N                   with --quorum: 3 has refunds (default), 2 assets; lower ones let older releases join
-  --genesis FILE              a network of your own, created with ./rensa genesis
-  --node-port PORT            HTTP port of node-1; the next nodes use the following ports (default 8081)
-  --peer-port PORT            peer port of node-1 (default 7401)
-  --management-port PORT      port for health and metrics of node-1 (default 9001)
-  --wallet-port PORT          HTTP port of the wallet (default 8090)
-  --explorer-port PORT        HTTP port of the explorer (default 8070)
-  --port-offset N             adds N to every default port
-  --lab, --no-lab             whether connections between nodes can be disturbed on purpose
-                              (default yes; with --genesis no)
-  --no-build                  start the existing build, even if the sources are newer
-TEXT
-}
-
 help_test() {
     cat <<'TEXT'
 Usage: ./rensa test [WHAT] [options]
@@ -86,19 +52,6 @@ Options; all others go to Maven:
   --seed N                    the seed of all random tests (default a new one)
   --strict                    a skipped test fails the run
   --yes                       install missing programs without asking
-TEXT
-}
-
-help_node() {
-    cat <<'TEXT'
-Usage: ./rensa node COMMAND NAME …
-
-Works on the data of a stopped node, such as node-1.
-
-  verify NAME [--signatures]  check its whole store; --signatures also checks every signature
-  export NAME FILE            write its chain to a new file
-  import NAME FILE            add the blocks of such a file
-  backup NAME FOLDER          add its final blocks to a backup
 TEXT
 }
 
@@ -147,6 +100,8 @@ Environment variables of ./rensa:
   RENSA_JDK_URL               address of a JDK archive (.tar.gz) instead of Temurin's; its SHA-256 must be at the same address
                               with .sha256.txt appended
   RENSA_PACKAGING             native runs the programs of ./rensa native in up, start and bench
+  JAVA_TOOL_OPTIONS           JVM options for the services that a command starts; they replace the defaults, such as -Xmx
+  RENSA_CLI_JAVA_OPTIONS      JVM options for the command line itself
   RENSA_TAG                   tag of the images, instead of the chart's version
   RENSA_CHROMIUM              browser for the tests of the pages, instead of the usual places
 TEXT

@@ -66,12 +66,17 @@ local_release_create_network() {
     rm -rf "$folder"
     jdk_use
     build_if_needed
-    genesis_for_tests "$folder" \
+    local_release_genesis "$folder" \
         && local_release_kubectl create --filename "$folder/secrets.yaml" >/dev/null \
         && local_release_kubectl create configmap "$LOCAL_RELEASE_NETWORK" "--from-literal=validators=$quorum" \
             --from-file=values=/dev/stdin <"$folder/values.yaml" >/dev/null || status=$?
     rm -rf "$folder"
     [ "$status" = 0 ] || fail "The validators' keys could not be created. The reason is above."
+}
+
+# Takes a folder. The network has a faucet, and as many validators as --quorum names.
+local_release_genesis() {
+    RENSA_HOME=$home "$root/rensa" genesis --name 'Rensa quorum network' --symbol RNS --validators "$quorum" --for-tests --directory "$1" >/dev/null
 }
 
 local_release_check_values() {

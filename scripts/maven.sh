@@ -49,7 +49,10 @@ maven_run() {
     (
         set -o pipefail
         cd "$root" || exit 1
-        MAVEN_OPTS="$MAVEN_JVM ${MAVEN_OPTS:--XX:+UseSerialGC}" ./mvnw --batch-mode "$@" 2>&1 </dev/null | tee "$(maven_log)" | maven_progress
+        collector=-XX:+UseSerialGC
+        # Java does not start with two collectors.
+        case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in *-XX:+Use*GC*) collector= ;; esac
+        MAVEN_OPTS="$MAVEN_JVM ${MAVEN_OPTS:-$collector}" ./mvnw --batch-mode "$@" 2>&1 </dev/null | tee "$(maven_log)" | maven_progress
     )
 }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rensa.bench.load.Wrk;
-import dev.rensa.cli.local.RensaScript;
-import dev.rensa.cli.local.RensaScript.Outcome;
+import dev.rensa.network.cluster.RensaScript;
+import dev.rensa.network.cluster.RensaScript.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

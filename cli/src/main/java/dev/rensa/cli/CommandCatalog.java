@@ -4,19 +4,22 @@ import dev.rensa.cli.command.ApprovalCommands;
 import dev.rensa.cli.command.AssetCommands;
 import dev.rensa.cli.command.BalanceCommand;
 import dev.rensa.cli.command.CardCommands;
-import dev.rensa.cli.command.CheckoutCommands;
 import dev.rensa.cli.command.ClockCommand;
 import dev.rensa.cli.command.ContactCommands;
 import dev.rensa.cli.command.GuardianCommands;
 import dev.rensa.cli.command.HistoryCommand;
 import dev.rensa.cli.command.IssuerCommands;
 import dev.rensa.cli.command.KeyCommands;
+import dev.rensa.cli.command.LedgerCommands;
 import dev.rensa.cli.command.MoveInCommand;
+import dev.rensa.cli.command.NetworkCommands;
 import dev.rensa.cli.command.PayCommands;
 import dev.rensa.cli.command.PaymentCommands;
 import dev.rensa.cli.command.PayoutCommand;
 import dev.rensa.cli.command.ReceiptCommands;
 import dev.rensa.cli.command.StatementCommand;
+import dev.rensa.cli.command.StatusCommand;
+import dev.rensa.cli.command.StoppedNodeCommands;
 import dev.rensa.cli.command.TillCommands;
 import dev.rensa.cli.command.ValidatorCommands;
 import dev.rensa.cli.command.WalletCommands;
@@ -63,8 +66,12 @@ final class CommandCatalog {
             ApprovalCommands.class,
             ValidatorCommands.class,
             ClockCommand.class,
-            CheckoutCommands.class,
+            StatusCommand.class,
             CompletionCommand.class);
+
+    /** These need the programs of the services, which a copy of the command line lacks. */
+    private static final List<Class<?>> LAUNCHER_SOURCES =
+            List.of(NetworkCommands.class, LedgerCommands.class, StoppedNodeCommands.class);
 
     private final Terminal terminal;
     private final CommandLine.IFactory factory;
@@ -92,7 +99,10 @@ final class CommandCatalog {
 
     /** The program with only this command, because reading all takes long. Any other word gives all commands. */
     CommandLine load(String word) {
-        Map<String, Object> commands = commands();
+        Map<String, Object> commands = commands(terminal.script().isPresent() ? LAUNCHER_SOURCES : List.of());
+        if (!commands.containsKey(word)) {
+            commands.putAll(commands(SOURCES));
+        }
         CommandLine root = new CommandLine(describe(CommandSpec.create().name(terminal.program())), factory);
         commands.forEach((name, command) -> {
             if (name.equals(word) || !commands.containsKey(word)) {
@@ -101,13 +111,20 @@ final class CommandCatalog {
         });
         polish(root);
         ArgumentTypes.register(root);
+        // A script may append an option of up to its defaults.
+        root.setOverwrittenOptionsAllowed(word.equals("up"));
         // A memo may begin with @.
         return root.setExpandAtFiles(false);
     }
 
-    private static Map<String, Object> commands() {
+    /** Whether {@code ./rensa} takes this word for a command about the network on this machine, or for no command. */
+    static boolean isOfLauncher(String word, Terminal terminal) {
+        return terminal.script().isPresent() && !commands(SOURCES).containsKey(word);
+    }
+
+    private static Map<String, Object> commands(List<Class<?>> sources) {
         Map<String, Object> commands = new LinkedHashMap<>();
-        for (Class<?> source : SOURCES) {
+        for (Class<?> source : sources) {
             Command group = source.getAnnotation(Command.class);
             if (group != null && group.addMethodSubcommands()) {
                 commands.put(group.name(), source);

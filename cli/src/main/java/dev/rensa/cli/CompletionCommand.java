@@ -26,10 +26,7 @@ final class CompletionCommand {
         // ./rensa has further commands, which it carries out itself.
         terminal.variable("RENSA_SCRIPT_COMMANDS").stream()
                 .flatMap(names -> Stream.of(names.split(" ")))
-                .forEach(name -> {
-                    root.getCommandSpec().removeSubcommand(name);
-                    root.addSubcommand(name, CommandSpec.create());
-                });
+                .forEach(name -> root.addSubcommand(name, CommandSpec.create()));
         terminal.out().print(AutoComplete.bash("rensa", root));
     }
 }

@@ -11,6 +11,7 @@ import java.io.BufferedOutputStream;
 import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -62,19 +63,31 @@ public final class RensaCli {
 
     /** Runs one command, and returns its exit status. */
     int run(List<String> arguments) {
+        List<String> words = commandFirst(arguments);
         try {
-            execute(commandFirst(arguments));
+            execute(words);
             terminal.requireWritten();
             return ExitStatus.DONE.number();
         } catch (RuntimeException e) {
             if (arguments.contains("--json")) {
                 terminal.expectJson();
             }
-            CommandFailure failure =
-                    e instanceof ParameterException wrong ? misused(wrong) : new Explainer(session).explain(cause(e));
+            CommandFailure failure = explain(e);
             terminal.report(failure);
-            return failure.status().number();
+            // Scripts expect 1 from every failure of the launcher.
+            boolean isRefusal = failure.isUsage() && CommandCatalog.isOfLauncher(words.getFirst(), terminal);
+            return (isRefusal ? ExitStatus.REFUSED : failure.status()).number();
         }
+    }
+
+    private CommandFailure explain(RuntimeException thrown) {
+        return switch (cause(thrown)) {
+            case ParameterException wrong -> misused(wrong);
+            case IOException failed ->
+                CommandFailure.refused(
+                        "unusable-file", "A file cannot be used: " + failed + ". Remove the cause, and repeat the command.");
+            case Throwable other -> new Explainer(session).explain(other);
+        };
     }
 
     private void execute(List<String> words) {
@@ -86,6 +99,10 @@ public final class RensaCli {
         CommandLine command = root.getSubcommands().get(words.getFirst());
         boolean isBare = words.size() == 1 || (words.get(1).startsWith("-") && !HELP.contains(words.get(1)));
         if (command != null && isBare && !command.getSubcommands().isEmpty()) {
+            if (CommandCatalog.isOfLauncher(words.getFirst(), terminal)) {
+                throw CommandFailure.usage(words.getFirst() + " needs one of these commands: "
+                        + String.join(", ", command.getSubcommands().keySet()) + ".");
+            }
             words.add(1, command.getSubcommands().containsKey("list") ? "list" : "--help");
         }
         new CommandLine.RunLast().execute(root.parseArgs(words.toArray(String[]::new)));
@@ -126,12 +143,16 @@ public final class RensaCli {
             String kind =
                     word.startsWith("-") ? "option" : command.subcommands().isEmpty() ? "place for" : "command";
             what = "there is no " + kind + " '" + word + "'"
-                    + (kind.equals("place for") ? "; put text with spaces in quotes" : "");
+                    + (kind.equals("place for") && takesText(command) ? "; put text with spaces in quotes" : "");
             if (word.matches("--(api-|admin-)?key")) {
                 what += "; keys come from RENSA_API_KEY and RENSA_ADMIN_KEY";
             }
         }
         return CommandFailure.usage(Display.sentence(what) + " See `" + command.qualifiedName() + " --help`.");
+    }
+
+    private static boolean takesText(CommandSpec command) {
+        return command.args().stream().anyMatch(argument -> argument.arity().max() > 0);
     }
 
     private static Throwable cause(RuntimeException thrown) {

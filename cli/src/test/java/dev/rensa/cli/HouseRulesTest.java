@@ -14,7 +14,7 @@ class HouseRulesTest extends PackageRules {
                         "rest",
                         Set.of(),
                         "local",
-                        Set.of(),
+                        Set.of("terminal"),
                         "terminal",
                         Set.of(),
                         "session",

@@ -2,7 +2,6 @@ package dev.rensa.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.local.RensaScript;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,15 +10,21 @@ import org.junit.jupiter.api.io.TempDir;
 class OtherSystemTest {
 
     @Test
-    void shouldSayWhyItCannotSign(@TempDir Path folder) {
+    void shouldSayWhyItCannotSign(@TempDir Path folder) throws Exception {
         Path words = folder.resolve("words.txt");
 
-        var outcome = RensaScript.at(Path.of(System.getProperty("java.home"), "bin/java"))
-                .with("CLASSPATH", System.getProperty("java.class.path"))
-                .run("-Dos.arch=sparc", RensaCli.class.getName(), "guardian", "create", "--save-words=" + words);
+        Process run = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                        "--class-path=" + System.getProperty("java.class.path"),
+                        "-Dos.arch=sparc",
+                        RensaCli.class.getName(),
+                        "guardian",
+                        "create",
+                        "--save-words=" + words)
+                .start();
 
-        assertThat(outcome.output()).contains("needs the native library secp256k1", "sparc");
-        assertThat(outcome.exitCode()).isEqualTo(2);
+        assertThat(run.errorReader().readAllAsString()).contains("needs the native library secp256k1", "sparc");
+        assertThat(run.waitFor()).isEqualTo(2);
         assertThat(words).doesNotExist();
     }
 }

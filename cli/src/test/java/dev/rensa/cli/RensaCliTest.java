@@ -439,7 +439,7 @@ class RensaCliTest {
 
     @Test
     void shouldShowExamplesThatItAcceptsAndBeKnownToScriptAndManual() throws IOException {
-        Terminal terminal = new Terminal(InputStream.nullInputStream(), System.out, System.err, Map.of(), false);
+        Terminal terminal = new Terminal(InputStream.nullInputStream(), System.out, System.err, Map.of("RENSA_SCRIPT", "rensa"), false);
         CommandLine root = new CommandCatalog(new WalletSession(terminal)).load("");
         Set<String> names = root.getSubcommands().keySet();
 
@@ -451,11 +451,11 @@ class RensaCliTest {
                         Stream.of(command.getCommandSpec().usageMessage().footer()))
                 .map(example -> example.replaceAll("\"[^\"]*\"", "text")
                         .replaceFirst(" > .*", "")
-                        .replaceFirst("  rensa ", ""))
+                        .replaceFirst("  ./rensa ", ""))
                 .forEach(example -> root.parseArgs(example.split(" ")));
         assertThat(run("completion").out()).contains("--idempotency-key", "complete -F");
         Path checkout = Path.of(System.getProperty("rensa.root"));
-        for (String file : List.of("rensa", "docs/cli.md", "scripts/cli.sh")) {
+        for (String file : List.of("rensa", "docs/cli.md")) {
             assertThat(Files.readString(checkout.resolve(file)).split("[^a-z-]+"))
                     .as(file)
                     .containsAll(names);

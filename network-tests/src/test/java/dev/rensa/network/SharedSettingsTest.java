@@ -32,17 +32,16 @@ class SharedSettingsTest {
         assertThat(settings.getProperty("quarkus.log.console.filter")).isEqualTo("printable");
     }
 
-    /** The benchmarks start the services through {@code Packaging}, so their figures hold only while all agree. */
+    /** The benchmarks start the services as {@code up} does. Their figures hold for the images only while all agree. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "node-service/src/main/resources/application.properties",
                 "wallet-service/src/main/resources/application.properties",
-                "explorer-service/src/main/resources/application.properties",
-                "network-tests/src/main/java/dev/rensa/network/cluster/Packaging.java"
+                "explorer-service/src/main/resources/application.properties"
             })
     void shouldLimitInliningAsTheLocalNetworkDoes(String file) throws IOException {
-        assertThat(inliningOptions(file)).isNotEmpty().isEqualTo(inliningOptions("scripts/process.sh"));
+        assertThat(inliningOptions(file)).isNotEmpty().isEqualTo(inliningOptions("cli/src/main/java/dev/rensa/cli/local/ServiceCommand.java"));
     }
 
     private static List<String> inliningOptions(String file) throws IOException {

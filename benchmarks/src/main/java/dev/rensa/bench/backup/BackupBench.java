@@ -139,7 +139,7 @@ public final class BackupBench {
         Path output = directory.resolve(command + ".log");
         long start = System.nanoTime();
         ServiceProcess process = wallet.command(
-                List.of(),
+                List.of("-Xmx512m"),
                 output,
                 command,
                 directory.resolve("backups").toString(),

@@ -11,7 +11,9 @@ import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -95,16 +97,17 @@ public final class ReceiptCommands {
     @Command(
             name = "verify",
             description = {
-                "Check a receipt or the proof of a statement, offline.",
+                "Check a receipt, the proof of a statement or a backup, offline.",
                 "The exit status is 0 only for a valid one."
             },
-            footer = "verify receipt.json --genesis genesis.json")
+            footer = {"verify receipt.json --genesis genesis.json", "verify ledger-backup"})
     static void verify(
-            @Parameters(paramLabel = "FILE", description = "the receipt or the proof") Path file,
+            @Parameters(paramLabel = "FILE", description = "the receipt, the proof, or the folder of a backup") Path file,
             @Option(
                             names = "--genesis",
                             paramLabel = "FILE",
-                            description = "the network's genesis, from a source that you trust (default: that of ./rensa up)")
+                            description = "the network's genesis, from a source that you trust "
+ + "(default: that of ./rensa up, or that in the backup)")
                     @Nullable
                     Path genesis,
             @Option(
@@ -120,7 +123,14 @@ public final class ReceiptCommands {
                                     "what a restore of the ledger has printed; it excludes the lost blocks. Repeat it for each restore")
                     @Nullable
                     List<String> restores,
-            @Mixin Terminal terminal) {
-        new ReceiptCheck(anchor, Objects.requireNonNullElse(restores, List.of()), terminal).run(file, genesis);
+            @Mixin Terminal terminal) throws IOException {
+        if (!Files.isDirectory(file)) {
+            new ReceiptCheck(anchor, Objects.requireNonNullElse(restores, List.of()), terminal).run(file, genesis);
+        } else if (anchor == null && restores == null) {
+            LedgerCommands.verifyBackup(file, genesis, terminal);
+        } else {
+            throw CommandFailure.refused(
+                    "usage", "--trust and --restored are for receipts. A backup is checked against RENSA_TRUSTED_BLOCK.");
+        }
     }
 }

@@ -1,7 +1,7 @@
 package dev.rensa.cli.demo;
 
+import dev.rensa.cli.local.HomeProcesses;
 import dev.rensa.cli.local.NetworkSettings;
-import dev.rensa.cli.local.RensaScript;
 import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.client.Rensa;
@@ -15,9 +15,9 @@ public final class Demo {
     private Demo() {}
 
     /** Returns whether every step held. */
-    public static boolean play(RensaScript script, NetworkSettings settings, Rensa wallet, PrintStream out) {
+    public static boolean play(HomeProcesses processes, NetworkSettings settings, Rensa wallet, PrintStream out) {
         try {
-            DemoStage stage = new DemoStage(nodesOf(settings), wallet, script, new StoryPrinter(out));
+            DemoStage stage = new DemoStage(nodesOf(settings), wallet, processes, new StoryPrinter(out));
             if (StatusView.QUORUM.equals(stage.first().status().consensus())) {
                 playWithValidators(stage, settings.hasLab());
             } else {

@@ -4,7 +4,9 @@ import static dev.rensa.cli.demo.StoryPrinter.await;
 import static dev.rensa.cli.demo.StoryPrinter.check;
 import static dev.rensa.cli.demo.StoryPrinter.inSeconds;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.cli.local.HomeProcesses;
+import dev.rensa.cli.local.ProcessName;
+import dev.rensa.cli.local.ServiceKind;
 import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.client.Rensa;
@@ -15,13 +17,14 @@ import dev.rensa.client.view.PaymentState;
 import dev.rensa.protocol.api.BlockView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.money.Amount;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The network that a story plays on, and what every story does with it. */
-record DemoStage(List<NodeClient> nodes, Rensa wallet, RensaScript rensa, StoryPrinter printer) {
+record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, StoryPrinter printer) {
 
     /** On one machine news travel in milliseconds; this only bounds how long a broken network is watched. */
     static final Duration GOSSIP_LIMIT = Duration.ofSeconds(15);
@@ -82,7 +85,11 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, RensaScript rensa, StoryP
     }
 
     void killVictim() {
-        rensa("kill", victim().name());
+        try {
+ processes.kill(victimsProcess());
+ } catch (IOException e) {
+ throw new StoryBrokenException(victim() + " cannot be killed: " + e);
+ }
         try {
             victim().status();
         } catch (UnansweredException e) {
@@ -94,7 +101,11 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, RensaScript rensa, StoryP
 
     /** Starts the killed node, and waits until it has what the first one has now. */
     void bringVictimBack(RensaWallet account, Amount balance) {
-        rensa("start", victim().name());
+        try {
+ processes.start(victimsProcess());
+ } catch (IOException e) {
+ throw new StoryBrokenException(victim() + " cannot be started: " + e);
+ }
         String tip = first().status().tip();
         Duration taken = await(
                 RECOVERY_LIMIT,
@@ -139,13 +150,8 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, RensaScript rensa, StoryP
                 () -> "The nodes do not agree: " + describe(among, StatusView::tip));
     }
 
-    private void rensa(String... command) {
-        RensaScript.Outcome outcome = rensa.run(command);
-        check(
-                outcome.succeeded(),
-                "./rensa %s failed: %s",
-                String.join(" ", command),
-                outcome.output().strip());
+    private List<ProcessName> victimsProcess() {
+        return List.of(new ProcessName(ServiceKind.NODE, nodes.size()));
     }
 
     void checkBalance(NodeClient node, RensaWallet account, Amount expected) {

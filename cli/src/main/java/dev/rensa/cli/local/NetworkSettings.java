@@ -1,59 +1,154 @@
 package dev.rensa.cli.local;
 
+import dev.rensa.cli.terminal.CommandFailure;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Where the processes of {@code ./rensa up} listen.
- *
- * @param nodes base addresses of node-1, node-2 and so on
- */
-public record NetworkSettings(List<URI> nodes, URI wallet, URI explorer, boolean hasLab) {
-    public NetworkSettings {
-        nodes = List.copyOf(nodes);
+/** The number of nodes and their ports. {@code up} keeps them in {@code network.properties} for later commands. */
+public record NetworkSettings(
+        int nodeCount,
+        boolean hasLab,
+        int firstNodePort,
+        int firstPeerPort,
+        int firstManagementPort,
+        int walletPort,
+        int explorerPort) {
+
+    static final String HOST = "127.0.0.1";
+
+    private static final int MAX_PORT = 65_535;
+    private static final List<String> KEYS =
+            List.of("nodes", "lab", "node-port", "peer-port", "management-port", "wallet-port", "explorer-port");
+
+    static NetworkSettings defaults(int offset) {
+        return new NetworkSettings(3, false, 8081 + offset, 7401 + offset, 9001 + offset, 8090 + offset, 8070 + offset);
     }
 
-    /** Reads what {@code up} wrote. */
-    public static NetworkSettings read(Path file) {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        } catch (IOException e) {
-            throw new UncheckedIOException("The settings of the network cannot be read from " + file, e);
+    /** Reads what {@code up} wrote. A missing line has its default. */
+    static NetworkSettings read(Path file) throws IOException {
+        int[] values = defaults(0).values();
+        DurableFiles.readProperties(file).forEach((key, value) -> {
+            if (!KEYS.contains(key)) {
+                throw CommandFailure.refused(
+                        "usage",
+                        file + " contains the unknown setting '" + key
+                                + "'. Delete the file; ./rensa up writes a new one.");
+            }
+            values[KEYS.indexOf(key)] = number(key + " in " + file, value);
+        });
+        return new NetworkSettings(values[0], values[1] != 0, values[2], values[3], values[4], values[5], values[6]);
+    }
+
+    void write(Path file) throws IOException {
+        int[] values = values();
+        DurableFiles.write(
+                file,
+                IntStream.range(0, values.length)
+                        .mapToObj(index -> KEYS.get(index) + "=" + values[index] + "\n")
+                        .collect(Collectors.joining()));
+    }
+
+    /** In the order of {@link #KEYS}. */
+    private int[] values() {
+        return new int[] {
+            nodeCount, hasLab ? 1 : 0, firstNodePort, firstPeerPort, firstManagementPort, walletPort, explorerPort
+        };
+    }
+
+    private static int number(String name, String text) {
+        if (!text.matches("0|[1-9][0-9]{0,4}")) {
+            throw CommandFailure.refused("usage", name + " takes a number, not '" + text + "'.");
         }
-        int firstNode = number(properties, "node-port");
-        List<URI> nodes = IntStream.range(0, number(properties, "nodes"))
-                .mapToObj(index -> loopback(firstNode + index))
-                .toList();
-        return new NetworkSettings(
-                nodes,
-                loopback(number(properties, "wallet-port")),
-                loopback(number(properties, "explorer-port")),
-                "1".equals(properties.getProperty("lab")));
+        return Integer.parseInt(text);
     }
 
     /** Name of a node as {@code ./rensa} knows it, by its position in {@link #nodes}. */
     public static String nodeName(int index) {
-        return "node-" + (index + 1);
+        return ProcessName.node(index + 1).toString();
     }
 
-    private static int number(Properties properties, String name) {
-        String value = properties.getProperty(name);
-        if (value == null) {
-            throw new IllegalStateException(
-                    "The settings of the network do not contain " + name + ". ./rensa up writes them");
+    /** The base addresses of node-1, node-2 and so on. */
+    public List<URI> nodes() {
+        return ProcessName.nodes(nodeCount).stream().map(this::url).toList();
+    }
+
+    public URI wallet() {
+        return url(ProcessName.WALLET);
+    }
+
+    public URI explorer() {
+        return url(ProcessName.EXPLORER);
+    }
+
+    public List<ProcessName> names() {
+        return ProcessName.all(nodeCount);
+    }
+
+    /** The process that the user has named. */
+    public ProcessName named(String word) {
+        for (ProcessName name : names()) {
+            if (name.toString().equals(word)) {
+                return name;
+            }
         }
-        return Integer.parseInt(value);
+        String wrong = word.isEmpty() ? "The name of a process is missing" : "There is no process '" + word + "'";
+        String known = names().stream().map(ProcessName::toString).collect(Collectors.joining(" "));
+        throw CommandFailure.refused("unknown-process", wrong + ". There are: " + known + ".");
     }
 
-    private static URI loopback(int port) {
-        return URI.create("http://127.0.0.1:" + port);
+    public URI url(ProcessName name) {
+        return URI.create("http://" + HOST + ":" + httpPort(name));
+    }
+
+    URI readiness(ProcessName name) {
+        return URI.create("http://" + HOST + ":" + managementPort(name) + "/q/health/ready");
+    }
+
+    int httpPort(ProcessName name) {
+        return switch (name.kind()) {
+            case NODE -> firstNodePort + name.number() - 1;
+            case WALLET -> walletPort;
+            case EXPLORER -> explorerPort;
+        };
+    }
+
+    /** The wallet's and the explorer's follow those of the greatest number of nodes, so adding nodes moves nothing. */
+    int managementPort(ProcessName name) {
+        return switch (name.kind()) {
+            case NODE -> firstManagementPort + name.number() - 1;
+            case WALLET -> firstManagementPort + ProcessName.MAX_NODES;
+            case EXPLORER -> firstManagementPort + ProcessName.MAX_NODES + 1;
+        };
+    }
+
+    int peerPort(ProcessName node) {
+        return firstPeerPort + node.number() - 1;
+    }
+
+    List<Integer> ports(ProcessName name) {
+        return name.isNode()
+                ? List.of(httpPort(name), managementPort(name), peerPort(name))
+                : List.of(httpPort(name), managementPort(name));
+    }
+
+    void requireDistinctPorts() {
+        Set<Integer> seen = new HashSet<>();
+        for (ProcessName name : names()) {
+            for (int port : ports(name)) {
+                if (port < 1 || port > MAX_PORT) {
+                    throw CommandFailure.usage(name + " would need port " + port + "; ports go from 1 to 65535.");
+                }
+                if (!seen.add(port)) {
+                    throw CommandFailure.usage("Port " + port + " would be used twice, the second time by " + name
+                            + ". Choose ranges that do not overlap.");
+                }
+            }
+        }
     }
 }

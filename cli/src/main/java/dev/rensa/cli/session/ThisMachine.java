@@ -1,11 +1,10 @@
 package dev.rensa.cli.session;
 
+import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /** The network that {@code ./rensa up} has started, as the script hands it over. */
@@ -15,11 +14,7 @@ public final class ThisMachine {
 
     /** Its addresses; empty outside the checkout. */
     public static Optional<NetworkSettings> network(Terminal terminal) {
-        return terminal.script()
-                .flatMap(_ -> terminal.variable("RENSA_HOME"))
-                .map(home -> Path.of(home, "network.properties"))
-                .filter(Files::isReadable)
-                .map(NetworkSettings::read);
+        return NetworkHome.find(terminal).filter(NetworkHome::wasStarted).map(NetworkHome::settings);
     }
 
     /** Takes the option that names another network. */

@@ -32,6 +32,20 @@ public final class CommandFailure extends RuntimeException {
         return failure;
     }
 
+    public static CommandFailure refused(String code, String message) {
+        return new CommandFailure(ExitStatus.REFUSED, code, message);
+    }
+
+    /** A failure without a message, because another program has written the reason. */
+    public static CommandFailure explained(ExitStatus status, String code) {
+        return new CommandFailure(status, code, "");
+    }
+
+    /** Whether the command line itself has refused an argument. */
+    public boolean isUsage() {
+        return code.equals("usage");
+    }
+
     /** Adds lines below the message, such as candidates. */
     public CommandFailure listing(List<String> lines) {
         details = List.copyOf(lines);

@@ -69,6 +69,10 @@ public final class Terminal {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
     }
 
+    public Map<String, String> environment() {
+        return environment;
+    }
+
     /** The path of {@code ./rensa}, if that has started this run. */
     public Optional<Path> script() {
         return variable("RENSA_SCRIPT").map(Path::of);
@@ -107,6 +111,12 @@ public final class Terminal {
         print(line);
     }
 
+    /** Says a line and passes it on at once, because the command goes on for a while. */
+    public void announce(String line) {
+        say(line);
+        out.flush();
+    }
+
     private void print(String line) {
         if (!json) {
             out.println(Display.harmless(line));
@@ -132,6 +142,11 @@ public final class Terminal {
 
     /** Ends the command unless the answer is yes. The end of the input counts as no. */
     public void confirm(String question) {
+        confirm(question, "Nothing was done.");
+    }
+
+    /** The same with the sentence that follows a no. */
+    public void confirm(String question, String afterNo) {
         if (yes) {
             return;
         }
@@ -146,7 +161,7 @@ public final class Terminal {
             err.println();
         }
         if (answer == null || !Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
-            throw new CommandFailure(ExitStatus.REFUSED, "not-confirmed", "Nothing was done. Answer y, or add --yes.");
+            throw new CommandFailure(ExitStatus.REFUSED, "not-confirmed", afterNo + " Answer y, or add --yes.");
         }
     }
 
@@ -157,7 +172,7 @@ public final class Terminal {
     }
 
     public void report(CommandFailure failure) {
-        note(String.valueOf(failure.getMessage()));
+        Optional.ofNullable(failure.getMessage()).filter(text -> !text.isEmpty()).ifPresent(this::note);
         failure.details().forEach(this::note);
         result(failure.done().with("error", failure.json()));
         out.flush();

@@ -1,5 +1,7 @@
 package dev.rensa.network.cluster;
 
+import dev.rensa.cli.local.ServiceCommand;
+import dev.rensa.cli.local.ServiceKind;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,8 +26,6 @@ public enum Packaging {
     /** The program that {@code ./rensa native} builds. */
     NATIVE;
 
-    private static final String HEAP = "-Xmx512m";
-
     /** The form that the environment selects. Without one, the property {@code service.cache} asks for the caches. */
     public static Packaging selected() {
         String name = System.getenv("RENSA_PACKAGING");
@@ -41,62 +41,32 @@ public enum Packaging {
 
     /** Whether the native program of a module such as {@code node-service} is built. */
     public static boolean hasNativeProgram(String module) {
-        return !files(target(module), "-runner").isEmpty();
+        return ServiceKind.ofModule(module).nativeProgram(root(module)).isPresent();
     }
 
     /** The command line of a service. Native programs ignore the JVM options. */
     List<String> command(String module, List<String> jvmOptions, Map<String, String> settings) {
-        Path target = target(module);
-        List<String> command = new ArrayList<>(this == NATIVE ? nativeProgram(module) : java(jvmOptions));
-        settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
-        Path cache = cache(module);
-        command.addAll(
-                switch (this) {
-                    case JVM ->
-                        List.of(
-                                "-jar",
-                                target.resolve("quarkus-app/quarkus-run.jar").toString());
-                    case RECORDING -> onClassPath(module, "-XX:AOTCacheOutput=" + cache);
-                    // In this mode the JVM refuses a missing or outdated cache instead of running without it.
-                    case CACHE -> onClassPath(module, "-XX:AOTMode=on", "-XX:AOTCache=" + cache);
-                    case NATIVE -> List.of();
-                });
-        return command;
+        ServiceCommand command = asUpDoes(module, settings).with(jvmOptions);
+        return switch (this) {
+            case JVM -> command.ofJar(root(module));
+            case RECORDING -> command.ofJava(onClassPath(module, "-XX:AOTCacheOutput=" + cache(module)));
+            // In this mode the JVM refuses a missing or outdated cache instead of running without it.
+            case CACHE -> command.ofJava(onClassPath(module, "-XX:AOTMode=on", "-XX:AOTCache=" + cache(module)));
+            case NATIVE -> command.ofNative(root(module));
+        };
     }
 
     /** The command line of a service that another checkout has packaged, such as that of a release. */
     static List<String> commandIn(Path checkout, String module, Map<String, String> settings) {
-        List<String> command = new ArrayList<>(java(List.of()));
-        settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
-        command.addAll(List.of(
-                "-jar",
-                checkout.resolve(module + "/target/quarkus-app/quarkus-run.jar").toString()));
-        return command;
+        return asUpDoes(module, settings).ofJar(checkout);
     }
 
-    private static List<String> nativeProgram(String module) {
-        if (!hasNativeProgram(module)) {
-            throw new IllegalStateException(module + " has no native program; run ./rensa native first");
-        }
-        return List.of(files(target(module), "-runner").getFirst(), HEAP);
-    }
-
-    private static List<String> java(List<String> options) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                HEAP,
-                "-XX:+UseSerialGC",
-                "-XX:+UseCompactObjectHeaders",
-                "-XX:FreqInlineSize=100",
-                "-XX:InlineSmallCode=1000",
-                "-XX:MaxInlineLevel=8",
-                "-XX:MetaspaceSize=128m",
-                "--enable-native-access=ALL-UNNAMED"));
-        Stream.ofNullable(System.getProperty("service.jvm.option"))
-                .flatMap(Pattern.compile(" ")::splitAsStream)
-                .forEach(command::add);
-        command.addAll(options);
-        return command;
+    /** The tests add options that shorten a start. The benchmarks add none. */
+    private static ServiceCommand asUpDoes(String module, Map<String, String> settings) {
+        return new ServiceCommand(ServiceKind.ofModule(module), settings, System.getenv())
+                .with(Stream.ofNullable(System.getProperty("service.jvm.option"))
+                        .flatMap(Pattern.compile(" ")::splitAsStream)
+                        .toList());
     }
 
     /** Mirrors {@code image_cache_arguments} in scripts/image-cache.sh. */
@@ -119,9 +89,13 @@ public enum Packaging {
     }
 
     static Path target(String module) {
+        return root(module).resolve(module, "target");
+    }
+
+    private static Path root(String module) {
         return Stream.of("..", ".")
-                .map(root -> Path.of(root, module, "target").toAbsolutePath().normalize())
-                .filter(target -> Files.exists(target.resolve("quarkus-app/quarkus-run.jar")))
+                .map(root -> Path.of(root).toAbsolutePath().normalize())
+                .filter(root -> Files.exists(ServiceKind.ofModule(module).jar(root)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(module + " is not packaged; run ./mvnw package first"));
     }

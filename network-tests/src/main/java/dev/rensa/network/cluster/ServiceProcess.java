@@ -1,6 +1,7 @@
 package dev.rensa.network.cluster;
 
-import java.io.File;
+import dev.rensa.cli.local.HealthProbe;
+import dev.rensa.cli.local.ServiceCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -62,13 +63,7 @@ public final class ServiceProcess {
 
     static ServiceProcess start(String name, Path log, List<String> command) {
         try {
-            Files.createDirectories(log.getParent());
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-                    .start();
-            return new ServiceProcess(name, process, log);
+            return new ServiceProcess(name, ServiceCommand.logging(command, log).start(), log);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -142,7 +137,7 @@ public final class ServiceProcess {
             if (!process.isAlive()) {
                 throw new AssertionError(name + " ended with " + process.exitValue() + ": " + logTail());
             }
-            return status(management.resolve("/q/health/" + probe)) == 200;
+            return HealthProbe.passes(management.resolve("/q/health/" + probe));
         });
     }
 
@@ -199,22 +194,6 @@ public final class ServiceProcess {
             process.waitFor();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static int status(URI uri) {
-        try {
-            return HTTP.send(
-                            HttpRequest.newBuilder(uri)
-                                    .timeout(Duration.ofSeconds(2))
-                                    .build(),
-                            HttpResponse.BodyHandlers.discarding())
-                    .statusCode();
-        } catch (IOException e) {
-            return 0;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return 0;
         }
     }
 

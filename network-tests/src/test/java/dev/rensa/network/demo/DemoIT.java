@@ -2,7 +2,7 @@ package dev.rensa.network.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.network.cluster.LocalPorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

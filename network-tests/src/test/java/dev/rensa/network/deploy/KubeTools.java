@@ -2,7 +2,7 @@ package dev.rensa.network.deploy;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.network.process.ScriptParts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,7 +94,7 @@ class ClusterQuickStartIT {
     }
 
     private RensaScript.Outcome run(Namespace namespace, String validators) throws IOException {
-        return ScriptParts.run(home, "console jdk build genesis images local-release", """
+        return ScriptParts.run(home, "console jdk build images local-release", """
             RENSA_TAG=%s namespace=%s quorum=%s
             program=test helm=helm kubectl=kubectl helm_options=(%s) context=$(kubectl config current-context)
             build_if_needed() { :; }

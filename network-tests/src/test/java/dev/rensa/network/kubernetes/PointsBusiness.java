@@ -3,7 +3,7 @@ package dev.rensa.network.kubernetes;
 import static dev.rensa.network.kubernetes.ProductionRelease.NETWORK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Quantity;

@@ -2,7 +2,7 @@ package dev.rensa.network.kubernetes;
 
 import static dev.rensa.network.kubernetes.Surroundings.MACHINES;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.network.cluster.Await;
 import java.time.Duration;
 import java.util.UUID;

@@ -3,7 +3,7 @@ package dev.rensa.network.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.junit.RensaNetwork;
 import dev.rensa.junit.RensaTest;
 import java.io.File;

@@ -3,7 +3,7 @@ package dev.rensa.network.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.client.PaymentOrder;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Quantity;

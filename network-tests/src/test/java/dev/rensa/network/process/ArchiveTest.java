@@ -2,7 +2,7 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,10 +76,11 @@ class ArchiveTest {
                 for lib in ./*-service/target/quarkus-app/lib; do
                     mkdir "$lib/main" && touch "$lib/main/fr.acinq.secp256k1.secp256k1-kmp-jni-jvm-darwin-1.0.jar"
                 done
+                echo 'echo It runs "$@"' >cli/target/rensa-cli/rensa
                 """ + UNPACK + "OSTYPE=darwin25 ./rensa backup");
 
         assertThat(partly.output()).contains("The archive is", "runs only on Linux");
-        assertThat(fully.output()).contains("Usage: ./rensa backup").doesNotContain("only on Linux");
+        assertThat(fully.output()).contains("It runs backup").doesNotContain("only on Linux");
     }
 
     @Test
@@ -145,7 +146,7 @@ class ArchiveTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"down", "kill wallet", "logs", "reset --yes"})
-    void shouldNeedNoProgramToStopAndInspectANetwork(String command) throws IOException {
+    void shouldNeedNoServiceToStopAndInspectANetwork(String command) throws IOException {
         String lines = "export OSTYPE=linux-gnu\n" + UNPACK + "rm -r wallet-service; echo Unpacked; ./rensa " + command;
 
         assertThat(run(lines).output()).contains("Unpacked").doesNotContain("Unpack the archive again");

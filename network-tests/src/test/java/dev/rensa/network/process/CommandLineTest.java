@@ -2,7 +2,7 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code ./rensa} says without a network running. */
+/** What {@code ./rensa} says about the commands that its scripts carry out. */
 class CommandLineTest {
     @TempDir
     Path home;
@@ -38,20 +38,14 @@ class CommandLineTest {
 
     @Test
     void shouldExplainEachCommandWithoutCarryingItOut() throws Exception {
-        String lines = "for name in $CLI_OTHER_COMMANDS; do say $name; done";
-        List<String> names = ScriptParts.run(home, "console cli", lines)
-                .output()
-                .lines()
-                // These have the help of their Java programs, and help has the overview.
-                .filter(name ->
-                        !Set.of("genesis", "validator-key", "verify", "help").contains(name))
-                .toList();
+        String lines = "for name in $ARCHIVE_SOURCE_COMMANDS jdk; do say $name; done";
+        List<String> names = ScriptParts.run(home, "console archive", lines).output().lines().toList();
 
         assertThat(names)
-                .contains("reset", "bench")
+                .contains("images", "bench")
                 .allSatisfy(name ->
                         assertThat(rensa.run(name, "x", "--help").output()).startsWith("Usage: ./rensa " + name));
-        assertThat(rensa.run("help", "up").output()).contains("--port-offset");
+        assertThat(rensa.run("help", "test").output()).contains("--seed");
         assertThat(rensa.run("help", "environment").output()).contains("RENSA_HOME");
     }
 
@@ -65,48 +59,7 @@ class CommandLineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--quorum 1, true", "--quorum 1 --nodes 1, false", "--quorum 4, false", "--nodes 2, false"})
-    void shouldSayThatAQuorumHasFurtherNodes(String options, boolean said) throws Exception {
-        String lines = "settings_load; settings_parse %s; settings_explain_followers".formatted(options);
-
-        assertThat(ScriptParts.run(home, "console settings genesis", lines).output())
-                .isEqualTo(
-                        said
-                                ? "The network has 3 nodes: 1 voting and 2 following. With --nodes 1 it starts without followers.\n"
-                                : "");
-    }
-
-    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        fly                         | There is no command 'fly'
-        help fly                    | There is no command 'fly'
-        up --nodes 0                | --nodes takes 1 to 9, not 0
-        up --nodes 10               | --nodes takes 1 to 9, not 10
-        up --nodes three            | --nodes takes a number, not 'three'
-        up --nodes                  | --nodes takes a number, not ''
-        up --nodes -1               | --nodes takes a number, not '-1'
-        up --nodes=0                | --nodes takes 1 to 9, not 0
-        up --node-port 080          | --node-port takes a number, not '080'
-        up --wallet-port 70000      | wallet would need port 70000; ports go from 1 to 65535
-        up --wallet-port 8082       | Port 8082 would be used twice, the second time by wallet
-        up --colour blue            | up has no option '--colour'
-        up --lab --colour blue      | up has no option '--colour'
-        demo                        | No network is running. Start one first: ./rensa up
-        status                      | No network was started yet. Start one: ./rensa up
-        logs                        | There are no logs yet
-        logs node-7                 | There is no process 'node-7'. There are: node-1 node-2 node-3 wallet explorer
-        kill wallet                 | wallet is not running
-        kill                        | The name of a process is missing. There are: node-1 node-2 node-3 wallet explorer
-        down node-1                 | down has no argument 'node-1', because it applies to the whole network
-        reset wallet                | reset has no argument 'wallet'
-        reset                       | Nothing was deleted
-        node                        | node has no command ''. There are: verify, export, import
-        node fly node-1             | node has no command 'fly'
-        node verify                 | Usage: ./rensa node verify NAME [--signatures]
-        node verify node-1 --fast   | Usage: ./rensa node verify NAME [--signatures]
-        node export node-1          | Usage: ./rensa node export NAME FILE
-        node verify node-7          | There is no process 'node-7'
-        node verify wallet          | wallet is not a node
         chart --from here           | Usage: ./rensa chart [--to FOLDER]
         chart --to                  | Usage: ./rensa chart [--to FOLDER]
         images now                  | Usage: ./rensa images
@@ -128,9 +81,9 @@ class CommandLineTest {
     void shouldExplainItselfBesideACommandAndThroughALink() throws Exception {
         Path link = Files.createSymbolicLink(home.resolve("link"), Path.of(System.getProperty("rensa.root"), "rensa"));
 
-        var outcome = RensaScript.at(link).run("up", "--help");
+        var outcome = RensaScript.at(link).run("images", "--help");
 
-        assertThat(outcome.output()).startsWith("Usage: ./rensa up [options]");
+        assertThat(outcome.output()).startsWith("Usage: ./rensa images [options]");
         assertThat(outcome.exitCode()).isZero();
     }
 
@@ -158,38 +111,9 @@ class CommandLineTest {
     }
 
     @Test
-    void shouldFindNothingToStop() {
-        var outcome = rensa.run("down");
+    void shouldFindItsFilesWhateverCdpathSays() throws Exception {
+        String lines = "cd \"$root\" && cd .. && CDPATH=. \"${OLDPWD##*/}/rensa\" help";
 
-        assertThat(outcome.output()).isEqualTo("Nothing is running.\n");
-        assertThat(outcome.exitCode()).isZero();
-    }
-
-    @Test
-    void shouldNotTouchAProcessThatHasInheritedANumber() throws Exception {
-        Process stranger = new ProcessBuilder("sleep", "60").start();
-        Files.createDirectories(home.resolve("run"));
-        Files.writeString(home.resolve("run/node-1.pid"), stranger.pid() + "\n");
-
-        var outcome = rensa.run("down");
-
-        assertThat(outcome.output()).isEqualTo("Nothing is running.\n");
-        assertThat(stranger.isAlive()).isTrue();
-        stranger.destroyForcibly();
-    }
-
-    @Test
-    void shouldDeleteTheNetworkButNotTheJdk() throws Exception {
-        for (String folder : new String[] {"node-1", "node-2", "wallet", "explorer", "log", "jdk"}) {
-            Files.createDirectories(home.resolve(folder));
-        }
-
-        var outcome = rensa.runAnswering("yes\n", "reset");
-
-        assertThat(outcome.exitCode()).isZero();
-        assertThat(home).isDirectoryContaining(path -> path.endsWith("jdk"));
-        try (var left = Files.list(home)) {
-            assertThat(left).hasSize(1);
-        }
+        assertThat(ScriptParts.run(home, "", lines).output()).startsWith("Rensa, a private blockchain");
     }
 }

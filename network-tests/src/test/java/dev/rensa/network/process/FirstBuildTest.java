@@ -2,7 +2,7 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,7 +3,7 @@ package dev.rensa.network.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

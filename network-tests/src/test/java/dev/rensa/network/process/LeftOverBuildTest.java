@@ -2,7 +2,7 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +40,9 @@ class LeftOverBuildTest {
             }
         }
         executable(checkout.resolve("mvnw"), "#!/bin/sh\necho Maven is asked\nexit 1\n");
+        // This command line accepts all options.
+        put(checkout, "cli/target/rensa-cli/rensa");
+        put(checkout, "cli/target/rensa-cli/lib/rensa-cli.jar");
         sources = Files.createDirectories(checkout.resolve("wallet-service/src/main/resources"));
         built = Files.createDirectories(checkout.resolve("wallet-service/target/classes"));
         rensa = RensaScript.at(checkout.resolve("rensa"))

@@ -2,7 +2,7 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ class LocalClusterTest {
             jdk_use() { :; }
             build_if_needed() { :; }
             build_check_nothing_runs() { :; }
-            genesis_for_tests() { note "genesis $quorum" && mkdir "$1" && touch "$1"/{secrets,values}.yaml; }
+            local_release_genesis() { note "genesis $quorum" && mkdir "$1" && touch "$1"/{secrets,values}.yaml; }
             images_build() { note "build $RENSA_TAG $*"; }
             """;
 

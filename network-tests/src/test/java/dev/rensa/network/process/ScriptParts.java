@@ -1,6 +1,6 @@
 package dev.rensa.network.process;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ class SecondBuildTest {
     Path checkout;
 
     @ParameterizedTest
-    @ValueSource(strings = {"build_if_needed", "cli_run_here balance", "build_prepare"})
+    @ValueSource(strings = {"build_if_needed", "(cli_run balance)", "(cli_run up up)", "build_prepare"})
     void shouldWaitForTheRunningBuildAndUseItsResult(String second) throws IOException {
         String output = run("""
                 # The first build ends when the second command pauses.
@@ -45,26 +45,24 @@ class SecondBuildTest {
     }
 
     @Test
-    void shouldRefuseASecondUpOfTheSameNetwork() throws IOException {
-        String output = run("process_command() { echo './rensa up '; }", """
-                (home=$root/another-network network_check_not_starting) && echo "Another network may wait."
-                (network_check_not_starting) || echo "Refused."
+    void shouldRebuildTheCommandLineOnlyIfItBelongsToAnotherRelease() throws IOException {
+        String output = run("""
                 touch finish
                 wait
+                mkdir -p cli/src/main/bin && touch cli/src/main/{bin/rensa,Edited.java}
+                (cli_run down down)
+                echo "The release changes."
+                echo newer >cli/src/main/bin/rensa
+                (cli_run down down)
                 """);
 
-        assertThat(output).contains("Another network may wait.", "then starts this network", "Refused.");
-    }
-
-    private String run(String lines) throws IOException {
-        return run("", lines);
+        assertThat(output).isEqualTo("The release changes.\nBuilding the command line …\n");
     }
 
     /** Runs the lines while a first build runs in a process group of its own. */
-    private String run(String preparation, String lines) throws IOException {
+    private String run(String lines) throws IOException {
         var outcome =
-                ScriptParts.run(checkout, "console home process maven build cli network", preparation + """
-
+                ScriptParts.run(checkout, "console home maven build cli", """
                 root=$home
                 cd "$root"
                 archive_check() { :; }

@@ -3,7 +3,7 @@ package dev.rensa.network.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.network.cluster.LocalPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +42,7 @@ class UpAndDownIT {
     }
 
     @Test
-    void shouldStartKillRestartAndStop() throws IOException {
+    void shouldStartWithoutErrorsAndStopInARenamedFolder() throws IOException {
         var up = rensa.run(UP);
         assertThat(up.output()).contains("node-1     is healthy after", "http://127.0.0.1:" + WALLET_PORT);
         assertThat(up.exitCode()).isZero();
@@ -56,19 +56,15 @@ class UpAndDownIT {
                     .noneMatch(line -> line.startsWith("\tat "));
         }
 
-        var again = rensa.run(UP);
-        assertThat(again.output()).contains("node-1     is already running", "wallet     is already running");
-        assertThat(again.exitCode()).isZero();
-
-        assertThat(rensa.run("kill", "node-1").succeeded()).isTrue();
-        assertThat(rensa.run("status").output()).containsPattern("node-1 .* is down");
-
-        var start = rensa.run("start", "node-1");
-        assertThat(start.output()).startsWith("node-1 is healthy");
-
-        var down = rensa.run("down");
-        assertThat(down.output()).contains("node-1 is down", "wallet is down", "explorer is down");
-        assertThat(rensa.run("status").output()).containsPattern("wallet .* is down");
+        Path renamed = home.resolveSibling(home.getFileName() + "-renamed");
+        Files.move(home, renamed);
+        try {
+            RensaScript there = rensa.with("RENSA_HOME", renamed);
+            assertThat(there.run(UP).output()).contains("was moved while its network ran");
+            assertThat(there.run("down").output()).contains("node-1 is down", "wallet is down", "explorer is down");
+        } finally {
+            Files.move(renamed, home);
+        }
     }
 
     /** The locale is that of cron, systemd and bare containers. */
@@ -87,6 +83,17 @@ class UpAndDownIT {
                 .isTrue();
         assertThat(chain).isNotEmptyFile();
         assertThat(rensa.run("node", "verify", "node-1").succeeded()).isTrue();
+    }
+
+    @Test
+    void shouldGiveTheUsersJvmOptionsToTheServicesAndStartWithThemItself() {
+        RensaScript withG1 = rensa.with("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC -Xlog:gc");
+
+        var up = withG1.run(UP);
+
+        assertThat(up.output()).contains("wallet     is healthy").doesNotContain("JAVA_TOOL_OPTIONS");
+        assertThat(home.resolve("log/wallet.log")).content().contains("Using G1");
+        assertThat(withG1.run("status").succeeded()).isTrue();
     }
 
     private List<String> log(String name) throws IOException {

@@ -3,7 +3,7 @@ package dev.rensa.network.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.view.PaymentState;

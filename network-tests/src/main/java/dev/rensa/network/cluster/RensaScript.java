@@ -1,4 +1,4 @@
-package dev.rensa.cli.local;
+package dev.rensa.network.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,20 +3,19 @@ package dev.rensa.network.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rensa.cli.local.RensaScript;
+import dev.rensa.network.cluster.RensaScript;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code ./rensa} says to one user of a network that another one, root, has started. Only root can play both. */
-@Tag("system")
-class OtherUserTest {
+class OtherUserIT {
 
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
     private static final String ROOT = System.getProperty("rensa.root");
@@ -105,7 +104,9 @@ class OtherUserTest {
                 """.formatted(SETPRIV, copy));
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxr-xr-x"));
-        var copying = new ProcessBuilder("cp", "-r", ROOT + "/rensa", ROOT + "/scripts", copy.toString()).start();
+        var copying = new ProcessBuilder("cp", "-a", "--parents", "rensa", "scripts", "cli/target/rensa-cli", copy.toString())
+                .directory(new File(ROOT))
+                .start();
         assertThat(copying.onExit().join().exitValue()).isZero();
         return RensaScript.at(script)
                 .with("JAVA_HOME", System.getProperty("java.home"))

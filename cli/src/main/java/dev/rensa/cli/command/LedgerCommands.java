@@ -1,0 +1,124 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.local.NetworkHome;
+import dev.rensa.cli.local.NodeProgram;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.local.NetworkRestore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Stack;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Founds, backs up and restores a ledger with validators. */
+public final class LedgerCommands {
+
+    private LedgerCommands() {}
+
+    /** Leaves all arguments to the node's program, which also answers {@code --help}. */
+    static final class PassedOn implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(
+                Stack<String> arguments, CommandSpec command, ArgSpec argument, Map<String, Object> state) {
+            arguments.removeIf("--yes"::equals);
+            arguments.push("--");
+            return false;
+        }
+    }
+
+    @Command(
+            name = "genesis",
+            preprocessor = PassedOn.class,
+            description = "Create a genesis document, the validators' keys and values for the Helm chart.",
+            footer = "genesis --name Example --symbol EXA")
+    static void genesis(@Parameters @Nullable List<String> arguments, @Mixin Terminal terminal) throws IOException {
+        passOn("genesis", arguments, terminal);
+    }
+
+    @Command(
+            name = "validator-key",
+            preprocessor = PassedOn.class,
+            description = "Create your own validator's key, for a network that several organisations found.",
+            footer = "validator-key")
+    static void validatorKey(@Parameters @Nullable List<String> arguments, @Mixin Terminal terminal)
+            throws IOException {
+        passOn("validator-key", arguments, terminal);
+    }
+
+    @Command(
+            name = "backup",
+            description = {
+                "Add the new final blocks of a running node to a backup.",
+                "./rensa verify FOLDER checks a backup completely, without a node. See docs/backup.md."
+            },
+            footer = {"backup ledger-backup", "backup ledger-backup --from https://node.example --hold"})
+    static void backup(
+            @Parameters(paramLabel = "FOLDER", description = "the backup") Path folder,
+            @Option(
+                            names = "--from",
+                            paramLabel = "URL[,URL]",
+                            description = "nodes; a later one is used if the earlier ones fail or are behind (default:"
+                                    + " node-1 of ./rensa up)")
+                    @Nullable
+                    String nodes,
+            @Option(names = "--hold", description = "let these nodes delete no block that the backup lacks")
+                    boolean holds,
+            @Mixin Terminal terminal)
+            throws IOException {
+        NetworkHome home = NetworkHome.of(terminal);
+        String from = nodes == null ? home.settings().nodes().getFirst().toString() : nodes;
+        List<String> arguments = new ArrayList<>(List.of("backup", folder.toString(), "--from", from));
+        if (holds) {
+            arguments.add("--hold");
+        }
+        new NodeProgram(home, terminal).carryOut(arguments);
+    }
+
+    @Command(
+            name = "restore",
+            description = {
+                "Restore a lost ledger from a backup. See docs/backup.md.",
+                "It asks, and checks the backup, before it stops anything. You can repeat it after an interruption."
+            },
+            footer = "restore ledger-backup")
+    static void restore(
+            @Parameters(paramLabel = "FOLDER", description = "the backup") Path folder,
+            @Option(names = "--all", description = "keep every block (default, unless all nodes prune)") boolean all,
+            @Option(
+                            names = "--newest-state",
+                            description = "begin with the newest saved state. This is faster, but earlier sales have no"
+                                    + " receipts and no refunds")
+                    boolean newestState,
+            @Mixin Terminal terminal)
+            throws IOException {
+        if (all && newestState) {
+            throw CommandFailure.usage("Give either --all or --newest-state.");
+        }
+        new NetworkRestore(NetworkHome.of(terminal), folder, terminal)
+                .run(all || newestState ? Optional.of(all) : Optional.empty());
+    }
+
+    /** The command {@code verify} for the folder of a backup. */
+    static void verifyBackup(Path folder, @Nullable Path genesis, Terminal terminal) throws IOException {
+        NodeProgram program = new NodeProgram(NetworkHome.of(terminal), terminal);
+        (genesis == null ? program : program.withGenesis(genesis)).carryOut(List.of("verify", folder.toString()));
+    }
+
+    private static void passOn(String command, @Nullable List<String> arguments, Terminal terminal) throws IOException {
+        List<String> words = new ArrayList<>(Objects.requireNonNullElse(arguments, List.of()));
+        words.addFirst(command);
+        new NodeProgram(NetworkHome.of(terminal), terminal).carryOut(words);
+    }
+}

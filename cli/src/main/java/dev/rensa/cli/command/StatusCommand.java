@@ -1,0 +1,37 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.local.NetworkHome;
+import dev.rensa.cli.local.ProcessTable;
+import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.status.Status;
+import dev.rensa.cli.status.WalletStatusReport;
+import dev.rensa.cli.terminal.Terminal;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Shows whether a network works, and what ends a standstill. */
+public final class StatusCommand {
+
+    private StatusCommand() {}
+
+    @Command(
+            name = "status",
+            description = {
+                "Show whether the network works, and the command that ends a standstill.",
+                "It shows the processes of ./rensa up. With --wallet-url or --json it asks the wallet service instead."
+            },
+            footer = {"status", "status --wallet-url https://wallet.example"})
+    static void status(@Mixin WalletSession session) throws IOException {
+        Terminal terminal = session.terminal();
+        if (!session.isLocal() || terminal.script().isEmpty() || terminal.wantsJson()) {
+            WalletStatusReport.print(session);
+            return;
+        }
+        NetworkHome home = NetworkHome.of(terminal);
+        if (ProcessTable.print(home, terminal)) {
+            terminal.say("");
+            Status.print(home.settings().nodes(), terminal);
+        }
+    }
+}

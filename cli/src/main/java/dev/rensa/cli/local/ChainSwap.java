@@ -1,0 +1,92 @@
+package dev.rensa.cli.local;
+
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The last step of a restore: puts the chains of all nodes aside, and gives one node the restored chain. A record of the
+ * swap is written first. Without it no chain has changed. With it, each command that uses a chain completes the swap
+ * before it goes on. So no node ever starts with half a restore.
+ *
+ * @param target the node whose {@link #stage} holds the restored chain
+ * @param aside the name that the former chains get
+ */
+record ChainSwap(ProcessName target, String trustedBlock, String aside) {
+
+    /** The data directory in which the chain is built. It lies in the node's own, which may be another file system. */
+    static Path stage(NetworkHome home, ProcessName node) {
+        return home.data(node).resolve("restore-stage");
+    }
+
+    /** The temporary files of the programs that a restore runs. */
+    static Path workplace(NetworkHome home) {
+        return home.run().resolve("restore.tmp");
+    }
+
+    static boolean isUnfinished(NetworkHome home) {
+        return Files.exists(recordFile(home));
+    }
+
+    private static Path recordFile(NetworkHome home) {
+        return home.network().resolve("restoring.json");
+    }
+
+    /** The caller holds the lock, and no node runs. */
+    void commit(NetworkHome home) throws IOException {
+        JsonObject record = JsonObject.EMPTY
+                .with("node", target.number())
+                .with("trustedBlock", trustedBlock)
+                .with("aside", aside);
+        DurableFiles.write(recordFile(home), record.toJson());
+        complete(home);
+    }
+
+    /** Completes an interrupted restore if it has a record, and discards it otherwise. The caller holds the lock. */
+    static void recover(NetworkHome home, Terminal terminal) throws IOException {
+        endLeftPrograms(home);
+        if (isUnfinished(home)) {
+            JsonObject record = JsonObject.parse(Files.readString(recordFile(home)));
+            ProcessName target = ProcessName.node(record.integer("node"));
+            ChainSwap swap = new ChainSwap(target, record.text("trustedBlock"), record.text("aside"));
+            swap.complete(home);
+            terminal.note("An interrupted restore is now complete, with rensa.trusted-block=" + swap.trustedBlock());
+        }
+        discardStages(home);
+    }
+
+    /** Leaves a stage that the record names. */
+    static void discardStages(NetworkHome home) throws IOException {
+        if (!isUnfinished(home)) {
+            for (ProcessName node : ProcessName.nodes(ProcessName.MAX_NODES)) {
+                DurableFiles.deleteTree(stage(home, node));
+            }
+            DurableFiles.deleteTree(workplace(home));
+        }
+    }
+
+    /** A restore that was killed leaves the node's program running, which holds a chain or writes to the stage. */
+    static void endLeftPrograms(NetworkHome home) {
+        if (Files.exists(workplace(home))) {
+            String mark = " --result=" + workplace(home) + "/";
+            ProcessHandle.allProcesses()
+                    .filter(process -> SystemProcesses.commandLine(process).contains(mark))
+                    .forEach(SystemProcesses::kill);
+        }
+    }
+
+    /** Every step can be repeated. While the restored chain is on the stage, each node's chain is a former one. */
+    private void complete(NetworkHome home) throws IOException {
+        DurableFiles.write(home.trustedBlockFile(), trustedBlock + "\n");
+        Path restored = stage(home, target).resolve("chain");
+        if (Files.exists(restored)) {
+            for (ProcessName node : home.nodesWithChains()) {
+                DurableFiles.move(home.chain(node), home.data(node).resolve(aside));
+            }
+            DurableFiles.move(restored, home.chain(target));
+        }
+        DurableFiles.delete(recordFile(home));
+    }
+}

@@ -1,0 +1,101 @@
+package dev.rensa.cli.local;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Collectors;
+
+/** Small files and folders of a network. A write or a move happens whole or not at all, also in a power cut. */
+final class DurableFiles {
+
+    private DurableFiles() {}
+
+    static void write(Path file, String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static void write(Path file, byte[] content, FileAttribute<?>... attributes) throws IOException {
+        Path unfinished = Files.createDirectories(file.getParent()).resolve(file.getFileName() + ".new");
+        Files.deleteIfExists(unfinished);
+        Files.write(Files.createFile(unfinished, attributes), content);
+        sync(unfinished);
+        move(unfinished, file);
+    }
+
+    /** Writes a file that only its owner can read. */
+    static void writeSecret(Path file, byte[] content) throws IOException {
+        write(file, content, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        sync(to.resolveSibling(""));
+    }
+
+    static void delete(Path file) throws IOException {
+        Files.delete(file);
+        sync(file.resolveSibling(""));
+    }
+
+    /** Deletes a file or a folder if it exists. It follows no link. */
+    static void deleteTree(Path path) throws IOException {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path entry : list(path, "*")) {
+                deleteTree(entry);
+            }
+        }
+        Files.deleteIfExists(path);
+    }
+
+    /** The sorted entries whose names match a pattern; none if the folder does not exist. */
+    static List<Path> list(Path folder, String glob) throws IOException {
+        List<Path> entries = new ArrayList<>();
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, glob)) {
+            found.forEach(entries::add);
+        } catch (NoSuchFileException _) {
+            return List.of();
+        }
+        return entries.stream().sorted().toList();
+    }
+
+    /** The text of a file without the white space around it; empty if the file is missing or blank. */
+    static Optional<String> readValue(Path file) throws IOException {
+        try {
+            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+            return text.isEmpty() ? Optional.empty() : Optional.of(text);
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
+    }
+
+    static Map<String, String> readProperties(Path file) throws IOException {
+        Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(readValue(file).orElse("")));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+        return properties.stringPropertyNames().stream()
+                .collect(Collectors.toMap(name -> name, properties::getProperty));
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package dev.rensa.cli.local;
+
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The command {@code restore}. It builds the new chain beside the old ones, which checks the backup while the network
+ * still runs. Only {@link ChainSwap} changes a chain, and none is deleted.
+ */
+public final class NetworkRestore {
+
+    /** The codes of a node that has no block to continue the backup with. */
+    private static final Set<String> ADDS_NOTHING = Set.of("node-behind", "other-history", "lost-history");
+
+    /** The codes of a run that has saved every block of a node. */
+    private static final Set<String> ADDED_ALL = Set.of("done", "state-not-saved");
+
+    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT);
+
+    private final NetworkHome home;
+    private final Path backup;
+    private final Terminal terminal;
+    private final HomeProcesses processes;
+
+    public NetworkRestore(NetworkHome home, Path backup, Terminal terminal) {
+        this.home = home;
+        this.backup = backup.toAbsolutePath();
+        this.terminal = terminal;
+        this.processes = new HomeProcesses(home, terminal);
+    }
+
+    /**
+     * Restores the ledger, and starts the network again if it was running.
+     *
+     * @param allBlocks whether every block is kept; without a choice, unless all nodes prune
+     */
+    public void run(Optional<Boolean> allBlocks) throws IOException {
+        requireBackup();
+        if (processes.anyRuns() || !home.nodesWithChains().isEmpty()) {
+            terminal.confirm(
+                    "Stop the network, and replace its ledger by the backup? Later payments that no node has are lost.",
+                    "Nothing was restored.");
+        }
+        // That variable was for the check of the backup. The nodes need the new value.
+        NetworkHome afterwards = home.withoutVariable("RENSA_TRUSTED_BLOCK");
+        boolean wasRunning;
+        JsonObject result;
+        try (var _ = HomeAccess.lock(home, terminal)) {
+            ChainSwap.recover(home, terminal);
+            wasRunning = processes.anyRuns();
+            Optional<ProcessName> archive = archiveNode();
+            try {
+                result = restore(archive.orElse(ProcessName.node(1)), allBlocks.orElse(archive.isPresent()));
+            } finally {
+                ChainSwap.discardStages(home);
+            }
+        }
+        if (wasRunning) {
+            new NetworkStart(afterwards, new UpOptions(), terminal).run();
+        }
+        terminal.result(result);
+    }
+
+    private void requireBackup() {
+        if (!home.hasGenesis()) {
+            throw CommandFailure.usage(home.folder()
+                    + " holds no quorum network. Create it with ./rensa up --genesis FILE, then see docs/backup.md.");
+        }
+        if (!Files.isDirectory(backup)) {
+            throw CommandFailure.usage("There is no folder " + backup + ".");
+        }
+        if (!Files.isReadable(backup.resolve("genesis.json"))) {
+            throw CommandFailure.usage(backup + " is not a backup: it has no genesis.json.");
+        }
+    }
+
+    /** The first node that keeps all blocks. Any other might delete them before this one has fetched them. */
+    private Optional<ProcessName> archiveNode() throws IOException {
+        for (ProcessName node : ProcessName.nodes(home.settings().nodeCount())) {
+            Optional<UserSettings.Given> window = home.userSettings(node).find("rensa.history.window");
+            if (window.isEmpty() || window.get().value().isEmpty()) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private JsonObject restore(ProcessName target, boolean allBlocks) throws IOException {
+        terminal.announce("Checking the backup …");
+        List<Path> checked = backupFiles();
+        NodeProgram.Ending built = build(target, allBlocks);
+        if (!processes.stopAll(_ -> {}).isEmpty()) {
+            terminal.announce("The network is stopped. If the restore fails, ./rensa up starts it again.");
+        }
+        List<ProcessName> former = home.nodesWithChains();
+        saveNewerBlocks(former);
+        terminal.announce("Restoring the chain of " + target + " …");
+        // A scheduled backup may have added blocks too.
+        if (!backupFiles().equals(checked)) {
+            built = build(target, allBlocks);
+        }
+        String aside = unusedName(former);
+        new ChainSwap(target, built.result().text("trustedBlock"), aside).commit(home);
+
+        built.unshown().forEach(terminal::say);
+        if (!former.isEmpty()) {
+            terminal.say("The former chains are in " + home.folder() + "/node-*/" + aside
+                    + ". Delete them when you no longer need them.");
+        }
+        if (built.result().number("baseHeight") > 0) {
+            terminal.say("The restored chain lacks older blocks, so their sales have no receipts and no refunds."
+                    + (allBlocks ? " The backup begins after them." : " --all restores every block of the backup."));
+        }
+        terminal.announce("./rensa up gives this setting to the nodes of " + home.folder() + ".");
+        return built.result();
+    }
+
+    /** A finished file of a backup never changes, so the names identify the content. */
+    private List<Path> backupFiles() throws IOException {
+        return DurableFiles.list(backup, "*.rensa");
+    }
+
+    private NodeProgram.Ending build(ProcessName target, boolean allBlocks) throws IOException {
+        Path stage = ChainSwap.stage(home, target);
+        DurableFiles.deleteTree(stage);
+        NodeProgram.Ending built = program(target)
+                .with(ServiceKind.NODE.dataSetting(), Files.createDirectories(stage))
+                .with(LaunchSettings.LAB, home.settings().hasLab())
+                .run(List.of("restore", backup.toString(), allBlocks ? "--all" : "--newest-state"));
+        if (built.status() != 0) {
+            built.unshown().forEach(terminal::note);
+            throw CommandFailure.refused(built.code(), "Nothing was restored, and all chains are unchanged.");
+        }
+        return built;
+    }
+
+    /** Fails unless the backup then has every block that continues it. */
+    private void saveNewerBlocks(List<ProcessName> nodes) throws IOException {
+        List<ProcessName> postponed = new ArrayList<>();
+        for (ProcessName node : nodes) {
+            if (tryToSave(node).isPresent()) {
+                // A node that prunes or is catching up may need the blocks of a later one.
+                postponed.add(node);
+            }
+        }
+        for (ProcessName node : postponed) {
+            Optional<NodeProgram.Ending> failure = tryToSave(node);
+            if (failure.isPresent()) {
+                failure.get().unshown().forEach(terminal::note);
+                throw CommandFailure.refused(
+                                failure.get().code(),
+                                "Nothing was restored, because " + node
+                                        + " may have newer payments that could not be added to the backup.")
+                        .listing(List.of("If the chain of " + node + " is damaged, move " + home.chain(node)
+                                + " away. Payments that only this node has are then lost."));
+            }
+        }
+    }
+
+    /** Returns the run if it has failed. */
+    private Optional<NodeProgram.Ending> tryToSave(ProcessName node) throws IOException {
+        terminal.announce("Saving the newer blocks of " + node + " …");
+        NodeProgram.Ending saved = program(node).run(List.of("backup", backup.toString()));
+        if (ADDED_ALL.contains(saved.code())) {
+            saved.unshown().forEach(terminal::announce);
+        } else if (ADDS_NOTHING.contains(saved.code())) {
+            terminal.announce(node + " adds nothing to the backup.");
+        } else {
+            return Optional.of(saved);
+        }
+        return Optional.empty();
+    }
+
+    private NodeProgram program(ProcessName node) throws IOException {
+        return new NodeProgram(home, terminal).on(node, Files.createDirectories(ChainSwap.workplace(home))).quiet();
+    }
+
+    private String unusedName(List<ProcessName> nodes) {
+        return Stream.iterate(LocalDateTime.now(ZoneId.systemDefault()), time -> time.plusSeconds(1))
+                .map(time -> "chain.before-" + STAMP.format(time))
+                .filter(name -> nodes.stream().noneMatch(node -> Files.exists(home.data(node).resolve(name))))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,153 @@
+package dev.rensa.cli.local;
+
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Runs commands of the node's program, which alone can create a genesis, and read stores and backups. */
+public final class NodeProgram {
+
+    /** These commands write a result for programs. */
+    private static final Set<String> WITH_RESULT = Set.of("backup", "restore");
+
+    private final NetworkHome home;
+    private final Terminal terminal;
+    private final Map<String, Object> settings = new LinkedHashMap<>();
+    private @Nullable ProcessName node;
+    private Path workplace;
+    private boolean isQuiet;
+
+    public NodeProgram(NetworkHome home, Terminal terminal) {
+        this.home = home;
+        this.terminal = terminal;
+        // The system's temporary folder may be small, or forbid the native libraries that the program unpacks.
+        this.workplace = Files.isWritable(home.folder())
+                ? home.folder()
+                : Path.of(System.getProperty(LaunchSettings.TEMPORARY_FOLDER));
+    }
+
+    /**
+     * How a command has ended.
+     *
+     * @param unshown the lines that it has written, unless the user has seen them
+     */
+    public record Ending(int status, JsonObject result, List<String> unshown) {
+
+        String code() {
+            return result.findText("code").orElse("failed");
+        }
+
+        /** Fails with the command's own status and reason. */
+        public Ending requireDone() {
+            try {
+                ChildProgram.requireDone(status, code());
+            } catch (CommandFailure failure) {
+                throw failure.listing(unshown);
+            }
+            return this;
+        }
+    }
+
+    /** Works on the data of a node of the network, which must be stopped. */
+    public NodeProgram onStopped(String word) throws IOException {
+        ProcessName name = home.settings().named(word);
+        if (!name.isNode()) {
+            throw CommandFailure.usage(name + " is not a node.");
+        }
+        if (RunningProcess.find(home, name).isPresent()) {
+            throw CommandFailure.refused(
+                    "already-running", name + " is running. Stop it first: ./rensa down, or ./rensa kill " + name + ".");
+        }
+        try (var _ = HomeAccess.lock(home, terminal)) {
+            ChainSwap.recover(home, terminal);
+        }
+        return on(name, home.folder());
+    }
+
+    /** Works on the data of a node. Temporary files go below the given folder. */
+    NodeProgram on(ProcessName name, Path temporaryFiles) {
+        node = name;
+        workplace = temporaryFiles;
+        return this;
+    }
+
+    /** Demands this network of a backup. */
+    public NodeProgram withGenesis(Path file) {
+        return with(LaunchSettings.GENESIS_FILE, file);
+    }
+
+    NodeProgram with(String setting, Object value) {
+        settings.put(setting, value);
+        return this;
+    }
+
+    /** Keeps the output for the caller. */
+    NodeProgram quiet() {
+        isQuiet = true;
+        return this;
+    }
+
+    /** Runs a command for the user, and ends as it does. */
+    public void carryOut(List<String> arguments) throws IOException {
+        Ending ending = run(arguments).requireDone();
+        terminal.result(ending.result().with("details", ending.unshown()));
+    }
+
+    Ending run(List<String> arguments) throws IOException {
+        Path temporary = Files.createTempDirectory(workplace, "command").toAbsolutePath();
+        try {
+            Path result = temporary.resolve("result.json");
+            Path output = temporary.resolve("output");
+            List<String> command = new ArrayList<>(command(temporary));
+            command.addAll(arguments);
+            boolean isRead = isQuiet || terminal.wantsJson();
+            // A scheduled backup must also work until the node of an earlier release, which lacks this option, is rebuilt.
+            if (isRead && WITH_RESULT.contains(arguments.getFirst())) {
+                command.add("--result=" + result);
+            }
+            ProcessBuilder builder = isRead
+                    ? ServiceCommand.logging(command, output)
+                    : new ProcessBuilder(command).inheritIO();
+            if (node != null) {
+                builder.directory(Files.createDirectories(home.data(node)).toFile());
+            }
+            int status =
+                    ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), () -> delete(temporary));
+            return new Ending(
+                    status,
+                    DurableFiles.readValue(result).map(JsonObject::parse).orElse(JsonObject.EMPTY),
+                    LogTail.of(output).lines());
+        } finally {
+            delete(temporary);
+        }
+    }
+
+    private List<String> command(Path temporary) throws IOException {
+        LaunchSettings all = node != null
+                ? LaunchSettings.onData(node, home, temporary)
+                : new LaunchSettings("the command", new UserSettings(home.environment(), Path.of("")))
+                        .propose(LaunchSettings.TEMPORARY_FOLDER, temporary)
+                        .propose(ServiceKind.NODE.dataSetting(), temporary);
+        home.trustedBlock().ifPresent(block -> all.propose(LaunchSettings.TRUSTED_BLOCK, block));
+        settings.forEach(all::set);
+        ServiceCommand command = new ServiceCommand(ServiceKind.NODE, all.toMap(), home.environment());
+        return (node == null ? command.withoutHeapLimit() : command).ofJar(home.root());
+    }
+
+    private void delete(Path temporary) {
+        try {
+            DurableFiles.deleteTree(temporary);
+        } catch (IOException e) {
+            terminal.note("The temporary folder " + temporary + " could not be deleted: " + e + ".");
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.rensa.cli.local;
+
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The first part of {@code ./rensa status}: which processes run, and why others have ended. */
+public final class ProcessTable {
+
+    private ProcessTable() {}
+
+    /** Prints the table, and tells whether any process runs. */
+    public static boolean print(NetworkHome home, Terminal terminal) throws IOException {
+        if (!home.wasStarted()) {
+            throw CommandFailure.refused("no-network", "No network was started yet. Start one: ./rensa up.");
+        }
+        NetworkSettings network = home.settings();
+        List<String> remarks = new ArrayList<>();
+        boolean anyRuns = false;
+        for (ProcessName name : network.names()) {
+            Optional<RunningProcess> process = RunningProcess.find(home, name);
+            String state = process.map(running -> state(running, network)).orElseGet(() -> down(name, network));
+            terminal.announce(String.format(Locale.ROOT, "  %-10s %-24s %s", name, network.url(name), state));
+            anyRuns |= process.isPresent();
+            // The commands kill and down delete that file.
+            if (process.isEmpty() && Files.exists(home.pidFile(name))) {
+                LogTail.of(home.log(name)).lastError().ifPresent(error -> {
+                    remarks.add(name + " has ended. Its last error: " + error);
+                    remarks.add("Remove the cause, and then run ./rensa start " + name + ".");
+                });
+            }
+        }
+        if (ChainSwap.isUnfinished(home)) {
+            remarks.add("A restore has not finished. ./rensa up completes it, and starts the network.");
+        }
+        if (!remarks.isEmpty()) {
+            terminal.say("");
+            remarks.forEach(remark -> terminal.say("  " + remark));
+        }
+        return anyRuns;
+    }
+
+    private static String state(RunningProcess process, NetworkSettings network) {
+        String number = "    process " + process.handle().pid();
+        String health = HealthProbe.passes(network.readiness(process.name()))
+                ? "is healthy" + number
+                : "is not healthy" + number + ", see ./rensa logs " + process.name();
+        return health + process.otherUser().map(user -> ", started by " + user).orElse("");
+    }
+
+    private static String down(ProcessName name, NetworkSettings network) {
+        return HealthProbe.isTaken(network.httpPort(name)) ? "is down; another program uses its port" : "is down";
+    }
+}

@@ -1,0 +1,128 @@
+package dev.rensa.cli.local;
+
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.protocol.block.RulesVersion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code up}. Each one that is missing keeps the value of the last start. */
+public final class UpOptions {
+
+    @Option(
+            names = "--quorum",
+            paramLabel = "N",
+            description = "N validators (1 to 9) make blocks final by votes, instead of mining. Further nodes only"
+                    + " follow them")
+    @Nullable
+    Integer quorum;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "1 to 9 nodes (default: 3, and at least all validators); a running network can get more")
+    @Nullable
+    Integer nodes;
+
+    @Option(
+            names = "--rules",
+            paramLabel = "N",
+            description = "with --quorum: 3 has refunds (default), 2 assets; lower ones let older releases join")
+    @Nullable
+    Integer rules;
+
+    @Option(names = "--genesis", paramLabel = "FILE", description = "a network of your own, from ./rensa genesis")
+    @Nullable
+    Path genesis;
+
+    @Option(
+            names = "--node-port",
+            paramLabel = "PORT",
+            description = "HTTP port of node-1; the next nodes use the following ports (default: 8081)")
+    @Nullable
+    Integer nodePort;
+
+    @Option(names = "--peer-port", paramLabel = "PORT", description = "peer port of node-1 (default: 7401)")
+    @Nullable
+    Integer peerPort;
+
+    @Option(
+            names = "--management-port",
+            paramLabel = "PORT",
+            description = "port for health and metrics of node-1 (default: 9001)")
+    @Nullable
+    Integer managementPort;
+
+    @Option(names = "--wallet-port", paramLabel = "PORT", description = "HTTP port of the wallet (default: 8090)")
+    @Nullable
+    Integer walletPort;
+
+    @Option(names = "--explorer-port", paramLabel = "PORT", description = "HTTP port of the explorer (default: 8070)")
+    @Nullable
+    Integer explorerPort;
+
+    @Option(names = "--port-offset", paramLabel = "N", description = "adds N to every default port")
+    @Nullable
+    Integer portOffset;
+
+    @Option(
+            names = "--lab",
+            negatable = true,
+            description = "whether connections between nodes can be disturbed on purpose (default: yes; with"
+                    + " --genesis no)")
+    @Nullable
+    Boolean lab;
+
+    /** {@code ./rensa} has acted on it before this program starts. */
+    @Option(names = "--no-build", description = "start the existing build, even if the sources are newer")
+    boolean skipsBuild;
+
+    /** {@code ./rensa} asks for this before a build that may take minutes. */
+    @Option(names = "--check", description = "only check the options, the settings and the ports")
+    boolean onlyChecks;
+
+    void requireConsistent() {
+        requireUpTo("--nodes", nodes, ProcessName.MAX_NODES);
+        requireUpTo("--quorum", quorum, ProcessName.MAX_NODES);
+        requireUpTo("--rules", rules, RulesVersion.NEWEST);
+        if (quorum != null && genesis != null) {
+            throw CommandFailure.usage("--quorum makes a network, --genesis names one: leave one of them out.");
+        }
+        if (genesis != null && !(Files.isReadable(genesis) && Files.isRegularFile(genesis))) {
+            throw CommandFailure.usage("The genesis document " + genesis + " cannot be read.");
+        }
+        if (rules != null && quorum == null) {
+            throw CommandFailure.usage("--rules needs --quorum.");
+        }
+    }
+
+    /** The settings of a folder with these options, which name so many validators. */
+    NetworkSettings applyTo(NetworkHome home, int validators) {
+        NetworkSettings last = home.settings();
+        NetworkSettings ports = portOffset == null ? last : NetworkSettings.defaults(portOffset);
+        return new NetworkSettings(
+                Objects.requireNonNullElse(nodes, Math.max(last.nodeCount(), validators)),
+                Objects.requireNonNullElse(lab, hasLabByDefault(home, last)),
+                Objects.requireNonNullElse(nodePort, ports.firstNodePort()),
+                Objects.requireNonNullElse(peerPort, ports.firstPeerPort()),
+                Objects.requireNonNullElse(managementPort, ports.firstManagementPort()),
+                Objects.requireNonNullElse(walletPort, ports.walletPort()),
+                Objects.requireNonNullElse(explorerPort, ports.explorerPort()));
+    }
+
+    /** A new network with test coins has the lab. A network of your own has it only on request. */
+    private boolean hasLabByDefault(NetworkHome home, NetworkSettings last) {
+        if (home.hasGenesis()) {
+            return last.hasLab();
+        }
+        return genesis == null && (last.hasLab() || !home.wasStarted());
+    }
+
+    private static void requireUpTo(String option, @Nullable Integer value, int highest) {
+        if (value != null && (value < 1 || value > highest)) {
+            throw CommandFailure.usage(option + " takes 1 to " + highest + ", not " + value + ".");
+        }
+    }
+}

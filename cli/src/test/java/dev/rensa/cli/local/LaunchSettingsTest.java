@@ -1,0 +1,88 @@
+package dev.rensa.cli.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A setting of the user is used or refused. */
+class LaunchSettingsTest {
+
+    private static final ProcessName NODE = ProcessName.node(1);
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "QUARKUS_HTTP_HOST=0.0.0.0, only on this machine",
+        "rensa_peer_port=1, --peer-port",
+        "RENSA_DATA_DIR=elsewhere, RENSA_HOME",
+        "RENSA_TRUSTED_BLOCK=, network/trusted-block",
+        "RENSA_SERVICE_JAVA_TOOL_OPTIONS=-ea \"-Drensa.lab.enabled=true\", --lab"
+    })
+    void shouldRefuseAVariableThatItCannotUse(String variable, String advice) throws IOException {
+        TestHome test = new TestHome(folder, variable);
+        test.write("network/trusted-block", "7:ab:9\n");
+
+        assertThatThrownBy(() -> settings(test)).hasMessageContainingAll("in the variable", advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "config/application.properties, quarkus.http.port",
+        "config/application.properties, %prod.quarkus.http.port",
+        ".env, QUARKUS_HTTP_PORT",
+        "own.properties, quarkus.http.port"
+    })
+    void shouldRefuseAnotherPortInAFileAndAcceptTheSame(String name, String setting) throws IOException {
+        TestHome test = new TestHome(folder, "QUARKUS_CONFIG_LOCATIONS=own.properties");
+
+        Path file = test.write("node-1/" + name, setting + "=1");
+        assertThatThrownBy(() -> settings(test)).hasMessageContainingAll(file.toString(), "--node-port");
+
+        test.write("node-1/" + name, setting + "=8081");
+        assertThat(settings(test)).containsEntry("quarkus.http.port", "8081");
+    }
+
+    @Test
+    void shouldGiveWayToSettingsThatItOnlyProposes() throws IOException {
+        TestHome test = new TestHome(folder, "RENSA_PEER_GROUP=office");
+        FolderGroup.createIfMissing(test.home);
+        test.write("node-1/config/application.properties", "rensa.name=bank");
+
+        assertThat(settings(test))
+                .doesNotContainKeys("rensa.peer.group", "rensa.name")
+                .containsEntry("rensa.peer.admit-ungrouped", "true");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx2g, -Xmx256m",
+        "-XX:MaxRAMPercentage=50, -Xmx256m",
+        "-XX:+UseG1GC, -XX:+UseSerialGC",
+        "-XX:-UseCompactObjectHeaders, -XX:+UseCompactObjectHeaders"
+    })
+    void shouldDropOnlyTheJvmOptionThatTheUserReplaces(String own, String replaced) {
+        List<String> expected = new ArrayList<>(walletWith(""));
+        assertThat(expected.remove(replaced)).isTrue();
+
+        assertThat(walletWith(own)).isEqualTo(expected);
+    }
+
+    private static List<String> walletWith(String options) {
+        return new ServiceCommand(ServiceKind.WALLET, Map.of(), Map.of("JDK_JAVA_OPTIONS", options)).ofJava(List.of());
+    }
+
+    private static Map<String, String> settings(TestHome test) throws IOException {
+        return LaunchSettings.ofService(NODE, test.home, test.home.settings()).toMap();
+    }
+}

@@ -1,0 +1,95 @@
+package dev.rensa.cli.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code up} writes into a network's folder, and what it refuses. */
+class NetworkHomeTest {
+
+    @TempDir
+    Path folder;
+
+    private TestHome test;
+
+    @BeforeEach
+    void createFolder() throws IOException {
+        test = new TestHome(folder);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "--quorum 4, true", "--no-lab, false", "--genesis own, false", "--lab --genesis own, true"})
+    void shouldEnableTheLabOfTestNetworksAndRememberTheChoice(String options, boolean lab) throws IOException {
+        TestHome.options(options).applyTo(test.home, 0).write(test.home.settingsFile());
+
+        assertThat(TestHome.options("").applyTo(test.home, 0).hasLab()).isEqualTo(lab);
+    }
+
+    @Test
+    void shouldLetNoOptionOverrideAnother() {
+        UpOptions options = TestHome.options("--wallet-port 5000 --port-offset 100 --nodes 3 --quorum 4");
+
+        assertThat(options.applyTo(test.home, 4)).isEqualTo(new NetworkSettings(3, true, 8181, 7501, 9101, 5000, 8170));
+        assertThat(TestHome.options("--quorum 4").applyTo(test.home, 4).nodeCount()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "network/genesis.json, --quorum 4, another number of validators",
+        "network/genesis.json, --genesis OWN, another network than",
+        "node-2/chain/blocks, --quorum 4, holds the development network",
+        "other, --genesis OWN, is invalid",
+        "other, --genesis OWN --quorum 4, leave one of them out",
+        "other, --wallet-port 70000, ports go from 1 to 65535"
+    })
+    void shouldRefuseBeforeItRemembersAnything(String existing, String line, String reason) throws IOException {
+        test.write(existing, "");
+        UpOptions options = TestHome.options(line.replace("OWN", "'" + test.write("own.json", "{}") + "'"));
+
+        assertThatThrownBy(new NetworkStart(test.home, options, test.terminal)::run).hasMessageContaining(reason);
+        assertThat(test.home.wasStarted()).isFalse();
+    }
+
+    @Test
+    void shouldHandOutTheKeysOnceAndNotCallTheUsersKeysNew() throws IOException {
+        test.write("own/secrets.yaml", "stringData:\r\n  node-0.key: \"aa\"\r\n  node-1.key: \"bb\"\r\n");
+        UpOptions options = TestHome.options("--genesis '" + test.write("own/genesis.json", "{}") + "'");
+        new NetworkGenesis(test.home, options).install(new NodeProgram(test.home, test.terminal));
+
+        NetworkGenesis.handOutKeys(test.home);
+        Files.delete(folder.resolve("node-1/node.key"));
+        NetworkGenesis.handOutKeys(test.home);
+
+        assertThat(folder.resolve("node-1")).isEmptyDirectory();
+        assertThat(folder.resolve("node-2/node.key")).hasContent("bb");
+    }
+
+    @Test
+    void shouldKeepThePeerGroupOfAFolderAndEndItWithTheChecksumOfItsPath() throws IOException {
+        test.write("peer-group", "random");
+
+        FolderGroup.createIfMissing(test.home);
+
+        assertThat(FolderGroup.read(test.home)).contains("random-" + FolderGroup.checksum(folder.toString()));
+        assertThat(FolderGroup.checksum("/srv/連鎖".repeat(30))).as("the result of cksum").isEqualTo(2935908228L);
+    }
+
+    @Test
+    void shouldWarnInsteadOfWritingThroughALinkedGitignore() throws IOException {
+        Path shared = test.write("shared", "");
+        Files.createSymbolicLink(folder.resolve(".gitignore"), shared);
+
+        test.home.hideFromGit(test.terminal);
+
+        assertThat(test.output()).contains("Do not commit");
+        assertThat(shared).isEmptyFile();
+    }
+}
