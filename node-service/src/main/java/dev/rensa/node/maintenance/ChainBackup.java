@@ -79,6 +79,7 @@ public final class ChainBackup {
                 } catch (MaintenanceException e) {
                     boolean isLast = i == nodes.size() - 1;
                     if (isLast && reached.isEmpty()) {
+                        requireIntactBefore(e);
                         throw e;
                     }
                     if (e.code().addsNothing()) {
@@ -92,6 +93,13 @@ public final class ChainBackup {
         } catch (IOException e) {
             throw new MaintenanceException("The folder " + folder + " cannot be used: " + e
                     + ". Its finished files stay valid, and the next run continues after them.");
+        }
+    }
+
+    /** A caller may give up the chain of a node that adds nothing. So the files that the cursor skips are read too. */
+    private void requireIntactBefore(MaintenanceException failure) throws IOException {
+        if (failure.code().addsNothing() && !folder.files().isEmpty()) {
+            BackupFolder.prove(folder.files(), ProvenHeaders.atOriginOf(folder, folder.genesis(), trusted));
         }
     }
 

@@ -20,6 +20,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -121,6 +122,19 @@ class BackupTest {
         }
         assertRefused(() -> restorer(LATER).restore(store()), "truncated");
         assertThat(store().getParent()).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldBlameNoNodeWhileAFileThatRunsSkipHasDecayed() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            backUp(node.grow(2).source());
+        }
+        FileTime written = Files.getLastModifiedTime(file(1));
+        byte[] decayed = Files.readAllBytes(file(1));
+        decayed[decayed.length - 1] ^= 1;
+        Files.setLastModifiedTime(Files.write(file(1), decayed), written);
+
+        assertRefused(() -> backUp(new FinalChain("backup").source()), file(1).toString());
     }
 
     @Test
