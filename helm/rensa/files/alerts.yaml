@@ -33,14 +33,34 @@ groups:
           description: No node's height has increased. No transaction is confirmed.
           runbook: docs/operations.md, RensaChainStalled
       - alert: RensaNoFinalBlocks
-        expr: min by (namespace, rensa) (rensa_quorum_standstill) == 1
+        # Only a new block or a voting validator without a problem disproves a standstill. A follower notices it late.
+        # Older nodes name no code.
+        expr: >-
+          (max by (namespace, rensa, code) (rensa_quorum_standstill_cause) == 1
+          or on (namespace, rensa) max by (namespace, rensa) (rensa_quorum_standstill) == 1)
+          unless on (namespace, rensa) (rensa_quorum_voting == 1 and rensa_quorum_standstill == 0)
+          unless on (namespace, rensa)
+          (max by (namespace, rensa) (rensa_chain_height) > max by (namespace, rensa) (rensa_chain_height offset 1m))
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: No block of {{ $labels.namespace }} becomes final
-          description: Transactions wait, and the validators do not agree on a block. Usually too few of them run or reach each other.
+          summary: No block of {{ $labels.namespace }} becomes final ({{ $labels.code }})
+          description: >-
+            The ledger stands still. `rensa status` shows the reason and the next step.
+            {{ if eq $labels.code "first-start" "ledger-expected" "restore-waiting" "votes-lost" "date-unconfirmed" }}
+            A validator asks for a confirmation with `rensa validators resume`.
+            {{ else if eq $labels.code "ledger-lost" }}Restore the backup.{{ end }}
           runbook: docs/operations.md, RensaNoFinalBlocks
+      - alert: RensaNodeWaiting
+        expr: max by (namespace, rensa, pod, code) (rensa_quorum_standstill_cause) == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.pod }} waits for an operator ({{ $labels.code }})"
+          description: Its log and `rensa status` show the reason and the next step. The other nodes may go on without it.
+          runbook: docs/operations.md, RensaNodeWaiting
       - alert: RensaNodeTooOld
         expr: max by (namespace, rensa, pod) (rensa_rules_needed) > 0
         labels:

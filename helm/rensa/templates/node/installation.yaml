@@ -19,10 +19,12 @@ data:
   {{- $kept := default dict (dig "data" dict $earlier) }}
   {{- $isSame := eq (get $kept "network") $network }}
   network: {{ quote $network }}
-  {{- /* An upgrade ends the first start, and remembers a reinstallation. */}}
+  {{- /* An upgrade ends the first start. It remembers a reinstallation, and that nodes of this network have run. */}}
+  {{- $nodes := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-node" (include "rensa.fullname" .)) }}
+  {{- $hasRun := dig "status" "readyReplicas" 0 $nodes }}
   {{- if .Release.IsInstall }}
   new-network: {{ not $isSame | quote }}
-  {{- else if and $isSame (eq (get $kept "new-network") "false") }}
+  {{- else if and $isSame (or $hasRun (eq (get $kept "new-network") "false")) }}
   new-network: "false"
   {{- end }}
 {{- end }}

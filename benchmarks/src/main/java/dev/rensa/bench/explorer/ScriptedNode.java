@@ -183,6 +183,7 @@ final class ScriptedNode implements AutoCloseable {
                 StatusView.WORK,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -3,12 +3,16 @@ package dev.rensa.explorer.quorum;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.ValidatorsView.EvidenceView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The validators as all nodes together see them.
@@ -25,32 +29,46 @@ public record CommonView(ValidatorsView newest, Map<String, ValidatorsView> byNo
     public record Accusation(EvidenceView evidence, List<String> nodes) {}
 
     /** What a node says about why no block becomes final. */
-    public record Trouble(String nodeKey, String problem) {}
+    public record Trouble(String nodeKey, String problem, @Nullable StandstillView standstill) {}
 
     /** Merges what nodes say, by their keys; empty if none says anything. */
     public static Optional<CommonView> of(Map<String, ValidatorsView> byNode) {
         return byNode.values().stream().max(BY_PROGRESS).map(newest -> new CommonView(newest, byNode));
     }
 
-    /** Whether no block becomes final although one should: every node that has the newest final block says so. */
+    /**
+     * Whether no block becomes final although one should: every validator that has the newest final block says so.
+     * Followers notice it later, so they count only where no such validator is known.
+     */
     public boolean isStandstill() {
-        return byNode.values().stream()
+        List<ValidatorsView> level = byNode.values().stream()
                 .filter(view -> view.finalHeight() == newest.finalHeight())
-                .allMatch(view -> view.problem() != null);
+                .toList();
+        List<ValidatorsView> validators = level.stream()
+                .filter(view -> view.validators().stream().anyMatch(ValidatorView::self))
+                .toList();
+        return (validators.isEmpty() ? level : validators).stream().allMatch(view -> view.problem() != null);
     }
 
-    /** What nodes complain of, those with the newest final blocks first. */
+    /** What nodes complain of, those with the newest final blocks first, and causes before symptoms. */
     public List<Trouble> troubles() {
         List<Trouble> troubles = new ArrayList<>();
         byNode.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue(BY_PROGRESS.reversed()))
+                .sorted(Map.Entry.comparingByValue(Comparator.comparingLong(ValidatorsView::finalHeight)
+                        .reversed()
+                        .thenComparing(CommonView::cause, StandstillView.CAUSES_FIRST)))
                 .forEach(said -> {
                     String problem = said.getValue().problem();
                     if (problem != null) {
-                        troubles.add(new Trouble(said.getKey(), problem));
+                        troubles.add(new Trouble(said.getKey(), problem, said.getValue().standstill()));
                     }
                 });
         return troubles;
+    }
+
+    /** An older node names no code, so its words come last. */
+    private static StandstillView cause(ValidatorsView view) {
+        return Objects.requireNonNullElse(view.standstill(), StandstillView.of(StandstillCode.FOLLOWER_WAITING, ""));
     }
 
     /** What each node says about one validator. Nodes that are behind may know another set. */

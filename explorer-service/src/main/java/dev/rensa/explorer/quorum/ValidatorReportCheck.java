@@ -5,6 +5,7 @@ import dev.rensa.protocol.api.ValidatorsView.BallotView;
 import dev.rensa.protocol.api.ValidatorsView.EvidenceView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
 import dev.rensa.protocol.api.ValidatorsView.VoteView;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.quorum.Validators;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -32,7 +33,15 @@ final class ValidatorReportCheck {
                 && evidence.size() <= MAX_EVIDENCE
                 && evidence.stream().allMatch(ValidatorReportCheck::isEvidence)
                 && isRules(view.rules())
+                && isStandstill(view.standstill())
                 && (problem == null || problem.length() <= MAX_PROBLEM_CHARACTERS);
+    }
+
+    private static boolean isStandstill(@Nullable StandstillView standstill) {
+        return standstill == null
+                || (standstill.code() != null
+                        && standstill.message() != null
+                        && standstill.code().length() + standstill.text().length() <= MAX_PROBLEM_CHARACTERS);
     }
 
     private static boolean isRules(ValidatorsView.@Nullable RulesView rules) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.ValidatorsView.EvidenceView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,23 @@ class CommonViewTest {
         assertThat(CommonView.of(Map.of())).isEmpty();
     }
 
+    @Test
+    void shouldNameTheCauseFirstAlthoughAFollowerHasNoticedNothing() {
+        Map<String, ValidatorsView> nodes = new LinkedHashMap<>();
+        nodes.put("follower", view(0, 9, null));
+        nodes.put("healthy", validator(StandstillCode.VALIDATORS_NOT_VOTING));
+        nodes.put("emptied", validator(StandstillCode.VOTES_LOST));
+
+        assertThat(common(nodes).isStandstill()).isTrue();
+        assertThat(common(nodes).troubles()).map(CommonView.Trouble::nodeKey).containsExactly("emptied", "healthy");
+    }
+
+    private static ValidatorsView validator(StandstillCode code) {
+        List<ValidatorView> self = List.of(new ValidatorView(VALIDATOR, true, true, 1, 0, 1, null));
+        return new ValidatorsView(
+                0, null, 1, 0, 10, 9, 100, "stuck", self, List.of(), null, StandstillView.of(code, "stuck"));
+    }
+
     private static CommonView common(Map<String, ValidatorsView> nodes) {
         return CommonView.of(nodes).orElseThrow();
     }
@@ -73,6 +92,7 @@ class CommonViewTest {
                 problem,
                 List.of(new ValidatorView(VALIDATOR, false, true, 1, 0, 1, null)),
                 List.of(evidence),
+                null,
                 null);
     }
 }

@@ -43,7 +43,7 @@ class ValidatorReportsTest {
             public Optional<ValidatorsView> validators() {
                 ValidatorView nameless = new ValidatorView("no key", false, true, 0, 0, 0, null);
                 return Optional.of(
-                        new ValidatorsView(0, null, 1, 0, 1, 0, 0, null, List.of(nameless), List.of(), null));
+                        new ValidatorsView(0, null, 1, 0, 1, 0, 0, null, List.of(nameless), List.of(), null, null));
             }
         };
 

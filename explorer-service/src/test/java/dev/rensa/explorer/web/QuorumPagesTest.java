@@ -252,8 +252,12 @@ class QuorumPagesTest {
 
         Eventually.until("the page says it", () -> words("/", "en").contains("No block becomes final"));
 
-        assertThat(words("/", "en")).containsPattern("node-\\d: This node reaches 2 of 4 validators.");
-        assertThat(words("/validators", "ja")).contains("ブロックが確定しない状態です", "ノードからの報告");
+        assertThat(words("/", "en"))
+                .contains("The first start is waiting.", "first-start", "This node reaches 2 of 4 validators.")
+                .containsPattern("Command: +rensa validators resume");
+        assertThat(get("/api/validators").<String>path("problems[0].standstill.code"))
+                .isEqualTo("first-start");
+        assertThat(words("/validators", "ja")).contains("ブロックが確定しない状態です", "ノードからの報告", "初回の起動を待っています");
     }
 
     @Test

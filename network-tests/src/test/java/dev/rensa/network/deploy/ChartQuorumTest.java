@@ -98,6 +98,17 @@ class ChartQuorumTest {
                         .at("/data/new-network")
                         .textValue())
                 .containsExactly("false", null, "true");
+
+        Path template = chart.resolve("templates/node/installation.yaml");
+        Files.writeString(
+                template,
+                Files.readString(template)
+                        .replaceAll("lookup \"apps/v1\".*\\)", "dict `status` (dict `readyReplicas` 4)"));
+        assertThat(Scenario.find(QUORUM.renderFrom(chart, "--is-upgrade"), "ConfigMap", "rensa-installation")
+                        .at("/data/new-network")
+                        .textValue())
+                .as("after an upgrade of running nodes")
+                .isEqualTo("false");
     }
 
     @Test

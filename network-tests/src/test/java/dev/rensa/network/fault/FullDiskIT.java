@@ -76,6 +76,7 @@ class FullDiskIT {
                 assertThat(node.awaitEnd(BOUND)).isEqualTo(1);
             }
             assertThat(Files.readString(node.log()))
+                    .contains("Standstill (cannot-write)")
                     .contains("the disk is full. Free some space and start the node again; no confirmed data is lost");
 
             Files.delete(ballast());

@@ -14,7 +14,9 @@ import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Validators, certificates and receipts. */
 public class QuorumResource implements QuorumApi {
@@ -43,8 +45,8 @@ public class QuorumResource implements QuorumApi {
     }
 
     @Override
-    public CompletionStage<ValidatorsView> resumeVoting() {
-        return validators.resume().thenApply(_ -> validators.view());
+    public CompletionStage<ValidatorsView> resumeVoting(@Nullable String situation) {
+        return validators.resume(Optional.ofNullable(situation)).thenApply(_ -> validators.view());
     }
 
     @Override

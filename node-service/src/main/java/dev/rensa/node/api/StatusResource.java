@@ -101,7 +101,8 @@ public class StatusResource implements StatusApi {
                 validators.isPresent() ? StatusView.QUORUM : StatusView.WORK,
                 validators.isPresent() ? head.height() : null,
                 role(),
-                ledger());
+                ledger(),
+                validators.standstill().orElse(null));
     }
 
     StatusView.LedgerView ledger() {

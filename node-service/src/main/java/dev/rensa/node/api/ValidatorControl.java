@@ -4,6 +4,7 @@ import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.receipt.Receipt;
@@ -29,6 +30,9 @@ public interface ValidatorControl {
 
     ValidatorsView view();
 
+    /** Why no block becomes final; empty if all is well, and where blocks are mined. */
+    Optional<StandstillView> standstill();
+
     /** The certificates of one page of blocks, by ascending height. */
     List<Certificate> certificates(long from);
 
@@ -44,8 +48,8 @@ public interface ValidatorControl {
      */
     CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator, boolean isForced);
 
-    /** Lets this validator vote without its history. */
-    CompletionStage<Void> resume();
+    /** Confirms a situation. Without one, it lets this validator vote without its history. */
+    CompletionStage<Void> resume(Optional<String> situation);
 
     /**
      * Arms this validator for a version of the rules.

@@ -3,8 +3,6 @@ package dev.rensa.node.app;
 import dev.rensa.node.app.ConditionLog.Condition;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.discovery.Candidate;
-import dev.rensa.node.quorum.ConsensusRole;
-import dev.rensa.node.quorum.rules.RulesStatus;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.io.IOException;
@@ -16,8 +14,8 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Logs problems of the node's environment: a wrong clock, a slow or full disk, a lost history, unknown rules, or no peers. It must not
- * run on the writer, because an unresponsive disk blocks that thread.
+ * Logs problems of the node's environment: a wrong clock, a slow or full disk, or no peers. It must not run on the
+ * writer, because an unresponsive disk blocks that thread.
  */
 final class EnvironmentCheck {
 
@@ -41,13 +39,8 @@ final class EnvironmentCheck {
                         () -> node.logic.ledgerClock.problem().map(what -> new Condition("ahead", what)),
                         1,
                         "Ledger time follows the clock again"),
-                log(
-                        () -> RulesStatus.outdated(node.store.chain).map(what -> new Condition("rules", what)),
-                        1,
-                        "This node knows the network's rules"),
                 log(() -> writer(node.writer.busyMillis()), 1, "The disk responds again"),
                 log(() -> room(dataDirectory), 1, "The disk has enough free space again"),
-                log(() -> node.logic.quorum.flatMap(it -> history(it.role())), 1, "This node's history is valid again"),
                 log(
                         () -> peers(node.peers.transport.links().size(), node.peers.search.candidates()),
                         NO_PEERS_CHECKS,
@@ -65,10 +58,6 @@ final class EnvironmentCheck {
 
     static Optional<Condition> clock(ClockReport clock) {
         return clock.problem().map(what -> new Condition(List.of(clock.state(), clock.blockedMillis() > 0), what));
-    }
-
-    private static Optional<Condition> history(ConsensusRole role) {
-        return role.problem().filter(_ -> role.isAbandoned()).map(what -> new Condition("abandoned", what));
     }
 
     static Optional<Condition> writer(long busyMillis) {

@@ -5,6 +5,7 @@ import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.receipt.Receipt;
@@ -53,7 +54,12 @@ final class NoValidators implements ValidatorControl {
     }
 
     @Override
-    public CompletionStage<Void> resume() {
+    public Optional<StandstillView> standstill() {
+        return Optional.empty();
+    }
+
+    @Override
+    public CompletionStage<Void> resume(Optional<String> situation) {
         throw refusal();
     }
 

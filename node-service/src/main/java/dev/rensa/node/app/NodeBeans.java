@@ -112,7 +112,8 @@ class NodeBeans {
                         node.store.consensus.orElseThrow(),
                         node.store.chain,
                         node.peers.transport,
-                        node.writer))
+                        node.writer,
+                        node::standstill))
                 .orElseGet(NoValidators::new);
     }
 

@@ -10,6 +10,7 @@ import dev.rensa.node.peer.Traffic;
 import dev.rensa.node.quorum.ConsensusRole;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.quorum.rules.RulesStatus;
+import dev.rensa.protocol.api.standstill.StandstillCode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -209,10 +210,18 @@ final class NodeGauges {
                 "rensa.quorum.silent",
                 "1 if this node is a validator and does not vote",
                 role -> role.isValidator() && !role.isVoting());
-        flag(
+        gauge(
                 "rensa.quorum.standstill",
-                "1 while no block becomes final although transactions wait",
-                role -> role.problem().isPresent());
+                "1 while no block becomes final although one should",
+                () -> node.standstill().isPresent() ? 1 : 0);
+        for (StandstillCode code : StandstillCode.values()) {
+            Gauge.builder(
+                            "rensa.quorum.standstill.cause",
+                            () -> node.standstill().filter(it -> it.hasCode(code)).isPresent() ? 1 : 0)
+                    .tag("code", code.code())
+                    .description("1 for the code of this node's standstill")
+                    .register(registry);
+        }
         gauge(
                 "rensa.quorum.evidence",
                 "validators",

@@ -4,6 +4,7 @@ import static io.quarkus.scheduler.Scheduled.ConcurrentExecution.SKIP;
 
 import dev.rensa.node.app.SchedulerFallback.Job;
 import dev.rensa.node.app.settings.NodeConfig;
+import dev.rensa.node.core.NodeCore;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ApplicationNotRunning;
 import io.vertx.core.Vertx;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jboss.logging.Logger;
 
 /** The periodic jobs of the service. Each runs only while the node does, and never twice at once. */
 @Singleton
@@ -24,12 +26,18 @@ class NodeJobs {
     private final RunningNode node;
     private final EnvironmentCheck environment;
     private final SyncLog syncLog;
+    private final StandstillLog standstills;
 
     NodeJobs(RunningNode node, NodeConfig config, Vertx vertx) {
         this.node = node;
         this.environment = new EnvironmentCheck(node, config.dataDir());
+        Logger log = Logger.getLogger(StandstillLog.class);
+        this.standstills = new StandstillLog(log::warn, log::info);
+        NodeCore core = node.logic.core;
         this.syncLog = new SyncLog(
-                node.logic.core::progress, node.store.chain::trustedHeight, node.logic.core::historyProblem);
+                core::progress,
+                node.store.chain::trustedHeight,
+                () -> core.historyProblem().filter(_ -> core.joinProblem().isEmpty()));
         SchedulerFallback fallback = new SchedulerFallback(
                 InstantSource.system(),
                 List.of(
@@ -74,6 +82,8 @@ class NodeJobs {
             skipExecutionIf = ApplicationNotRunning.class)
     void checkEnvironment() {
         environment.run();
+        standstills.check(node.standstill());
+        node.logic.ledgerMark.ifPresent(LedgerMark::update);
     }
 
     @Scheduled(

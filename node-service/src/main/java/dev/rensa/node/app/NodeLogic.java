@@ -32,6 +32,7 @@ final class NodeLogic implements AutoCloseable {
     final Optional<QuorumNode> quorum;
 
     final Optional<ValidatorLab> validatorLab;
+    final Optional<LedgerMark> ledgerMark;
 
     private final ParallelSignatureChecks checks;
     private final BackgroundThread serving;
@@ -78,8 +79,11 @@ final class NodeLogic implements AutoCloseable {
                 events.validatorReporter()));
         quorum.map(QuorumNode::pacemaker).ifPresent(events::drive);
         quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);
-        quorum.ifPresent(it -> QuorumStart.isNewNetwork(config.newNetwork(), chain, clock.instant())
+        quorum.ifPresent(it -> QuorumStart.isNewNetwork(config.newNetwork(), config.production(), chain, clock.instant())
                 .ifPresent(it::expectNewNetwork));
+        this.ledgerMark = quorum.map(_ -> new LedgerMark(config.dataDir(), chain));
+        ledgerMark.ifPresent(LedgerMark::update);
+        ledgerMark.filter(LedgerMark::isSet).flatMap(_ -> quorum).ifPresent(QuorumNode::markLedgerSeen);
         this.validatorLab = quorum.filter(_ -> config.lab().enabled())
                 .map(it -> new ValidatorLab(it, store.consensus.orElseThrow(), self, store.storage));
     }
@@ -91,6 +95,7 @@ final class NodeLogic implements AutoCloseable {
 
     @Override
     public void close() {
+        ledgerMark.ifPresent(LedgerMark::update);
         checks.close();
         serving.close();
         servingStates.close();

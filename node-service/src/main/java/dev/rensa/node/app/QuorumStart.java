@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
-import org.jboss.logging.Logger;
 
 /** Applies what the operator tells a node of a quorum network before it starts. */
 final class QuorumStart {
@@ -31,6 +30,9 @@ final class QuorumStart {
 
     /** How long after the genesis {@code rensa.new-network} counts. */
     private static final Duration INSTALLATION_TIME = Duration.ofHours(1);
+
+    /** From this age on, an empty network in production has more likely lost its volumes than never run. */
+    private static final Duration FOUNDING_TIME = Duration.ofDays(14);
 
     private QuorumStart() {}
 
@@ -101,14 +103,12 @@ final class QuorumStart {
     }
 
     /** Reads {@code rensa.new-network}. A setting outlasts the volumes, so true must lapse. */
-    static Optional<Boolean> isNewNetwork(Optional<Boolean> setting, ChainView chain, Instant now) {
-        if (setting.equals(Optional.of(false)) && chain.head().height() == 0) {
-            Logger.getLogger(QuorumStart.class)
-                    .warn("This network was installed before (rensa.new-network=false), so this node begins no new"
-                            + " ledger. If no peer has the chain, restore a backup, or, if no validator has ever run, see"
-                            + " the first start in docs/quorum.md.");
-        }
+    static Optional<Boolean> isNewNetwork(
+            Optional<Boolean> setting, boolean isProduction, ChainView chain, Instant now) {
         Duration age = Duration.between(Instant.ofEpochMilli(chain.genesis().timestampMillis()), now);
+        if (isProduction && age.compareTo(FOUNDING_TIME) > 0) {
+            return setting.map(_ -> false);
+        }
         return setting.filter(isNew -> !isNew || age.abs().compareTo(INSTALLATION_TIME) <= 0);
     }
 

@@ -17,12 +17,15 @@ import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.peer.NodeIdentity;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.sync.SyncProgress;
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import io.quarkus.runtime.Quarkus;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /** Opens the parts of a node in order, starts them, and stops them in reverse order. */
@@ -36,13 +39,17 @@ final class RunningNode {
     private static final Logger LOG = Logger.getLogger(RunningNode.class);
 
     final NodeFacts facts;
-    final WriterThread writer = new WriterThread(RunningNode::endProcess);
+    final WriterThread writer = new WriterThread(this::endProcess);
     final OpenedChain store;
     final NodeLogic logic;
     final PeerNetwork peers;
     final MinerThread miner;
     final SubmissionQueue submissions;
     final MempoolPersistence savedMempool;
+
+    private final InstantSource clock;
+    private final Optional<PeerCertificate> certificate;
+    private volatile Optional<StandstillView> writeFailure = Optional.empty();
 
     /**
      * Opens everything. Nothing listens or mines before {@link #start}.
@@ -77,6 +84,8 @@ final class RunningNode {
                 config.lab().enabled());
         this.logic = new NodeLogic(config, store, writer, self, book, events, clock);
         this.peers = new PeerNetwork(config, identity, facts, store, logic.peerEvents(), writer, book, vertx, clock);
+        this.clock = clock;
+        this.certificate = PeerCertificate.of(config.peer().tls(), vertx);
         events.whenAddressesLearned(peers.search::learned);
         BlockMaker maker = new BlockMaker(writer, chain, logic.mempool, logic.core, this::progress, clock);
         this.miner = new MinerThread(maker, config.mining(), minerAccount);
@@ -105,6 +114,15 @@ final class RunningNode {
 
     /** Ends within a few seconds: the miner stops, peers are told, the mempool is saved, the store is closed. */
     void stop() {
+        try {
+            closeParts();
+        } finally {
+            // Other parts log errors about the same disk, and the last error must name the step.
+            writeFailure.map(StandstillLog::line).ifPresent(LOG::error);
+        }
+    }
+
+    private void closeParts() {
         long beganNanos = System.nanoTime();
         miner.close();
         peers.close();
@@ -130,11 +148,22 @@ final class RunningNode {
         return peers.search.awaitsFirstPeer() || isAbandoned ? progress.notReady() : progress;
     }
 
-    private static void endProcess(Throwable cause) {
-        LOG.fatal(
-                "The node is stopping because it cannot write. Confirmed data is on disk. Check the "
-                        + "disk, then restart the node. Cause: " + cause.getMessage(),
-                cause);
+    /** Why this node of a quorum network gets no final block. Log, API and metrics all read it here. */
+    Optional<StandstillView> standstill() {
+        if (writeFailure.isPresent()) {
+            return writeFailure;
+        }
+        return logic.quorum
+                .map(QuorumNode::role)
+                .flatMap(role -> logic.core.joinProblem().filter(_ -> !role.isAbandoned()).or(role::standstill))
+                .map(found -> certificate.map(it -> it.explain(found, clock.instant())).orElse(found));
+    }
+
+    private void endProcess(Throwable cause) {
+        String message = "The node is stopping because it cannot write. Confirmed data is on disk. Check the "
+                + "disk, then restart the node. Cause: " + cause.getMessage();
+        writeFailure = Optional.of(StandstillView.of(StandstillCode.CANNOT_WRITE, message));
+        LOG.fatal(message, cause);
         Quarkus.asyncExit(1);
     }
 }

@@ -23,6 +23,7 @@ import dev.rensa.protocol.api.ValidatorsView.OldNodeView;
 import dev.rensa.protocol.api.ValidatorsView.RulesView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
 import dev.rensa.protocol.api.ValidatorsView.VoteView;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.ByteWriter;
@@ -57,6 +58,7 @@ final class RunningValidatorControl implements ValidatorControl {
     private final PeerTransport transport;
     private final WriterThread writer;
     private final FinalityReader reader;
+    private final Supplier<Optional<StandstillView>> standstill;
 
     RunningValidatorControl(
             NodeKey self,
@@ -64,7 +66,9 @@ final class RunningValidatorControl implements ValidatorControl {
             VotingConsensus consensus,
             ChainView chain,
             PeerTransport transport,
-            WriterThread writer) {
+            WriterThread writer,
+            Supplier<Optional<StandstillView>> standstill) {
+        this.standstill = standstill;
         this.self = self.key();
         this.quorum = quorum;
         this.consensus = consensus;
@@ -109,6 +113,7 @@ final class RunningValidatorControl implements ValidatorControl {
                 .map(PeerStatus::info)
                 .map(info -> info.key().key())
                 .collect(Collectors.toSet());
+        Optional<StandstillView> problem = standstill();
         return new ValidatorsView(
                 state.epoch(),
                 validators.epochId(state.epoch()).toHex(),
@@ -117,12 +122,18 @@ final class RunningValidatorControl implements ValidatorControl {
                 role.slot(),
                 chain.head().height(),
                 newest.blocks(),
-                role.problem().orElse(null),
+                problem.map(StandstillView::text).orElse(null),
                 validators.keys().stream()
                         .map(key -> view(key, state, newest.of(key), connected.contains(key)))
                         .toList(),
                 quorum.evidence().stream().map(RunningValidatorControl::view).toList(),
-                view(quorum.rules().status()));
+                view(quorum.rules().status()),
+                problem.orElse(null));
+    }
+
+    @Override
+    public Optional<StandstillView> standstill() {
+        return standstill.get();
     }
 
     private RulesView view(RulesStatus rules) {
@@ -192,7 +203,10 @@ final class RunningValidatorControl implements ValidatorControl {
     }
 
     @Override
-    public CompletionStage<Void> resume() {
+    public CompletionStage<Void> resume(Optional<String> situation) {
+        if (situation.isPresent()) {
+            return order(() -> quorum.confirm(situation.get()));
+        }
         return order(() -> {
             quorum.permitVoting();
             return Optional.empty();

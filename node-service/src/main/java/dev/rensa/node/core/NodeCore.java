@@ -31,6 +31,7 @@ import dev.rensa.node.sync.Lag;
 import dev.rensa.node.sync.PeerTip;
 import dev.rensa.node.sync.SyncProgress;
 import dev.rensa.node.sync.Synchroniser;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -208,9 +209,14 @@ public final class NodeCore implements PeerEvents {
         return join.progress();
     }
 
-    /** See {@link BaseSearch#problem} and {@link PastDownload#warning}. From any thread. */
+    /** See {@link BaseSearch#problem}. From any thread. */
+    public Optional<StandstillView> joinProblem() {
+        return bases.problem();
+    }
+
+    /** That problem, or else {@link PastDownload#warning}. From any thread. */
     public Optional<String> historyProblem() {
-        return bases.problem().or(past::warning);
+        return joinProblem().map(StandstillView::message).or(past::warning);
     }
 
     /** Bytes of blocks that were received and are not validated yet. From any thread. */

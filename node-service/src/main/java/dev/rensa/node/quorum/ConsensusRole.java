@@ -1,5 +1,6 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.protocol.api.standstill.StandstillView;
 import java.util.Optional;
 
 /**
@@ -9,7 +10,7 @@ import java.util.Optional;
  * @param isVoting false while its history is incomplete, or its key is used elsewhere
  * @param isAbandoned whether its chain belongs to a history that was lost at a restore
  * @param slot the slot that is being decided
- * @param problem a human-readable reason why the consensus is stalled
+ * @param standstill why no block becomes final
  */
 public record ConsensusRole(
-        boolean isValidator, boolean isVoting, boolean isAbandoned, long slot, Optional<String> problem) {}
+        boolean isValidator, boolean isVoting, boolean isAbandoned, long slot, Optional<StandstillView> standstill) {}

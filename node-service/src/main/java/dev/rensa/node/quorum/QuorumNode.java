@@ -20,6 +20,7 @@ import dev.rensa.node.quorum.rules.RulesSwitch;
 import dev.rensa.node.quorum.time.ClockComparison;
 import dev.rensa.node.quorum.time.Clocks;
 import dev.rensa.node.quorum.time.TimeRules;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -30,6 +31,7 @@ import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -65,6 +67,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final ConsensusInbox inbox;
     private final Ballot ballot;
     private final Evidence evidence;
+    private final OperatorQuestions questions;
     private final StallDetector stalls;
     private final RestoreWatch restores;
     private final QuorumRouter router;
@@ -117,7 +120,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.rules = new RulesSwitch(chain, time.clock(), new ArmingOrder(storage, self.armedRules()), host);
         this.labClock =
                 self.hasLab() ? Optional.of(new LabClock(chain, storage, time.clock(), peers)) : Optional.empty();
-        this.times = new TimeRules(chain, time);
+        this.times = new TimeRules(chain, storage, time);
         this.blocks = new ProposalRules(chain, consensus, mempool, checks, time, rules, times);
         this.node = node;
         this.finalBlocks = finalBlocks;
@@ -140,7 +143,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.pacemaker = new Pacemaker(timers, validator::millisUntilNewBlock, this::hasWork, this::step);
         this.proposals = new Proposals(mempool, random, validator::proposed);
         this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, rules, labClock, random);
-        this.stalls = new StallDetector(self.key(), validator, chain, times);
+        this.questions = new OperatorQuestions(self.key(), validator, chain, consensus, peers, times, nowMillis());
+        this.stalls = new StallDetector(self.key(), validator, chain, times, time.clock(), questions);
         this.restores = new RestoreWatch(chain, consensus);
         this.router =
                 new QuorumRouter(chain, consensus, peers, validator.candidates(), proposals, inbox, restores, node);
@@ -159,7 +163,12 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     /** Whether a quorum without a history may begin at block 0, or not even all may. Call it before {@link #start}. */
     public void expectNewNetwork(boolean isNew) {
-        validator.expectNewNetwork(isNew);
+        validator.permit().expectNewNetwork(isNew);
+    }
+
+    /** Records that this node once had blocks of this network. It overrides {@link #expectNewNetwork}. */
+    public void markLedgerSeen() {
+        questions.markLedgerSeen();
     }
 
     /** Starts participating in the consensus. Call it once. */
@@ -170,15 +179,18 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     private void tick() {
         timers.after(TICK_MILLIS, this::tick);
-        Validators validators = consensus.state().validators();
-        List<PeerLink> others = peers.validators();
-        ClockComparison clocks = ClockComparison.of(others, validators);
+        ClockComparison clocks =
+                ClockComparison.of(peers.validators(), consensus.state().validators());
         rules.tick();
         labClock.ifPresent(lab -> lab.tick(nowMillis(), clocks.isConfirmed()));
         step();
         inbox.askQuietValidators(peers, nowMillis());
-        boolean isDue = !chain.isImporting() && hasWork();
-        Optional<String> stall = stalls.look(nowMillis(), isDue, validators, others, clocks);
+        updateRole();
+    }
+
+    private void updateRole() {
+        Optional<StandstillView> stall =
+                stalls.look(nowMillis(), hasWork(), consensus.state().validators(), peers.validators());
         role = new ConsensusRole(
                 validator.isActive(),
                 validator.isVoting() && !restores.isAbandoned() && !chain.needsNewerRules(),
@@ -251,6 +263,19 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     /** Allows a validator to vote without its history. The operator confirms that it cannot contradict itself. */
     public void permitVoting() {
         validator.resume();
+    }
+
+    /** Confirms the question of the present standstill. Returns the reason if the operator has seen another one. */
+    public Optional<Rejection> confirm(String situation) {
+        updateRole();
+        Optional<StandstillView> present = role.standstill();
+        if (present.isEmpty() || !questions.confirm(present.get(), situation)) {
+            return Optional.of(new Rejection(
+                    RejectionReason.SITUATION_CHANGED,
+                    "this validator is not in the situation that was confirmed: read its standstill again"));
+        }
+        updateRole();
+        return Optional.empty();
     }
 
     /** Suspends or resumes proposing and voting. Not voting never harms the ledger. */
@@ -335,6 +360,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     public boolean hasWork() {
         return mempool.view().pending() > 0
                 || isBallotOpen()
+                || questions.wantsBlock()
                 || rules.isDue()
                 || labClock.filter(LabClock::isBlockDue).isPresent();
     }

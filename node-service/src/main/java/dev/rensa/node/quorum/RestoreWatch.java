@@ -3,6 +3,8 @@ package dev.rensa.node.quorum;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
@@ -25,7 +27,7 @@ final class RestoreWatch {
     private final Chain chain;
     private final VotingConsensus consensus;
 
-    private Optional<String> problem = Optional.empty();
+    private Optional<StandstillView> problem = Optional.empty();
     private boolean isAbandoned;
 
     RestoreWatch(Chain chain, VotingConsensus consensus) {
@@ -38,7 +40,7 @@ final class RestoreWatch {
         return isAbandoned;
     }
 
-    Optional<String> problem() {
+    Optional<StandstillView> problem() {
         return problem;
     }
 
@@ -114,12 +116,13 @@ final class RestoreWatch {
     /** The keys of former validators may have leaked, so their word must not stop a node. */
     private void report(long signingEpoch) {
         isAbandoned = signingEpoch == consensus.state().epoch();
-        problem = Optional.of(
+        problem = Optional.of(StandstillView.of(
+                isAbandoned ? StandstillCode.HISTORY_ABANDONED : StandstillCode.OTHER_HISTORY,
                 isAbandoned
                         ? "The ledger was restored from a backup, and this node has later blocks of the lost history."
                                 + " It has stopped." + ADVICE
                         : "Former validators have signed another history. Their keys have leaked, or the ledger was"
                                 + " restored from a backup. After a restore this node has blocks of the lost history."
-                                + ADVICE);
+                                + ADVICE));
     }
 }

@@ -127,8 +127,8 @@ final class Validator {
         return isActive() && tally.attendance().isQuiet(validator, slots().current(), validators());
     }
 
-    void expectNewNetwork(boolean isNew) {
-        permit.expectNewNetwork(isNew);
+    VotingPermit permit() {
+        return permit;
     }
 
     void beSilent(boolean shouldBeSilent) {

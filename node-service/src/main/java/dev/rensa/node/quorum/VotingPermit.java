@@ -8,6 +8,7 @@ import dev.rensa.protocol.quorum.Vote;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Decides from which slot this node may vote after a start (docs/protocol.md §11, "Returning without votes"). A node
@@ -48,6 +49,15 @@ final class VotingPermit {
     void expectNewNetwork(boolean isNew) {
         isNetworkNew = isNew;
         hasNetworkRun = !isNew;
+    }
+
+    boolean hasNetworkRun() {
+        return hasNetworkRun;
+    }
+
+    /** What a validator has claimed last. It may be a lie. */
+    Optional<QuorumMessage.Position> answerOf(PublicKey validator) {
+        return Optional.ofNullable(answers.get(validator));
     }
 
     boolean isGranted() {
@@ -94,7 +104,7 @@ final class VotingPermit {
         }
     }
 
-    private boolean hasAllVotes() {
+    boolean hasAllVotes() {
         return own.isComplete() && !hasLostVotes;
     }
 

@@ -15,6 +15,9 @@
 /// **A first start is never inferred from a quorum of answers alone.** One of them can be a lie, and one can come from
 /// a validator that has just started. The installation must say that the network is new. See `VotingPermit`.
 ///
+/// **A confirmation names its situation.** Peers can change what a validator knows while its operator reads the
+/// question. `OperatorQuestions` then refuses the answer.
+///
 /// **The time of a block proves that it is fresh.** A random number of the returning validator would need a field in
 /// the header, and a liar could vote only for blocks without it. Every block has a time.
 ///

@@ -6,6 +6,8 @@ import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.Rejection;
@@ -55,12 +57,13 @@ public final class BaseSearch {
 
     private long foundMillis;
     private volatile long foundHeight;
-    private volatile Optional<String> problem = Optional.empty();
+    private volatile Optional<StandstillView> problem = Optional.empty();
 
     private static final class Source {
         private final PeerLink link;
         private long height;
         private long baseHeight = Long.MAX_VALUE;
+        private boolean lacksTrustedBlock;
         private boolean isAsked;
         private long notBeforeMillis = Long.MIN_VALUE;
 
@@ -89,7 +92,7 @@ public final class BaseSearch {
     }
 
     /** What the operator must do, if this node cannot get its next block. */
-    public Optional<String> problem() {
+    public Optional<StandstillView> problem() {
         return problem;
     }
 
@@ -124,8 +127,27 @@ public final class BaseSearch {
         boolean isOffered = (policy.window().isEmpty() || waited < CLAIM_MILLIS)
                 && sources.values().stream().anyMatch(it -> it.baseHeight < needed && it.height >= needed);
         Optional<ProvenBase> afterGap = found.filter(_ -> waited >= GAP_MILLIS && !isOffered);
-        problem = afterGap.flatMap(this::obstacle);
+        problem = afterGap.flatMap(this::obstacle)
+                .map(message -> StandstillView.of(StandstillCode.BLOCKS_MISSING, message))
+                .or(() -> found.isEmpty() && waited >= GAP_MILLIS ? deletedTrustedBlock() : Optional.empty());
         afterGap.filter(_ -> problem.isEmpty()).ifPresent(this::begin);
+    }
+
+    /** Only the operator can choose another anchor, because the word of peers is what it protects against. */
+    private Optional<StandstillView> deletedTrustedBlock() {
+        long trusted = chain.trustedHeight();
+        List<Source> beyond =
+                sources.values().stream().filter(it -> it.height >= trusted).toList();
+        if (chain.bestHeader().height() >= trusted
+                || beyond.isEmpty()
+                || !beyond.stream().allMatch(it -> it.lacksTrustedBlock)) {
+            return Optional.empty();
+        }
+        return Optional.of(StandstillView.of(
+                StandstillCode.TRUSTED_BLOCK_MISSING,
+                "The peers say that they have deleted block " + trusted + " of rensa.trusted-block. Set it to a newer"
+                        + " block, and restart this node. Take HEIGHT:HASH from height and tip in GET /status of a"
+                        + " node that you trust."));
     }
 
     /** Why the node must not give up its blocks for a checkpoint. */
@@ -189,6 +211,7 @@ public final class BaseSearch {
             return;
         }
         source.isAsked = false;
+        source.lacksTrustedBlock = !answer.proof().hasRemaining() && answer.baseHeight() >= chain.trustedHeight();
         if (answer.proof().hasRemaining()) {
             work.run(() -> verify(source, answer));
         }

@@ -43,7 +43,8 @@ public record SyncProgress(
         } else if (targetHeight >= trustedHeight) {
             reason = "It is checking that the headers of its peers lead to that block.";
         } else {
-            reason = "No peer offers a chain with that block. Check the setting and the peers.";
+            reason = "No peer offers a chain with that block. Check the setting and the peers. If they have"
+                    + " deleted that block, set a newer one from a node that you trust.";
         }
         return Optional.of("This node is not ready, because it lacks block " + trustedHeight
                 + " of rensa.trusted-block. " + reason);

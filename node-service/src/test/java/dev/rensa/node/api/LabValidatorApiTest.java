@@ -106,6 +106,12 @@ class LabValidatorApiTest {
     }
 
     @Test
+    void shouldRefuseToConfirmASituationThatItIsNotIn() {
+        expectProblem(given().post("/validators/resume?situation=5f0c6e1d9a3b7c42").then(), 409, "situation-changed");
+        given().post("/validators/resume").then().statusCode(200);
+    }
+
+    @Test
     void shouldRefuseToAddAKeyThatNoPeerHas() {
         expectProblem(given().put("/validators/" + "53".repeat(32)).then(), 409, "unsafe-change");
     }

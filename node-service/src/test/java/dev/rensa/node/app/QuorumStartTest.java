@@ -15,6 +15,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -52,8 +53,32 @@ class QuorumStartTest {
     void shouldTakeANetworkForNewOnlyWithinAnHourOfItsGenesis(Boolean setting, long minutes, Boolean isNew) {
         Instant now = Instant.ofEpochMilli(mined.genesis().timestampMillis()).plusSeconds(60 * minutes);
 
-        assertThat(QuorumStart.isNewNetwork(Optional.ofNullable(setting), mined, now))
+        assertThat(QuorumStart.isNewNetwork(Optional.ofNullable(setting), false, mined, now))
                 .isEqualTo(Optional.ofNullable(isNew));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true,13,", "true,true,15,false", "true,false,15,", ",true,15,"})
+    void shouldExpectALedgerInProductionIfTheSettingHasOutlastedTheFounding(
+            Boolean setting, boolean isProduction, long days, Boolean isNew) {
+        Instant now = Instant.ofEpochMilli(mined.genesis().timestampMillis()).plus(Duration.ofDays(days));
+
+        assertThat(QuorumStart.isNewNetwork(Optional.ofNullable(setting), isProduction, mined, now))
+                .isEqualTo(Optional.ofNullable(isNew));
+    }
+
+    @Test
+    void shouldRememberOnlyALedgerWithBlocksAndOnlyForItsNetwork(@TempDir Path directory) {
+        FinalChain node = new FinalChain("marked");
+        LedgerMark mark = new LedgerMark(directory, node.chain());
+        mark.update();
+        assertThat(mark.isSet()).isFalse();
+
+        node.grow(1);
+        mark.update();
+
+        assertThat(new LedgerMark(directory, new FinalChain("marked").chain()).isSet()).isTrue();
+        assertThat(new LedgerMark(directory, mined).isSet()).isFalse();
     }
 
     @Test

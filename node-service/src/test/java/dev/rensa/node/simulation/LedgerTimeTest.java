@@ -9,6 +9,7 @@ import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.money.Amount;
@@ -106,22 +107,22 @@ class LedgerTimeTest {
         world.runFor(30_000);
 
         assertThat(ledgerAheadMillis(world)).isNegative();
-        assertThat(problemOf(first)).get().asString().contains("expire for good", "rensa.confirmed-date");
+        assertThat(problemOf(first)).get().asString().contains("confirm the date", "rensa validators resume");
         world.nodes().forEach(node -> node.setClock(0));
         world.awaitFinalBlocks(1);
         world.runFor(1_000);
         assertThat(problemOf(first)).isEmpty();
     }
 
-    /** The days count from the stop. */
+    /** The days count from the stop. The ledger has no points. */
     @ParameterizedTest
     @CsvSource({
-        "true,3,,true",
-        "true,5,,false",
-        "true,30,30,true",
-        "true,30,20,false",
-        "true,30,395,false",
-        "false,30,,true"
+        "true,30,,true",
+        "true,32,,false",
+        "true,60,60,true",
+        "true,60,50,false",
+        "true,60,425,false",
+        "false,60,,true"
     })
     void shouldGoOnAfterALongStopOnlyWithTheDateConfirmed(
             boolean isProduction, long days, @Nullable Long confirmedDays, boolean goesOn) {
@@ -179,7 +180,7 @@ class LedgerTimeTest {
     }
 
     private static Optional<String> problemOf(SimulatedNode node) {
-        return node.quorum().orElseThrow().role().problem();
+        return node.quorum().orElseThrow().role().standstill().map(StandstillView::text);
     }
 
     @Test

@@ -11,11 +11,12 @@ import dev.rensa.node.maintenance.ChainRestore;
 import dev.rensa.node.maintenance.FinalChain;
 import dev.rensa.node.maintenance.ProgressBar;
 import dev.rensa.node.peer.message.Message;
-import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.simulation.MaliciousValidator.Mood;
 import dev.rensa.node.snapshot.SyncMode;
 import dev.rensa.node.store.RocksStorage;
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.RulesVersion;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -137,6 +138,13 @@ class OldLedgerSimulationTest {
 
             assertThat(archive.core().progress().ready()).isFalse();
             assertThat(archive.height()).isEqualTo(kept);
+            TrustedBlock deleted = new TrustedBlock(kept, archive.chain().head().hash());
+            archive.loseDisk();
+            archive.restartWith(deleted);
+            world.await("it asks for a newer anchor", () -> archive.core()
+                    .joinProblem()
+                    .filter(it -> it.hasCode(StandstillCode.TRUSTED_BLOCK_MISSING))
+                    .isPresent());
             world.awaitFinalBlocks(20);
             StoreAudit.check(pruning.chain(), pruning.storage());
             assertThat(StoreAudit.rows(pruning.storage()).get(Column.BODIES)).isLessThanOrEqualTo((int)
@@ -290,10 +298,9 @@ class OldLedgerSimulationTest {
      */
     private static void resumeIfLate(World world, SimulatedNode node, TrustedBlock point) {
         if (node.isUp() && node.slot() > point.slot() + 1) {
-            QuorumNode quorum = node.quorum().orElseThrow();
-            if (quorum.role().problem().orElse("").contains("anywhere, call POST /validators/resume")) {
-                node.run(quorum::permitVoting);
-            }
+            node.standstill()
+                    .map(StandstillView::confirmation)
+                    .ifPresent(asked -> node.run(() -> node.quorum().orElseThrow().confirm(asked.situation())));
         }
         world.schedule().after(OPERATOR_MILLIS, () -> resumeIfLate(world, node, point));
     }

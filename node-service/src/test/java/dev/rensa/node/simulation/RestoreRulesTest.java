@@ -6,6 +6,7 @@ import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.node.quorum.ConsensusRole;
 import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -71,7 +72,7 @@ class RestoreRulesTest {
         show(newBlocks(1));
 
         assertThat(standing().isAbandoned()).isTrue();
-        assertThat(standing().problem().orElseThrow()).contains("restored from a backup", "delete its chain");
+        assertThat(standing().standstill().map(StandstillView::text).orElseThrow()).contains("restored from a backup", "delete its chain");
         survivor.decide(slot, VoteKind.NOTARIZE, proposal.hash());
         assertThat(survivor.hasVoted(slot, VoteKind.FINALIZE, proposal.hash())).isFalse();
         survivor.announce(proposal);
@@ -95,7 +96,7 @@ class RestoreRulesTest {
         survivor.announce(restored.node.chain().block(headers.getFirst().hash()).orElseThrow());
 
         assertThat(survivor.node.height()).isEqualTo(2);
-        assertThat(standing().problem()).isEmpty();
+        assertThat(standing().standstill()).isEmpty();
     }
 
     @Test
@@ -113,7 +114,7 @@ class RestoreRulesTest {
                 ConsensusMessages.certificates(new Certificate(claim, ofOthers.signers(), ofOthers.signatures())),
                 new Message.Headers(List.of(early)));
 
-        assertThat(standing().problem()).isEmpty();
+        assertThat(standing().standstill()).isEmpty();
     }
 
     /** Each repetition would otherwise cost a verification. */
@@ -142,7 +143,7 @@ class RestoreRulesTest {
 
         restored.announce(lost);
 
-        assertThat(restored.node.quorum().orElseThrow().role().problem()).isEmpty();
+        assertThat(restored.node.quorum().orElseThrow().role().standstill()).isEmpty();
     }
 
     @Test
@@ -152,7 +153,7 @@ class RestoreRulesTest {
         show(newBlocks(1));
 
         assertThat(standing().isAbandoned()).isFalse();
-        assertThat(standing().problem().orElseThrow()).contains("Former validators");
+        assertThat(standing().standstill().map(StandstillView::text).orElseThrow()).contains("Former validators");
     }
 
     @Test
@@ -182,7 +183,7 @@ class RestoreRulesTest {
         assertThat(survivor.ask(announcement)).hasAtLeastOneElementOfType(Message.GetHeaders.class);
         show(List.of(last.header()));
         assertThat(survivor.ask(announcement)).doesNotHaveAnyElementsOfTypes(Message.GetHeaders.class);
-        assertThat(standing().problem()).isEmpty();
+        assertThat(standing().standstill()).isEmpty();
 
         survivor.world.runFor(10_000);
         assertThat(survivor.ask(announcement))
@@ -205,7 +206,7 @@ class RestoreRulesTest {
 
         show(newBlocks(1));
 
-        assertThat(standing().problem()).isEmpty();
+        assertThat(standing().standstill()).isEmpty();
     }
 
     @Test
@@ -213,11 +214,11 @@ class RestoreRulesTest {
         survivor.node.loseDisk();
         survivor.node.start();
         survivor.announce(last);
-        assertThat(standing().problem()).isEmpty();
+        assertThat(standing().standstill()).isEmpty();
 
         survivor.tell(survivor.peer, ConsensusMessages.answer(1, SLOT + 1));
 
-        assertThat(standing().problem().orElseThrow()).contains("rensa.trusted-block", "Do not call");
+        assertThat(standing().standstill().map(StandstillView::text).orElseThrow()).contains("rensa.trusted-block", "Do not call");
     }
 
     private List<BlockHeader> newBlocks(int count) {

@@ -39,6 +39,7 @@ import dev.rensa.node.snapshot.HistoryPolicy;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.node.snapshot.SyncMode;
 import dev.rensa.protocol.api.ValidatorBehaviour;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -362,6 +363,10 @@ final class SimulatedNode implements NodeListener {
 
     Optional<QuorumNode> quorum() {
         return quorum;
+    }
+
+    Optional<StandstillView> standstill() {
+        return quorum().orElseThrow().role().standstill();
     }
 
     List<Certificate> certificatesFor(List<BlockHeader> headers) {

@@ -8,6 +8,7 @@ import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.node.quorum.ConsensusRole;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -126,7 +127,7 @@ class UnknownRulesTest {
         assertThat(stopped.core().progress().ready()).isFalse();
         assertThat(admissions).singleElement().isInstanceOf(Admission.Refused.class);
         assertThat(role.isVoting()).isFalse();
-        assertThat(role.problem()).get().asString().contains("a release that knows rules " + (NEWEST + 1));
+        assertThat(role.standstill().map(StandstillView::text)).get().asString().contains("a release that knows rules " + (NEWEST + 1));
         assertThat(scene.peer.points()).isZero();
         assertThat(scene.peer.takeHeard())
                 .noneMatch(message -> message instanceof Message.GetBodies || message instanceof Message.GetStateRoots)

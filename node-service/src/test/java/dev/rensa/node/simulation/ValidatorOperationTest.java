@@ -8,7 +8,7 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import org.junit.jupiter.api.Test;
 
-/** What a validator does about its operator's slips, and what it tells the operator. */
+/** What a validator does about its operator's slips. */
 class ValidatorOperationTest {
     private static final PublicKey STRANGER = Money.key(4_711).publicKey();
 
@@ -75,37 +75,6 @@ class ValidatorOperationTest {
         world.runFor(1_000);
 
         assertThat(quorum.riskOf(key(3), false)).isEmpty();
-    }
-
-    @Test
-    void shouldNameTheValidatorsThatCauseAStall() {
-        start(4);
-        world.transferEvery(500).awaitFinalBlocks(2);
-        SimulatedNode waiting = world.nodes().get(2);
-
-        world.nodes().getLast().kill();
-        waiting.loseDisk();
-        waiting.start();
-        world.runFor(30_000);
-
-        assertThat(problemOf(first()))
-                .contains("Not connected: " + key(3).toHex().substring(0, 8))
-                .contains("not voting: " + key(2).toHex().substring(0, 8));
-        assertThat(problemOf(waiting)).contains("POST /validators/resume");
-    }
-
-    @Test
-    void shouldNotAdviseResumingAtAFirstStart() {
-        world.withoutFirstStartMarks();
-        start(3);
-
-        world.transferEvery(500).runFor(20_000);
-
-        assertThat(problemOf(first())).contains("first-start").doesNotContain("resume");
-    }
-
-    private static String problemOf(SimulatedNode node) {
-        return node.quorum().orElseThrow().role().problem().orElseThrow();
     }
 
     private SimulatedNode start(int nodes) {

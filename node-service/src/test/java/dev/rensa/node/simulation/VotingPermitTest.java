@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.quorum.ConsensusMessages;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -356,7 +357,7 @@ class VotingPermitTest {
         assertThat(node.quorum()
                         .orElseThrow()
                         .role()
-                        .problem()
+                        .standstill().map(StandstillView::text)
                         .filter(text -> text.contains("after a restore"))
                         .isPresent())
                 .isEqualTo(isSuspected);

@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param finalHeight height of the newest final block; null where blocks are mined, and never final
  * @param role {@code validator} or {@code follower}; null where blocks are mined
  * @param ledger null from a node that knows only rules 1
+ * @param standstill why this node of a quorum network gets no final block; null if all is well
  */
 public record StatusView(
         String nodeKey,
@@ -49,7 +51,8 @@ public record StatusView(
         @Nullable String consensus,
         @Nullable Long finalHeight,
         @Nullable String role,
-        @Nullable LedgerView ledger) {
+        @Nullable LedgerView ledger,
+        @Nullable StandstillView standstill) {
 
     /** Consensus by proof of work. */
     public static final String WORK = "work";

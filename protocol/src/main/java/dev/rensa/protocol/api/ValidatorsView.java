@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param validators in the order in which they lead
  * @param evidence validators that contradicted themselves
  * @param rules the version of the rules, and the state of a switch; absent from a node that knows only rules 1
+ * @param standstill the problem with its code and its command; absent from older nodes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ValidatorsView(
@@ -31,7 +33,8 @@ public record ValidatorsView(
         @Nullable String problem,
         List<ValidatorView> validators,
         List<EvidenceView> evidence,
-        @Nullable RulesView rules) {
+        @Nullable RulesView rules,
+        @Nullable StandstillView standstill) {
 
     /**
      * The rules of the network. It switches to the next version when all validators are armed.

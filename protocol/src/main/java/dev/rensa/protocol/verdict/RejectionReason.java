@@ -121,6 +121,7 @@ public enum RejectionReason {
     BALLOT_OPEN(179, OURS),
     UNSAFE_CHANGE(180, OURS),
     ARMED_BY_SETTING(185, OURS),
+    SITUATION_CHANGED(186, OURS),
 
     // Local failures.
     NOT_READY(190, OURS),

@@ -35,6 +35,7 @@ public final class RejectionStatus {
                     NOT_A_VALIDATOR,
                     BALLOT_OPEN,
                     ARMED_BY_SETTING,
+                    SITUATION_CHANGED,
                     UNSAFE_CHANGE -> 409;
             case SIZE_LIMIT, BODY_TOO_LARGE -> 413;
             // Well-formed, but breaks a rule of the network.

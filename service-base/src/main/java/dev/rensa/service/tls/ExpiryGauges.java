@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +46,14 @@ public final class ExpiryGauges {
                                 .baseUnit("seconds")
                                 .tags("configuration", configuration, "kind", kind)
                                 .register(meters));
+    }
+
+    /** When the certificates of a PEM file expire, the earliest first. */
+    public static List<Instant> expiries(Path file, Vertx vertx) {
+        return read(file, vertx).stream()
+                .map(each -> ((X509Certificate) each).getNotAfter().toInstant())
+                .sorted()
+                .toList();
     }
 
     private static Set<Certificate> read(Path file, Vertx vertx) {

@@ -1,9 +1,12 @@
 package dev.rensa.wallet.node;
 
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.math.BigInteger;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,36 @@ public record NodeHealth(
     /** Whether requests go to it. */
     public boolean usable() {
         return state == NodeState.IN_USE;
+    }
+
+    /** Why it gets no final block; empty if it does not answer for this network. */
+    public Optional<StandstillView> standstill() {
+        return Optional.ofNullable(status)
+                .filter(_ -> isReporting())
+                .map(StatusView::standstill)
+                .map(StandstillView::withoutConfirmation);
+    }
+
+    /**
+     * The cause, if all validators with the newest block report a standstill. Followers notice it later, so they count
+     * only where no such validator is known.
+     */
+    public static Optional<StandstillView> standstillOf(List<NodeHealth> nodes) {
+        List<NodeHealth> reporting = nodes.stream().filter(NodeHealth::isReporting).toList();
+        long height = reporting.stream().mapToLong(it -> it.answer().height()).max().orElse(0);
+        List<NodeHealth> newest =
+                reporting.stream().filter(it -> it.answer().height() == height).toList();
+        List<NodeHealth> validators = newest.stream()
+                .filter(it -> "validator".equals(it.answer().role()))
+                .toList();
+        List<NodeHealth> witnesses = validators.isEmpty() ? newest : validators;
+        return witnesses.stream().allMatch(it -> it.standstill().isPresent())
+                ? witnesses.stream().flatMap(it -> it.standstill().stream()).min(StandstillView.CAUSES_FIRST)
+                : Optional.empty();
+    }
+
+    private boolean isReporting() {
+        return status != null && state != NodeState.UNREACHABLE && state != NodeState.OTHER_NETWORK;
     }
 
     /** Whether it is synced and has reached a height. */

@@ -16,6 +16,7 @@ import dev.rensa.explorer.quorum.ValidatorReports;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.ValidatorsView.BallotView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
@@ -140,7 +141,12 @@ public class ValidatorsReader {
 
     private static List<NodeProblem> problems(CommonView view, Names known) {
         return view.troubles().stream()
-                .map(trouble -> new NodeProblem(known.of(trouble.nodeKey()), trouble.problem()))
+                .map(trouble -> new NodeProblem(
+                        known.of(trouble.nodeKey()),
+                        trouble.problem(),
+                        Optional.ofNullable(trouble.standstill())
+                                .map(StandstillView::withoutConfirmation)
+                                .orElse(null)))
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.rensa.explorer.api.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.api.ValidatorsView.VoteView;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +39,13 @@ public record ValidatorsInfo(
         return validators.size() - quorum;
     }
 
-    /** A node's own words, in English. */
-    public record NodeProblem(NodeRef node, String problem) {}
+    /**
+     * A node's own words, in English.
+     *
+     * @param standstill the same with its code and its command; absent from older nodes
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record NodeProblem(NodeRef node, String problem, @Nullable StandstillView standstill) {}
 
     /**
      * One validator.

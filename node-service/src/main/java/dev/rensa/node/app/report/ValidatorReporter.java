@@ -61,7 +61,10 @@ final class ValidatorReporter implements ValidatorEvents {
 
     @Override
     public void historyMissing(PublicKey self, long fromSlot) {
-        LOG.warnf("This validator may have lost records of its votes. It resumes voting at slot %d.", fromSlot);
+        LOG.warnf(
+                "This validator may have lost records of its votes. It votes again if the others reach slot %d"
+                        + " without it. Otherwise it reports a standstill.",
+                fromSlot);
         publish(self, fromSlot, "waiting");
     }
 

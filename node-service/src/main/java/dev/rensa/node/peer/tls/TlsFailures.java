@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.util.Locale;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
@@ -53,6 +54,9 @@ public final class TlsFailures {
         }
         if (isPlainPeer(failure)) {
             return tls("the peer does not use TLS, but this node requires it (rensa.peer.tls)");
+        }
+        if (find(failure, CertificateExpiredException.class) != null) {
+            return tls("the peer's certificate has expired: renew it, and restart that node");
         }
         if (find(failure, CertPathBuilderException.class) != null
                 || find(failure, CertificateException.class) != null) {

@@ -2,6 +2,8 @@ package dev.rensa.node.quorum.rules;
 
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
 import java.util.List;
@@ -25,12 +27,13 @@ public record RulesStatus(
         return chain.needsNewerRules() ? Optional.of(chain.bestHeader().header().version()) : Optional.empty();
     }
 
-    /** The same as readable text. */
-    public static Optional<String> outdated(ChainView chain) {
+    /** The same for the operator. */
+    public static Optional<StandstillView> outdated(ChainView chain) {
         return needed(chain)
                 .map(version -> "The network has switched to rules " + version
                         + ", and this program knows the rules up to " + RulesVersion.NEWEST
                         + ". This node has stopped at block " + chain.head().height()
-                        + ", and only answers reads. Upgrade it to a release that knows rules " + version + ".");
+                        + ", and only answers reads. Upgrade it to a release that knows rules " + version + ".")
+                .map(message -> StandstillView.of(StandstillCode.NODE_TOO_OLD, message));
     }
 }

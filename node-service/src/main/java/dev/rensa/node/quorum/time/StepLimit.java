@@ -8,10 +8,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
- * Limits how far one block moves ledger time. Clocks with a common source can all be wrong, and expired points never
- * return.
+ * Limits how far one block moves ledger time. Clocks with a common source can all be wrong, and ledger time never
+ * goes back.
  *
  * @param isEnforced true in production
  * @param confirmed a date that the operator has checked
@@ -23,14 +24,25 @@ public record StepLimit(boolean isEnforced, Optional<LocalDate> confirmed) {
     /** A network that was stopped for a long weekend goes on by itself. */
     private static final Duration MAX_STEP = Duration.ofDays(4);
 
-    /** Whether a block with this time may follow the parent. */
-    boolean permits(Genesis genesis, BlockHeader parent, long timeMillis) {
+    /** If no point expires, a wrong step only holds ledger time until the real time has reached it. */
+    private static final Duration MAX_STEP_WITHOUT_EXPIRY = Duration.ofDays(31);
+
+    /**
+     * Whether a block with this time may follow the parent.
+     *
+     * @param expiresPoints whether a block with a given time lets points expire
+     */
+    boolean permits(Genesis genesis, BlockHeader parent, long timeMillis, LongPredicate expiresPoints) {
         boolean mayHavePoints = parent.version() >= RulesVersion.ASSETS
                 && (parent.height() > 0 || !genesis.assetEntries().isEmpty());
         long overdueMillis = timeMillis
                 - parent.timestampMillis()
                 - genesis.quorum().orElseThrow().heartbeatMillis();
-        return !isEnforced || !mayHavePoints || overdueMillis <= MAX_STEP.toMillis() || isConfirmed(timeMillis);
+        return !isEnforced
+                || !mayHavePoints
+                || overdueMillis <= MAX_STEP.toMillis()
+                || isConfirmed(timeMillis)
+                || (overdueMillis <= MAX_STEP_WITHOUT_EXPIRY.toMillis() && !expiresPoints.test(timeMillis));
     }
 
     /** A mistyped year must not permit all times before it. */

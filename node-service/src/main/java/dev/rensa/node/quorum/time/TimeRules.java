@@ -3,10 +3,15 @@ package dev.rensa.node.quorum.time;
 import static dev.rensa.node.chain.AdjustedClock.WINDOW_MILLIS;
 
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Optional;
 
 /** Judges the times of blocks by this validator's clock. Writer thread only. */
@@ -15,11 +20,22 @@ public final class TimeRules {
     /** Under rules 1, how far a block may be ahead of a validator's clock: clocks of a cluster may differ by minutes. */
     static final long MAX_FUTURE_MILLIS = 600_000;
 
+    private static final byte[] DATE_KEY = "quorum-confirmed-date".getBytes(StandardCharsets.US_ASCII);
+
     private final ChainView chain;
+    private final ChainStorage storage;
+    private final DuePoints duePoints;
     private final Clocks clocks;
     private final long startMillis;
 
-    public TimeRules(ChainView chain, Clocks clocks) {
+    /** The date of the last {@link #confirm}. It counts beside that of the settings. */
+    private Optional<LocalDate> confirmed;
+
+    public TimeRules(ChainView chain, ChainStorage storage, Clocks clocks) {
+        this.storage = storage;
+        this.duePoints = new DuePoints(chain);
+        this.confirmed = Optional.ofNullable(storage.get(Column.META, DATE_KEY))
+                .map(bytes -> LocalDate.parse(new String(bytes, StandardCharsets.US_ASCII)));
         this.chain = chain;
         this.clocks = clocks;
         this.startMillis = clocks.monotonicMillis().getAsLong();
@@ -46,24 +62,25 @@ public final class TimeRules {
     }
 
     private boolean isSmallStep(long timeMillis) {
-        return clocks.stepLimit().permits(chain.genesis(), chain.head().header(), timeMillis);
+        BlockHeader parent = chain.head().header();
+        return clocks.stepLimit().permits(chain.genesis(), parent, timeMillis, duePoints)
+                || new StepLimit(true, confirmed).permits(chain.genesis(), parent, timeMillis, duePoints);
     }
 
-    /** What the operator must confirm before another block can follow, as readable text. */
-    public Optional<String> question() {
+    /** Today in UTC, if the operator must confirm it before another block can follow. */
+    public Optional<LocalDate> unconfirmedDate() {
         long nowMillis = clocks.clock().millis();
-        if (isSmallStep(nowMillis) || !chain.head().equals(chain.bestHeader())) {
-            return Optional.empty();
-        }
-        return Optional.of("This validator's clock shows " + text(nowMillis) + ", but the newest block is dated "
-                + text(chain.head().header().timestampMillis())
-                + ". It votes for no new block, because the points that are due in between would expire for good."
-                + " Check the date against a source that you trust. If the clock is wrong, correct it. Otherwise"
-                + " restart the validators with rensa.confirmed-date set to today's date.");
+        return !chain.head().equals(chain.bestHeader()) || isSmallStep(nowMillis)
+                ? Optional.empty()
+                : Optional.of(LocalDate.ofInstant(Instant.ofEpochMilli(nowMillis), ZoneOffset.UTC));
     }
 
-    private static Instant text(long millis) {
-        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
+    /** Stores that the operator has checked this date. */
+    public void confirm(LocalDate date) {
+        storage.commit(
+                new StorageBatch().put(Column.META, DATE_KEY, date.toString().getBytes(StandardCharsets.US_ASCII)));
+        storage.sync();
+        confirmed = Optional.of(date);
     }
 
     /** Whether the head got its votes after this process started. Nobody has voted for block 0. */

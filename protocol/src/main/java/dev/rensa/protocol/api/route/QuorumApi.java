@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.jspecify.annotations.Nullable;
 
 /** The calls that a quorum network adds to {@link NodeApi}. On other networks every call is answered with 404. */
 @Path("/")
@@ -82,15 +83,21 @@ public interface QuorumApi {
     @APIResponse(responseCode = "409")
     CompletionStage<ValidatorsView> disarmRules();
 
-    /** For a network that has no quorum without this validator. */
+    /** Without a situation, it lets a validator vote that has lost its vote records, and confirms no date. */
     @Administrative
     @POST
     @Path("validators/resume")
-    @Operation(summary = "Resume voting although this validator has lost its vote records (administrative)")
+    @Operation(summary = "Confirm what this validator waits for (administrative)")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "404")
     @APIResponse(responseCode = "409")
-    CompletionStage<ValidatorsView> resumeVoting();
+    CompletionStage<ValidatorsView> resumeVoting(
+            @QueryParam("situation")
+                    @Schema(
+                            description = "`standstill.confirmation.situation` of `GET /validators`",
+                            examples = "5f0c6e1d9a3b7c42")
+                    @Nullable
+                    String situation);
 
     /** A block without a certificate is proven by a later one. Above the tip the page is empty. */
     @GET

@@ -90,6 +90,7 @@ public class StatusResource {
                         : reconciliation,
                 ledger.map(StatusView.LedgerView::rules).orElse(null),
                 ledger.map(StatusView.LedgerView::timeMillis).orElse(null),
+                NodeHealth.standstillOf(nodes.health()).orElse(null),
                 isLimited ? true : null);
     }
 
@@ -105,7 +106,8 @@ public class StatusResource {
                 status == null ? null : status.tip(),
                 status == null ? null : status.work(),
                 status == null ? null : status.mining().miner(),
-                status == null ? null : health.seenAtMillis());
+                status == null ? null : health.seenAtMillis(),
+                health.standstill().orElse(null));
     }
 
     private static StatusViews.NetworkView view(Network network) {

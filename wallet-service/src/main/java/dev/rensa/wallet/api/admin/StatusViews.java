@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.wallet.api.event.EventViews;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Reconciliation;
@@ -24,6 +25,7 @@ public final class StatusViews {
      * @param reconciliation how far the wallet and the chain agree
      * @param rules the version of the network's rules; assets exist from 2 on
      * @param ledgerTimeMillis the ledger time at the last check of the nodes
+     * @param standstill why no block of a quorum network becomes final; absent if blocks follow
      * @param limited present if the caller's key is limited to some wallets
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -42,6 +44,7 @@ public final class StatusViews {
             @Nullable ReconciliationView reconciliation,
             @Nullable Integer rules,
             @Nullable Long ledgerTimeMillis,
+            @Nullable StandstillView standstill,
             @Nullable Boolean limited) {}
 
     /**
@@ -78,6 +81,7 @@ public final class StatusViews {
      * @param work cumulative work of its chain, a decimal number: what nodes are compared by
      * @param miner address that receives its mining rewards
      * @param seenAtMillis when it answered last
+     * @param standstill why it gets no final block
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "NodeView")
@@ -91,5 +95,6 @@ public final class StatusViews {
             @Nullable String tip,
             @Nullable String work,
             @Nullable String miner,
-            @Nullable Long seenAtMillis) {}
+            @Nullable Long seenAtMillis,
+            @Nullable StandstillView standstill) {}
 }
