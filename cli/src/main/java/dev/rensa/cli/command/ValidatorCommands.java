@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Watches and changes the validators. A vote goes to each validator among the named nodes. */
-@Command(name = "validators", description = "Show or change the validators, and upgrade the rules.")
+@Command(name = "validators", description = "Show, change or resume the validators, and upgrade the rules.")
 public final class ValidatorCommands {
 
     private static final HttpCall VALIDATORS = HttpCall.get("validators");
@@ -37,6 +37,19 @@ public final class ValidatorCommands {
     static void list(@Mixin NodeSession session) {
         List<NodeSession.Reached> nodes = session.reach();
         show(nodes.getFirst().ask(VALIDATORS), nodes, session.terminal());
+    }
+
+    @Command(
+            name = "resume",
+            description = {
+                "End a standstill that waits for a person: a first start, lost volumes, or the date.",
+                "It says what it risks, and asks first, unless you add --yes."
+            },
+            footer = {"validators resume", "validators resume --node-url http://127.0.0.1:8080"})
+    static void resume(
+            @Option(names = "--force", description = "insist, although a node reports a later ledger") boolean force,
+            @Mixin NodeSession session) {
+        new Resumption(session, force).run();
     }
 
     @Command(
@@ -100,6 +113,8 @@ public final class ValidatorCommands {
                 session.await(
                         "rules " + next,
                         () -> witness.ask(VALIDATORS).object("rules").number("current") >= next);
+            } else {
+                requireAllReached(nodes, session);
             }
         }
         show(witness.ask(VALIDATORS), nodes, session.terminal());
@@ -112,8 +127,13 @@ public final class ValidatorCommands {
     static void disarm(@Mixin NodeSession session) {
         List<NodeSession.Reached> nodes = session.reach();
         List<NodeSession.Reached> validators = NodeSession.validators(nodes);
+        NodeSession.Reached witness = validators.getFirst();
+        List<String> all = keys(witness.ask(VALIDATORS));
         sendToAll(validators, HttpCall.of("DELETE", "validators", "rules"), session);
-        show(validators.getFirst().ask(VALIDATORS), nodes, session.terminal());
+        if (validators.size() < all.size()) {
+            requireAllReached(nodes, session);
+        }
+        show(witness.ask(VALIDATORS), nodes, session.terminal());
     }
 
     private static void vote(String node, boolean add, boolean force, NodeSession session) {
@@ -139,7 +159,8 @@ public final class ValidatorCommands {
         }
         if (validators.size() >= before.number("quorum")) {
             session.await("the change", isDone);
-        } else {
+        } else if (!isDone.getAsBoolean()) {
+            requireAllReached(nodes, session);
             session.terminal()
                     .note("The change needs the votes of " + before.number("quorum")
                             + " validators. Each runs this command for its node.");
@@ -148,10 +169,27 @@ public final class ValidatorCommands {
     }
 
     private static void sendToAll(List<NodeSession.Reached> validators, HttpCall call, NodeSession session) {
+        List<NodeSession.Reached> accepted = new ArrayList<>();
         for (NodeSession.Reached validator : validators) {
-            validator.ask(call);
+            try {
+                validator.ask(call);
+            } catch (CommandFailure failure) {
+                throw accepted.isEmpty() ? failure : partlyDone(accepted, String.valueOf(failure.getMessage()));
+            }
+            accepted.add(validator);
             session.terminal().note(validator.name() + " has accepted it.");
         }
+    }
+
+    /** An operator who names only some validators has done the whole task when these have accepted it. */
+    private static void requireAllReached(List<NodeSession.Reached> nodes, NodeSession session) {
+        if (nodes.size() < session.namedCount()) {
+            throw partlyDone(NodeSession.validators(nodes), "Repeat the command when the other nodes answer.");
+        }
+    }
+
+    private static CommandFailure partlyDone(List<NodeSession.Reached> accepted, String rest) {
+        return new CommandFailure(ExitStatus.PARTIAL, "partly-done", "Only " + names(accepted) + " accepted it. " + rest);
     }
 
     private static String key(String node, List<NodeSession.Reached> nodes) {

@@ -136,6 +136,11 @@ public final class NodeSession {
         return nodes;
     }
 
+    /** How many nodes the command is meant for, whether they answer or not. */
+    public int namedCount() {
+        return addresses().size();
+    }
+
     /** Those of the nodes that vote, at least one. */
     public static List<Reached> validators(List<Reached> nodes) {
         List<Reached> validators = nodes.stream().filter(Reached::isValidator).toList();
@@ -159,6 +164,11 @@ public final class NodeSession {
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
+        } catch (CommandFailure failure) {
+            // That status would say that nothing has changed.
+            throw failure.status() == ExitStatus.UNAVAILABLE
+                    ? new CommandFailure(ExitStatus.OPEN, "no-answer", "The call was accepted. " + failure.getMessage())
+                    : failure;
         }
     }
 

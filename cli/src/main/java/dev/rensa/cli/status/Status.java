@@ -6,6 +6,9 @@ import dev.rensa.cli.rest.RefusedException;
 import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.ValidatorsView;
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import java.io.PrintStream;
 import java.net.URI;
 import java.util.ArrayList;
@@ -21,21 +24,22 @@ public final class Status {
     public static void print(List<URI> nodes, Terminal terminal) {
         PrintStream out = terminal.out();
         List<StatusView> answers = new ArrayList<>();
-        List<String> problems = new ArrayList<>();
+        StandstillReport standstills = new StandstillReport();
+        List<String> down = new ArrayList<>();
+        List<String> clocks = new ArrayList<>();
         List<String> discoveries = new ArrayList<>();
         for (int index = 0; index < nodes.size(); index++) {
             String name = NetworkSettings.nodeName(index);
             try {
                 NodeClient node = new NodeClient(name, nodes.get(index));
                 StatusView status = node.status();
-                Optional<String> problem = status.role() == null
-                        ? Optional.empty()
-                        : Optional.ofNullable(node.validators().problem());
-                problem.ifPresent(reason -> problems.add("No block becomes final on %s: %s".formatted(name, reason)));
+                standstill(node, status).ifPresent(found -> standstills.add(name, found));
+                clocks.add("%s %+d s".formatted(name, (status.timeMillis() - System.currentTimeMillis()) / 1_000));
                 discoveries.addAll(PeerSources.sentences(name, node.peers().peers()));
                 answers.add(status);
                 out.printf("  %-10s %s%n", name, line(status));
             } catch (UnansweredException e) {
+                down.add(name);
                 out.printf("  %-10s does not answer%n", name);
             } catch (RefusedException e) {
                 out.printf("  %-10s answers with an error: %s%n", name, e.getMessage());
@@ -46,7 +50,61 @@ public final class Status {
             discoveries.forEach(sentence -> out.printf("  %s%n", sentence));
         }
         out.printf("%n  %s%n", verdict(answers));
-        problems.forEach(problem -> out.printf("  %s%n", problem));
+        if (!standstills.lines().isEmpty()) {
+            standstills.lines().forEach(line -> terminal.say("  " + line));
+            if (!standstills.nodesWith(StandstillCode.CLOCKS_DISAGREE).isEmpty()) {
+                terminal.say("  Compared with this machine's clock: " + String.join(", ", clocks) + ".");
+            }
+            printSteps(standstills, down, terminal);
+        } else if (down.size() == nodes.size()) {
+            printStep("Start what is down:", List.of(terminal.program() + " up"), terminal);
+        }
+    }
+
+    private static Optional<StandstillView> standstill(NodeClient node, StatusView status) {
+        if (status.role() == null) {
+            return Optional.empty();
+        }
+        ValidatorsView view = node.validators();
+        return Optional.ofNullable(view.standstill())
+                .or(() -> Optional.ofNullable(view.problem()).map(StandstillReport::ofProblem));
+    }
+
+    /** Starting a node risks nothing, so it comes first. */
+    private static void printSteps(StandstillReport standstills, List<String> down, Terminal terminal) {
+        String program = terminal.program();
+        printStep("Start what is down:", down.stream().map(name -> program + " start " + name).toList(), terminal);
+        printStep(
+                "Correct the cause, then restart each node that had it:",
+                standstills
+                        .nodesWith(
+                                StandstillCode.CERTIFICATE_EXPIRED,
+                                StandstillCode.CLOCKS_DISAGREE,
+                                StandstillCode.KEY_IN_USE,
+                                StandstillCode.RESTORE_MISSED,
+                                StandstillCode.TRUSTED_BLOCK_MISSING)
+                        .stream()
+                        .map(name -> program + " kill " + name + " && " + program + " start " + name)
+                        .toList(),
+                terminal);
+        boolean isResume = standstills.command().equals(Optional.of(StandstillView.RESUME));
+        boolean mayBeLost = !standstills.nodesWith(StandstillCode.LEDGER_EXPECTED).isEmpty();
+        if (isResume && mayBeLost) {
+            printStep("If the network has made blocks before:", List.of(program + " " + StandstillView.RESTORE), terminal);
+        }
+        String condition = down.isEmpty() ? "To end the standstill:" : "If that is not possible, or does not help:";
+        printStep(
+                isResume && mayBeLost ? "If it has never made a block:" : condition,
+                standstills.command().stream().map(command -> program + " " + command).toList(),
+                terminal);
+    }
+
+    private static void printStep(String heading, List<String> commands, Terminal terminal) {
+        if (!commands.isEmpty()) {
+            terminal.say("");
+            terminal.say("  " + heading);
+            commands.forEach(command -> terminal.say("    " + command));
+        }
     }
 
     private static String line(StatusView status) {

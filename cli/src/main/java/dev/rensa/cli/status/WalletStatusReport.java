@@ -7,6 +7,9 @@ import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.ServiceStatus;
+import dev.rensa.protocol.api.standstill.StandstillView;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Prints the state of a wallet service and of its nodes. */
 public final class WalletStatusReport {
@@ -32,14 +35,38 @@ public final class WalletStatusReport {
                                     .map(reason -> ": " + reason)
                                     .orElse(""));
         }
+        String ready = status.json().has("standstill") ? " answers, but no payment becomes final." : " is ready.";
         terminal.say("The wallet at " + session.rensa().connection().url()
-                + (status.isReady() ? " is ready." : " is not ready."));
+                + (status.isReady() ? ready : " is not ready."));
         terminal.say(table);
+        printStandstills(status.json(), terminal);
         if (!status.isReady()) {
             throw new CommandFailure(
                             ExitStatus.UNAVAILABLE, "not-ready", "The wallet needs its database and a usable node.")
                     .with("status", status.json());
         }
         terminal.result(status.json());
+    }
+
+    private static void printStandstills(JsonObject status, Terminal terminal) {
+        StandstillReport report = new StandstillReport();
+        List<String> urls = new ArrayList<>();
+        for (JsonObject node : status.list("nodes", each -> each)) {
+            StandstillReport.read(node).ifPresent(standstill -> {
+                report.add(node.findText("name").orElse(node.text("url")), standstill);
+                urls.add(node.text("url"));
+            });
+        }
+        report.lines().forEach(terminal::say);
+        report.command().ifPresent(command -> {
+            if (command.equals(StandstillView.RESUME)) {
+                terminal.say("Run this where the nodes can be reached, with their admin key in RENSA_ADMIN_KEY:");
+                terminal.say("  " + terminal.program() + " " + command + " --node-url '"
+                        + String.join(",", urls).replace("'", "%27") + "'");
+            } else {
+                terminal.say("Run this on the machine of a local network. For a cluster, see docs/backup.md.");
+                terminal.say("  " + terminal.program() + " " + command);
+            }
+        });
     }
 }

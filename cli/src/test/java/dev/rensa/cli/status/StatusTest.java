@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusTest {
     @Test
@@ -35,10 +37,28 @@ class StatusTest {
                 .doesNotContain("unexplained");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "votes-lost, validators resume, rensa validators resume",
+        "ledger-lost, restore FOLDER, rensa restore FOLDER",
+        "certificate-expired, reset --yes, rensa kill node-1 && rensa start node-1"
+    })
+    void shouldEndWithAKnownCommandThatEndsTheStandstill(String code, String command, String last) throws IOException {
+        String validators = """
+            {"standstill": {"code": "%s", "message": "It waits.", "command": "%s"}}
+            """.formatted(code, command);
+
+        assertThat(status("", validators).strip()).contains("It waits. [" + code + "]").endsWith(last);
+    }
+
     private static String statusWithPeers(String peers) throws IOException {
+        return status(peers, "{\"problem\":\"It reaches 2 of 4 validators.\"}");
+    }
+
+    private static String status(String peers, String validators) throws IOException {
         HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         answer(node, "/status", "{\"tip\":\"0123456789abcdef\",\"role\":\"validator\",\"mining\":{\"running\":false}}");
-        answer(node, "/validators", "{\"problem\":\"It reaches 2 of 4 validators.\"}");
+        answer(node, "/validators", validators);
         answer(node, "/peers", "{\"peers\":[" + peers + "]}");
         node.start();
         ByteArrayOutputStream output = new ByteArrayOutputStream();
