@@ -212,6 +212,15 @@ groups:
           summary: The wallet {{ $labels.pod }} fails more than one request in a hundred
           description: These are faults of the wallet, not of its clients. Its log has the cause.
           runbook: docs/operations.md, RensaWalletFailures
+      - alert: RensaWalletWaits
+        expr: max by (namespace, rensa, code) (rensa_wallet_problem) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The wallet of {{ $labels.namespace }} reports {{ $labels.code }}
+          description: The nodes lack the wallet's ledger, or blocks that it needs. `rensa status` names the step.
+          runbook: docs/operations.md, RensaWalletWaits
       - alert: RensaWalletDiverged
         expr: >-
           time() - max by (namespace, rensa) (max_over_time(rensa_wallet_chain_diverged_seconds[1h])) < 3600

@@ -62,7 +62,7 @@ final class WalletHealth {
         }
     }
 
-    /** Whether a transfer could be submitted now. */
+    /** Whether a node of the network answers. */
     @Readiness
     @Singleton
     static class NodesCheck implements HealthCheck {
@@ -75,7 +75,9 @@ final class WalletHealth {
         @Override
         public HealthCheckResponse call() {
             int usable = nodes.usable().size();
-            var response = HealthCheckResponse.named("nodes").status(usable > 0).withData("usable", usable);
+            // The operator must reach a wallet that refuses the nodes' ledger, to read why and to decide.
+            boolean isUp = usable > 0 || nodes.otherLedger().isPresent();
+            var response = HealthCheckResponse.named("nodes").status(isUp).withData("usable", usable);
             String reasons = nodes.reasons();
             return (reasons.isEmpty() ? response : response.withData("reasons", reasons)).build();
         }

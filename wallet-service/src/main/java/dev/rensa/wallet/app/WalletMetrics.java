@@ -5,6 +5,7 @@ import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.tracking.Tracker;
+import dev.rensa.wallet.transfer.tracking.TrackingProblem;
 import dev.rensa.wallet.transfer.writer.OutcomeCounts;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.webhook.Dispatcher;
@@ -14,6 +15,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 
 /** Registers the wallet's metrics. */
 @Singleton
@@ -59,6 +61,12 @@ class WalletMetrics {
     }
 
     void registerReconciliation(@Observes StartupEvent event, MeterRegistry registry, Tracker tracker) {
+        for (TrackingProblem problem : TrackingProblem.values()) {
+            Gauge.builder("rensa.wallet.problem", tracker, each -> each.problem().equals(Optional.of(problem)) ? 1 : 0)
+                    .tag("code", problem.code())
+                    .description("1 while the wallet waits for its operator for this reason")
+                    .register(registry);
+        }
         Gauge.builder(
                         "rensa.wallet.transfers.held",
                         tracker,

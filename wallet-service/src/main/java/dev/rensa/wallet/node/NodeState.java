@@ -10,6 +10,8 @@ public enum NodeState {
     LAGGING,
     /** It is on a deep fork from the chain with the most work. */
     OTHER_BRANCH,
+    /** It has the same genesis, but not the ledger with the wallet's final payments. */
+    OTHER_LEDGER,
     /** It belongs to another network, or to one that this wallet rejects. */
     OTHER_NETWORK,
     /** The same node answers at another address already. */

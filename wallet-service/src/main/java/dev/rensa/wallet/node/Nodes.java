@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeSources.Contact;
@@ -15,6 +16,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,10 @@ public final class Nodes {
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
     private final TrackedBlocks trackedBlocks = new TrackedBlocks();
     private volatile @Nullable Network network;
+    private volatile LedgerCheck ledgerCheck = (_, _, _) -> LedgerCheck.Verdict.ACCEPTED;
+
+    /** The nodes that failed that check at the last refresh, the best first. */
+    private volatile List<Node> strangers = List.of();
 
     /** On a quorum network, the URL of the node that stays the best one while it keeps up. */
     private volatile @Nullable String preferred;
@@ -80,6 +86,11 @@ public final class Nodes {
         this.clock = clock;
     }
 
+    /** Sets the check that a node must pass to be used. Call it before the first refresh. */
+    public void require(LedgerCheck check) {
+        ledgerCheck = check;
+    }
+
     /** Checks all nodes concurrently; returns when the slowest has answered or timed out. */
     public synchronized void refresh() {
         List<Node> nodes = source.get();
@@ -90,18 +101,58 @@ public final class Nodes {
                 .toList();
         chooseNetwork(answered);
         Network chosen = network;
-        NodeRanking.Probe best = answered.stream()
+        // This comes before the ranking, because another ledger may have more work.
+        List<NodeRanking.Probe> checked = chosen == null
+                ? seen
+                : inParallel(seen, probe -> new NodeRanking.Probe(probe.node(), checkLedger(chosen, probe)));
+        List<NodeRanking.Probe> ranked = checked.stream()
+                .sorted(Comparator.comparing(NodeRanking.Probe::health, NodeHealth.BEST_FIRST))
+                .toList();
+        NodeRanking.Probe best = ranked.stream()
+                .filter(probe -> probe.health().usable())
                 .filter(probe -> chosen != null && probe.health().isOf(chosen.hash()))
                 .max(Comparator.comparing(probe -> probe.health().work()))
                 .orElse(null);
         long keepsUpFrom = chosen != null && chosen.isQuorum() ? heightBefore : Long.MAX_VALUE;
         List<NodeHealth> judged = inParallel(
-                seen,
+                checked,
                 probe -> probe.health().usable() ? ranking.judge(probe, chosen, best, keepsUpFrom) : probe.health());
         withoutDuplicates(judged).forEach(this::record);
         health.keySet().retainAll(nodes.stream().map(Node::url).toList());
         heightBefore = best == null ? Long.MAX_VALUE : best.health().answer().height();
         prefer(keepsUpFrom);
+        strangers = ranked.stream()
+                .filter(probe -> !probe.health().usable() && probe.health().state() != NodeState.UNREACHABLE)
+                .map(NodeRanking.Probe::node)
+                .toList();
+    }
+
+    private NodeHealth checkLedger(Network chosen, NodeRanking.Probe probe) {
+        NodeHealth seen = probe.health();
+        if (!seen.usable() || !seen.isOf(chosen.hash())) {
+            return seen;
+        }
+        try {
+            return switch (ledgerCheck.judge(chosen, probe.node(), seen.answer().height())) {
+                case ACCEPTED -> seen;
+                case UNPROVEN -> seen.left(NodeState.LAGGING, "it has no block of this wallet's ledger");
+                case OTHER -> seen.left(NodeState.OTHER_LEDGER, "it has another ledger than this wallet's payments");
+            };
+        } catch (NodeUnavailableException e) {
+            return seen.left(NodeState.UNREACHABLE, "it does not report its blocks");
+        } catch (DatabaseException e) {
+            return healthOf(probe.node()).usable()
+                    ? seen
+                    : seen.left(NodeState.UNREACHABLE, "its blocks cannot be compared without the database");
+        }
+    }
+
+    /** The ledger that the nodes have in the place of the wallet's; empty while any node is usable. */
+    public Optional<CanonicalChain> otherLedger() {
+        List<Node> all = strangers;
+        return all.isEmpty() || !usable().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new CanonicalChain(all.getFirst(), all.subList(1, all.size())));
     }
 
     /**
@@ -177,13 +228,13 @@ public final class Nodes {
         Stream<Node> behind = source.get().stream()
                 .filter(node -> switch (healthOf(node).state()) {
                     case LAGGING, OTHER_BRANCH -> true;
-                    case IN_USE, OTHER_NETWORK, SAME_NODE, UNREACHABLE -> false;
+                    case IN_USE, OTHER_LEDGER, OTHER_NETWORK, SAME_NODE, UNREACHABLE -> false;
                 });
         List<Node> others = Stream.concat(usable.stream().skip(1), behind).toList();
         boolean hasEveryNode = source.get().stream()
                 .filter(node -> !node.equals(usable.getFirst()) && !others.contains(node))
                 .map(node -> healthOf(node).state())
-                .allMatch(state -> state == NodeState.OTHER_NETWORK || state == NodeState.SAME_NODE);
+                .allMatch(EnumSet.of(NodeState.OTHER_LEDGER, NodeState.OTHER_NETWORK, NodeState.SAME_NODE)::contains);
         return Optional.of(new CanonicalChain(usable.getFirst(), others, hasEveryNode));
     }
 

@@ -42,6 +42,20 @@ final class FormerChain {
                     + " JOIN (SELECT id AS line_id FROM transfer WHERE " + MAY_BE_MINED + ") AS line"
                     + " ON line_id = transfer_id WHERE payout_id = payout.id)");
 
+    /**
+     * Selects the final transfers above the last one of their chain that has rejoined. A transfer that failed at the
+     * reset proves no return, because the new chain may have mined it. Both parameters are the network.
+     */
+    static final String MISSING_AFTER_RETURN = """
+         WHERE id IN (SELECT former.id FROM transfer AS former JOIN (
+            SELECT resets_before, MAX(height) AS height FROM transfer AS paid
+            WHERE network = ? AND chain = 0 AND state = 'final' AND resets_before IS NOT NULL
+                AND NOT EXISTS (SELECT 1 FROM transfer_event AS step WHERE step.transfer_id = paid.id
+                    AND step.state IN ('failed', 'replaced', 'expired'))
+            GROUP BY resets_before) AS rejoined ON former.resets_before = rejoined.resets_before
+        WHERE former.network = ? AND former.chain < 0 AND former.state = 'final' AND former.height > rejoined.height)
+        """;
+
     private FormerChain() {}
 
     /** The network was reset: all that ended before belongs to its former chain. */

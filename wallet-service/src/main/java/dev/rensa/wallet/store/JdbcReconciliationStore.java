@@ -18,6 +18,7 @@ import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
@@ -146,6 +147,34 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     @Override
     public long resets(BlockHash network) {
         return database.number("SELECT resets FROM network WHERE hash = ?", network.toHex());
+    }
+
+    @Override
+    public boolean isDisputed(BlockHash network) {
+        return database.number("SELECT 1 FROM network WHERE hash = ? AND disputed = 1", network.toHex()) == 1;
+    }
+
+    @Override
+    public void setDisputed(BlockHash network, boolean disputed) {
+        if (isDisputed(network) != disputed) {
+            database.write(sql ->
+                    sql.update("UPDATE network SET disputed = ? WHERE hash = ?", disputed ? 1 : 0, network.toHex()));
+        }
+    }
+
+    @Override
+    public boolean hasReplicaBesides(ReplicaId own) {
+        String others = "SELECT COUNT(*) FROM replica WHERE id <> ? AND expires_at >= ";
+        return database.isShared()
+                && database.number(others + database.dialect().nowMillis(), own.value()) > 0;
+    }
+
+    @Override
+    public List<Transfer> missingAfterReturn(BlockHash network) {
+        // Payments of a former chain are never packed.
+        return resets(network) == 0
+                ? List.of()
+                : sent.withFormer(FormerChain.MISSING_AFTER_RETURN, network.toHex(), network.toHex());
     }
 
     private List<Transaction> ofPayers(List<Transaction> transactions) {

@@ -76,4 +76,16 @@ public interface ReconciliationStore {
 
     /** The highest block at or below a height that contains a final transfer or a received payment. */
     Optional<FollowedBlock> paymentBlockUpTo(BlockHash network, long height);
+
+    /** Whether the nodes had another ledger, and none has shown a block of the wallet's since. */
+    boolean isDisputed(BlockHash network);
+
+    /** Writes only if the value changes. */
+    void setDisputed(BlockHash network, boolean disputed);
+
+    /** Whether another process uses the database. */
+    boolean hasReplicaBesides(ReplicaId own);
+
+    /** The final transfers of a former chain that has returned without them. It may read all transfers. */
+    List<Transfer> missingAfterReturn(BlockHash network);
 }

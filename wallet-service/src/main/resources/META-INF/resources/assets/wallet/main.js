@@ -191,7 +191,11 @@ async function loadFrame() {
 function showStatus() {
   const { network, ready, limited } = status();
   document.getElementById("notice-silent").hidden = true;
-  document.getElementById("notice-nodes").hidden = ready;
+  const problem = status().reconciliation?.problem?.code;
+  for (const notice of document.querySelectorAll("[data-problem-code]")) {
+    notice.hidden = notice.dataset.problemCode !== problem;
+  }
+  document.getElementById("notice-nodes").hidden = ready || problem === "other-ledger";
   const tip = height();
   setText(
     document.getElementById("network"),

@@ -248,6 +248,7 @@ final class GoodRequests {
         good("DELETE /webhooks/{webhookId}", webhook, null);
         good("POST /backup", Map.of(), "{\"passphrase\":\"correct horse battery staple\"}");
         good("POST /restore/release", Map.of(), null);
+        good("POST /ledger/adopt", Map.of(), "{\"payAgain\":false}");
     }
 
     private void vault() throws IOException, InterruptedException {

@@ -119,7 +119,7 @@ public class GuardedAccessTest {
         "admin, GET /keys; POST /keys; DELETE /keys/x; GET /audit; POST /wallets; PUT /wallets/faucet/policy;"
                 + " POST /vault/lock; POST /vault/unlock; POST /vault/passphrase; POST /received/search;"
                 + " GET /webhooks; POST /webhooks; DELETE /webhooks/x; POST /webhooks/x/test; POST /webhooks/x/retry;"
-                + " GET /webhooks/x/deliveries; POST /backup; POST /restore/release",
+                + " GET /webhooks/x/deliveries; POST /backup; POST /restore/release; POST /ledger/adopt",
         "spender, PATCH /wallets/faucet; POST /wallets/faucet/accounts; PATCH /wallets/faucet/accounts/0;"
                 + " POST /wallets/faucet/transfers; POST /wallets/faucet/transfers/x/fee;"
                 + " POST /wallets/faucet/transfers/x/cancel; POST /wallets/faucet/payouts; PUT /contacts/x;"

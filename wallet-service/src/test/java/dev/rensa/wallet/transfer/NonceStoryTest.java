@@ -250,6 +250,20 @@ class NonceStoryTest {
     }
 
     @Test
+    void shouldConfirmNoResetWhileANodeIsDown() {
+        chain.mine(20);
+        bench.round();
+        long followed = chain.height();
+
+        second.setDown(true);
+        chain.reset();
+        chain.mine(2);
+        IntStream.range(0, 40).forEach(_ -> bench.round());
+
+        assertThat(bench.engine().tracker().height()).isEqualTo(followed);
+    }
+
+    @Test
     void shouldNotTakeAWipedNodeForAReset() {
         chain.mine(20);
         bench.round();

@@ -117,4 +117,9 @@ public final class AdminBodies {
             return "NewBackup[hidden]";
         }
     }
+
+    /** The decision to follow another ledger. */
+    public record NewLedger(
+            @NotNull @Schema(description = "Whether the final transfers that the ledger lacks are paid again on it")
+            Boolean payAgain) {}
 }

@@ -106,4 +106,11 @@ public final class AdminViews {
      * @param held those that stay held: nodes have transactions of their accounts that this wallet does not know
      */
     public record ReleasedView(int released, int held) {}
+
+    /**
+     * The result of a request to follow another ledger.
+     *
+     * @param adopted false if a node has the wallet's own ledger, which it then keeps
+     */
+    public record AdoptionView(boolean adopted) {}
 }

@@ -67,7 +67,8 @@ public class StatusResource {
     public StatusViews.WalletStatusView getStatus() {
         Optional<StatusView.LedgerView> ledger = nodes.ledger();
         boolean isLimited = caller.scope().isLimited();
-        StatusViews.ReconciliationView reconciliation = StatusViews.ReconciliationView.of(tracker.reconciliation());
+        StatusViews.ReconciliationView reconciliation = StatusViews.ReconciliationView.of(
+                tracker.reconciliation(), tracker.problem().orElse(null));
         return new StatusViews.WalletStatusView(
                 nodes.network().isPresent() && !nodes.usable().isEmpty(),
                 nodes.network().map(StatusResource::view).orElse(null),
@@ -86,7 +87,7 @@ public class StatusResource {
                 caller.actor(),
                 clock.millis(),
                 isLimited
-                        ? new StatusViews.ReconciliationView(0, reconciliation.missingBlocks(), null)
+                        ? new StatusViews.ReconciliationView(0, reconciliation.missingBlocks(), null, reconciliation.problem())
                         : reconciliation,
                 ledger.map(StatusView.LedgerView::rules).orElse(null),
                 ledger.map(StatusView.LedgerView::timeMillis).orElse(null),

@@ -5,6 +5,7 @@ import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.wallet.api.event.EventViews;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Reconciliation;
+import dev.rensa.wallet.transfer.tracking.TrackingProblem;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -53,19 +54,32 @@ public final class StatusViews {
      * @param heldTransfers transfers of this replica that wait because an unknown transaction may pay them
      * @param missingBlocks blocks that the wallet has read and the best node lacks
      * @param lastDivergence the latest event {@code chain}, absent if there never was one
+     * @param problem why the wallet waits for its operator, if it does
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReconciliationView(
-            int heldTransfers, long missingBlocks, EventViews.@Nullable DivergenceView lastDivergence) {
+            int heldTransfers,
+            long missingBlocks,
+            EventViews.@Nullable DivergenceView lastDivergence,
+            @Nullable TrackingProblemView problem) {
 
-        public static ReconciliationView of(Reconciliation state) {
+        public static ReconciliationView of(Reconciliation state, @Nullable TrackingProblem problem) {
             DivergenceNotice last = state.last();
             return new ReconciliationView(
                     state.heldTransfers(),
                     state.missingBlocks(),
-                    last == null ? null : EventViews.DivergenceView.of(last));
+                    last == null ? null : EventViews.DivergenceView.of(last),
+                    problem == null ? null : new TrackingProblemView(problem.code(), problem.detail(), problem.step()));
         }
     }
+
+    /**
+     * Why the wallet waits for its operator.
+     *
+     * @param code {@code other-ledger} or {@code history-missing}
+     * @param step what ends it
+     */
+    public record TrackingProblemView(String code, String detail, String step) {}
 
     /** The network that the nodes belong to. */
     public record NetworkView(
@@ -75,8 +89,8 @@ public final class StatusViews {
      * A node as the wallet sees it.
      *
      * @param usable whether requests go to it
-     * @param state {@code in-use}, {@code lagging}, {@code other-branch}, {@code other-network}, {@code same-node} or
-     *     {@code unreachable}
+     * @param state {@code in-use}, {@code lagging}, {@code other-branch}, {@code other-ledger}, {@code other-network},
+     *     {@code same-node} or {@code unreachable}
      * @param reason why no request goes to it
      * @param work cumulative work of its chain, a decimal number: what nodes are compared by
      * @param miner address that receives its mining rewards

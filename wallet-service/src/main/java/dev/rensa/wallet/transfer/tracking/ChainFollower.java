@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,15 @@ final class ChainFollower {
     private final FailureLog gaps = new FailureLog(ChainFollower.class);
 
     private final ChainResetDetector resetDetector = new ChainResetDetector();
+    private final BooleanSupplier isProtected;
+    private final boolean isDevelopment;
     private long missingBlocks;
+
+    /** Whether the last round could neither read the next block nor skip it. */
+    private boolean stopsAtGap;
+
+    /** Whether a former chain may have returned since the last look for its payments. */
+    private boolean mayHaveReturned = true;
 
     /** The status of the best node in the last round. */
     private @Nullable StatusView seen;
@@ -85,6 +94,7 @@ final class ChainFollower {
             ReceivedStore received,
             Assets assets,
             TrackedBlocks recent,
+            LedgerGuard guard,
             TransferWriter writer,
             int confirmations,
             ProgressMonitor monitor) {
@@ -93,6 +103,8 @@ final class ChainFollower {
         this.writer = writer;
         this.received = received;
         this.recent = recent;
+        this.isProtected = () -> guard.protects(network);
+        this.isDevelopment = network.development();
         this.isQuorum = network.isQuorum();
 
         this.confirmations = confirmations;
@@ -112,6 +124,10 @@ final class ChainFollower {
     /** The followed blocks above the best node's tip in the last round. */
     long missingBlocks() {
         return missingBlocks;
+    }
+
+    boolean stopsAtGap() {
+        return stopsAtGap;
     }
 
     BlockHash network() {
@@ -183,8 +199,14 @@ final class ChainFollower {
         }
         recorded.resume();
         seen = status;
+        stopsAtGap = false;
         try {
-            return follow(chain, status, allNodesAnswer);
+            boolean isOnChain = follow(chain, status, allNodesAnswer);
+            if (mayHaveReturned && !isDevelopment && status.height() > 0 && hasFollowed(status.height(), status.tip())) {
+                recorded.endMissingAfterReturn();
+                mayHaveReturned = false;
+            }
+            return isOnChain;
         } catch (NodeUnavailableException e) {
             if (!chain.everyNodeAnswered()) {
                 gaps.log("following the chain waits: " + e.getMessage());
@@ -207,9 +229,16 @@ final class ChainFollower {
             return true;
         }
         FollowedBlock fork = forks.find(chain, status.height(), followed);
+        if (fork.height() == 0) {
+            mayHaveReturned = true;
+            if (height() > 0 && isProtected.getAsBoolean()) {
+                // The node has changed its ledger since its last health check.
+                return false;
+            }
+        }
         boolean sharesNothing = fork.height() == 0 && hasLessWork(status);
         if (sharesNothing && !ChainResetDetector.isYoung(height())) {
-            if (resetDetector.isConfirmed(chain, followed)) {
+            if (resetDetector.isConfirmed(chain, followed, allNodesAnswer)) {
                 recorded.reset(new BigInteger(status.work()));
             }
             return false;
@@ -229,6 +258,15 @@ final class ChainFollower {
         } catch (UnknownHistoryException e) {
             return skipUnavailable(chain, fork, status, e);
         }
+    }
+
+    /** Gives up the followed blocks for another ledger, see {@link Tracker#adopt}. False if nothing was changed. */
+    boolean adopt(CanonicalChain chain, StatusView status, boolean payAgain) {
+        recorded.resume();
+        BigInteger work = new BigInteger(status.work());
+        return payAgain
+                ? recorded.commit(forks.find(chain, status.height(), followed), List.of(), List.of(), work)
+                : recorded.reset(work);
     }
 
     /**
@@ -332,6 +370,7 @@ final class ChainFollower {
         if (writer.call(network, state -> state.open().all().stream().anyMatch(Transfer::isHeld))) {
             gaps.log("stopped following the chain at height " + fork
                     + ", because later blocks may pay held transfers of a backup: " + why.getMessage());
+            stopsAtGap = true;
             return fork == height();
         }
         long last = chain.firstReadable(fork + 1, status.height()) - 1;

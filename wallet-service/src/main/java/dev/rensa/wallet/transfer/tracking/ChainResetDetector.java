@@ -38,11 +38,12 @@ final class ChainResetDetector {
 
     /**
      * Checks for a reset. A reset requires a different first mined block, and no other chain for several rounds. One
-     * wiped node must not end payments that other nodes still have.
+     * wiped node must not end payments that other nodes still have, so all nodes must answer.
      */
-    boolean isConfirmed(CanonicalChain chain, NavigableMap<Long, BlockHash> followed) {
+    boolean isConfirmed(CanonicalChain chain, NavigableMap<Long, BlockHash> followed, boolean allNodesAnswer) {
         BlockHash first = followed.get(ChainFollower.FIRST_MINED);
-        boolean isSeen = first != null
+        boolean isSeen = allNodesAnswer
+                && first != null
                 && followed.lastKey() >= MIN_HEIGHT
                 && chain.hashAt(ChainFollower.FIRST_MINED)
                         .map(hash -> !hash.equals(first))

@@ -9,9 +9,11 @@ import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
@@ -81,8 +83,8 @@ final class FollowedChain {
         writer.call(network, this::takesOver);
     }
 
-    /** Begins again at block 0, because the network was reset. */
-    void reset(BigInteger work) {
+    /** Begins again at block 0, because the network was reset. Returns the same as {@link #commit}. */
+    boolean reset(BigInteger work) {
         boolean isApplied = writer.call(network, state -> {
             if (takesOver(state)) {
                 return false;
@@ -102,6 +104,29 @@ final class FollowedChain {
             followed.put(0L, network);
             bestWork = work;
         }
+        return isApplied;
+    }
+
+    /**
+     * Reports the payments as lost that a former chain lacks after its return. They are not paid again, because their
+     * idempotency keys were free meanwhile, and clients may have repeated them.
+     */
+    void endMissingAfterReturn() {
+        List<Transfer> missing = reconciliation.missingAfterReturn(network);
+        if (missing.isEmpty()) {
+            return;
+        }
+        LOG.warnf("a former ledger has returned without %d final payments: see rensa history --lost", missing.size());
+        writer.run(network, state -> {
+            state.loader().claim(missing.stream().map(Transfer::sender).toList());
+            for (Transfer transfer : missing) {
+                if (state.leases().holds(transfer.sender())) {
+                    String why = "the wallet had adopted another ledger before this one was restored";
+                    state.journal().end(transfer, TransferState.REPLACED, LostTransfer.REASON, why);
+                }
+            }
+            state.journal().commit();
+        });
     }
 
     /**

@@ -26,7 +26,7 @@ final class ForkFinder {
             return entry == null ? first : new FollowedBlock(entry.getKey(), entry.getValue());
         });
         Long next = followed.higherKey(fork.height());
-        if (next == null || fork.height() == 0) {
+        if (next == null) {
             return fork;
         }
         // The wallet keeps only the latest followed blocks, and a restored chain may end below them. Payments name

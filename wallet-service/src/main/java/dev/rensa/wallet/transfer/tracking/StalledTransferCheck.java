@@ -23,6 +23,7 @@ import dev.rensa.wallet.transfer.writer.OpenTransfers;
 import dev.rensa.wallet.transfer.writer.Outbox;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
 import dev.rensa.wallet.transfer.writer.Recognition;
+import dev.rensa.wallet.transfer.writer.TransferJournal;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
@@ -55,6 +56,9 @@ final class StalledTransferCheck {
      * Heights at which nonces were first seen used by others. Counted again after a restart, which only delays an end.
      */
     private final Map<TransferId, Long> displacedAt = new HashMap<>();
+
+    /** Open transfers whose nonces were used in blocks that no node has. */
+    private final Set<TransferId> undecided = new HashSet<>();
 
     private final NonceGapFiller gapFiller = new NonceGapFiller();
 
@@ -89,7 +93,12 @@ final class StalledTransferCheck {
         checkEach(network, chain, follower, senders);
         Set<TransferId> open = writer.call(network.hash(), state -> state.open().ids());
         displacedAt.keySet().retainAll(open);
+        undecided.retainAll(displacedAt.keySet());
         gapFiller.retain(senders.taken(), open);
+    }
+
+    boolean lacksHistory() {
+        return !undecided.isEmpty();
     }
 
     /** Checks only the accounts whose transfers should not wait for the next check of all. */
@@ -118,9 +127,6 @@ final class StalledTransferCheck {
                 isExtending = false;
                 check(network, chain, follower, sender, view);
                 unanswered = 0;
-            } catch (UnknownHistoryException e) {
-                // A node that joined from a snapshot cannot tell whether they were paid.
-                failures.log("transfers of " + sender + " keep their state: " + e.getMessage());
             } catch (NodeUnavailableException e) {
                 unanswered++;
                 if (unanswered == MAX_UNANSWERED) {
@@ -168,7 +174,14 @@ final class StalledTransferCheck {
 
     /** Checks again before ending a transfer, because a mined payment must never be reported as replaced. */
     private void conclude(Network network, CanonicalChain chain, Transfer displaced) {
-        Optional<MinedPosition> place = MinedPosition.of(displaced, chain);
+        Optional<MinedPosition> place;
+        try {
+            place = MinedPosition.of(displaced, chain);
+        } catch (UnknownHistoryException e) {
+            undecided.add(displaced.id());
+            writer.run(network.hash(), state -> markUndecided(state.journal(), displaced.id()));
+            return;
+        }
         writer.run(network.hash(), state -> {
             Transfer current = state.open().current(displaced.id());
             // A transfer that changed meanwhile has an unchecked transaction. The next round checks it.
@@ -178,6 +191,18 @@ final class StalledTransferCheck {
                 displacedAt.remove(displaced.id());
             }
         });
+    }
+
+    /** It stays open, because a cancellation or another holder of the key may have used its nonce. */
+    private static void markUndecided(TransferJournal journal, TransferId id) {
+        String code = TrackingProblem.HISTORY_MISSING.code();
+        Transfer current = journal.open().current(id);
+        if (current != null && current.state().isUnderWay() && !code.equals(current.reasonCode())) {
+            String why = "its nonce was used in a block that no node has, so it may be paid: do not pay it again."
+                    + " The wallet needs a node with all blocks";
+            journal.step(current, current.waiting(code, why, journal.now()), code + ": " + why);
+            journal.commit();
+        }
     }
 
     private void conclude(WriterState state, Transfer transfer, Optional<MinedPosition> place) {

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.tracking;
 
+import dev.rensa.protocol.api.StatusView;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
@@ -7,10 +8,12 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.Reconciliation;
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.ExclusiveWork;
 import dev.rensa.wallet.transfer.writer.FailureLog;
@@ -21,7 +24,9 @@ import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import org.jboss.logging.Logger;
@@ -41,6 +46,8 @@ public final class Tracker {
     private final Settings settings;
     private final Outbox outbox;
     private final ProgressMonitor monitor;
+    private final LedgerGuard guard;
+    private final AtomicReference<Optional<TrackingProblem>> logged = new AtomicReference<>(Optional.empty());
 
     private final FailureLog searchFailures = new FailureLog(HistorySearch.class);
 
@@ -52,6 +59,7 @@ public final class Tracker {
 
     private long checkedAtMillis;
     private volatile long height = -1;
+    private volatile boolean lacksHistory;
     private volatile Reconciliation reconciliation = Reconciliation.NONE;
 
     /** Creates a tracker; {@link #round()} drives it. */
@@ -73,6 +81,8 @@ public final class Tracker {
         this.settings = settings;
         this.outbox = outbox;
         this.monitor = new ProgressMonitor(clock);
+        this.guard = new LedgerGuard(reconciliationStore, settings.confirmations());
+        nodes.require(guard);
     }
 
     /**
@@ -89,8 +99,77 @@ public final class Tracker {
         monitor.report();
         try {
             guarded(this::track);
+            noteDispute();
+            Optional<TrackingProblem> problem = problem();
+            if (!logged.getAndSet(problem).equals(problem)) {
+                problem.ifPresentOrElse(
+                        it -> LOG.warnf("%s: %s %s", it.code(), it.detail(), it.step()),
+                        () -> LOG.info("the last reported problem has ended"));
+            }
         } finally {
             monitor.report();
+        }
+    }
+
+    /** Nodes without a block have begun no ledger yet. */
+    private void noteDispute() {
+        rounds.lock();
+        try {
+            if (nodes.otherLedger().filter(other -> other.status().height() > 0).isPresent()) {
+                reconciliationStore.setDisputed(nodes.requireNetwork().hash(), true);
+            }
+        } catch (NodeUnavailableException | DatabaseException e) {
+            LOG.debugf("the next round notes the other ledger: %s", e.getMessage());
+        } finally {
+            rounds.unlock();
+        }
+    }
+
+    /** Why the wallet waits for its operator, if it does. */
+    public Optional<TrackingProblem> problem() {
+        if (nodes.otherLedger().isPresent()) {
+            return Optional.of(TrackingProblem.OTHER_LEDGER);
+        }
+        return lacksHistory ? Optional.of(TrackingProblem.HISTORY_MISSING) : Optional.empty();
+    }
+
+    /**
+     * Follows the ledger that all nodes have in the place of the wallet's.
+     *
+     * @param payAgain whether the final transfers that it lacks are lost ones, and not those of a former chain
+     * @return false if a node has the wallet's ledger; nothing changes then
+     */
+    public boolean adopt(boolean payAgain) {
+        rounds.lock();
+        try {
+            nodes.refresh();
+            if (!nodes.usable().isEmpty()) {
+                return false;
+            }
+            CanonicalChain other = nodes.otherLedger().orElseThrow(() -> new NodeUnavailableException(nodes.reasons()));
+            StatusView status = other.status();
+            if (!nodes.allAnswer() || !status.ready()) {
+                throw new NodeUnavailableException(
+                        "a node that is down or catching up may have the wallet's ledger: " + nodes.reasons());
+            }
+            Network network = nodes.requireNetwork();
+            ChainFollower follower = sessionOf(network).follower();
+            session = null;
+            // Another replica would go on with the blocks and transfers in its memory.
+            boolean isAlone = writer.call(
+                    network.hash(),
+                    state -> state.leases().holdsChain()
+                            && !reconciliationStore.hasReplicaBesides(state.leases().replica()));
+            if (!isAlone || !follower.adopt(other, status, payAgain)) {
+                throw new TransferRefusedException(
+                        WalletProblem.BUSY, "stop the other replicas, wait for rensa.wallet.lease, and try again");
+            }
+            height = follower.height();
+            reconciliationStore.setDisputed(network.hash(), false);
+            nodes.refresh();
+            return true;
+        } finally {
+            rounds.unlock();
         }
     }
 
@@ -155,6 +234,7 @@ public final class Tracker {
             checkTransfers(network, chain, parts);
             height = current.height();
         }
+        lacksHistory = current.stopsAtGap() || parts.stalled().lacksHistory();
         long missing = current.missingBlocks();
         reconciliation = writer.call(network.hash(), state -> {
             state.open().setLedgerTime(current.ledgerMillis());
@@ -202,6 +282,7 @@ public final class Tracker {
                     received,
                     assets,
                     nodes.trackedBlocks(),
+                    guard,
                     writer,
                     confirmations,
                     monitor);

@@ -1,0 +1,25 @@
+package dev.rensa.wallet.node;
+
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.node.NodeUnavailableException;
+
+/** Tells the wallet's ledger from another one with the same genesis. Thread-safe. */
+public interface LedgerCheck {
+
+    /** What the blocks of a node show. */
+    enum Verdict {
+        ACCEPTED,
+        /** The node has no block that the wallet can compare. It may still be catching up. */
+        UNPROVEN,
+        /** The node contradicts the wallet's blocks, and shares none. */
+        OTHER
+    }
+
+    /**
+     * Compares a node with the stored blocks.
+     *
+     * @throws NodeUnavailableException if the node does not answer
+     * @throws DatabaseException if the stored blocks cannot be read
+     */
+    Verdict judge(Network network, Node node, long nodeHeight);
+}

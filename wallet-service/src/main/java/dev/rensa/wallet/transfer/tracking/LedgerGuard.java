@@ -1,0 +1,85 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.node.BelowBaseException;
+import dev.rensa.wallet.node.LedgerCheck;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import java.util.Optional;
+
+/**
+ * Keeps a wallet with final payments on its ledger. Validators that have lost their volumes can begin a second ledger
+ * with the same genesis. A restored ledger shares a block with the wallet, and a second one shares none. Each node is
+ * judged alone, so one with another ledger excludes only itself. Thread-safe.
+ */
+final class LedgerGuard implements LedgerCheck {
+
+    private final ReconciliationStore store;
+    private final int confirmations;
+
+    LedgerGuard(ReconciliationStore store, int confirmations) {
+        this.store = store;
+        this.confirmations = confirmations;
+    }
+
+    /** Whether only an operator may give up the stored ledger. */
+    boolean protects(Network network) {
+        return !network.development()
+                && store.paymentBlockUpTo(network.hash(), tipHeight(network) - network.confirmations(confirmations) + 1)
+                        .filter(block -> block.height() > 0)
+                        .isPresent();
+    }
+
+    /** Searches by halves between the headers that the node has deleted and those that differ. */
+    @Override
+    public Verdict judge(Network network, Node node, long nodeHeight) {
+        if (network.development()) {
+            return Verdict.ACCEPTED;
+        }
+        boolean differs = false;
+        boolean hasDeleted = false;
+        long low = 0;
+        long high = Math.min(nodeHeight, tipHeight(network));
+        for (long asked = high; low < high; asked = low + (high - low + 1) / 2) {
+            FollowedBlock known = knownUpTo(network.hash(), asked);
+            if (known.height() <= low) {
+                low = asked;
+                continue;
+            }
+            try {
+                if (node.hashAt(known.height()).equals(Optional.of(known.hash()))) {
+                    store.setDisputed(network.hash(), false);
+                    return Verdict.ACCEPTED;
+                }
+                differs = true;
+                high = known.height() - 1;
+            } catch (BelowBaseException e) {
+                hasDeleted = true;
+                low = asked;
+            }
+        }
+        // A second ledger deletes its old headers too, and then contradicts nothing any more.
+        if (!protects(network) || (hasDeleted && !differs && !store.isDisputed(network.hash()))) {
+            return Verdict.ACCEPTED;
+        }
+        return differs || hasDeleted ? Verdict.OTHER : Verdict.UNPROVEN;
+    }
+
+    private long tipHeight(Network network) {
+        return store.followedUpTo(network.hash(), Long.MAX_VALUE)
+                .map(FollowedBlock::height)
+                .orElse(0L);
+    }
+
+    /** The wallet keeps only the first and the latest blocks. Its payments name some between them. */
+    private FollowedBlock knownUpTo(BlockHash network, long height) {
+        FollowedBlock followed = store.followedUpTo(network, height).orElse(new FollowedBlock(0, network));
+        return followed.height() == height
+                ? followed
+                : store.paymentBlockUpTo(network, height)
+                        .filter(paid -> paid.height() > followed.height())
+                        .orElse(followed);
+    }
+}

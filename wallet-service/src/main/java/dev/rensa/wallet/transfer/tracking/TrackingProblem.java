@@ -1,0 +1,38 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import java.util.Locale;
+
+/** Why the wallet waits for its operator. */
+public enum TrackingProblem {
+    OTHER_LEDGER(
+            "No node that answers has the ledger with this wallet's final payments, so the wallet does not pay.",
+            "Start the nodes that have that ledger, or restore it from its backup: ./rensa restore FOLDER. The wallet"
+                    + " then goes on by itself. To give up these payments instead, call the wallet's"
+                    + " POST /ledger/adopt with {\"payAgain\":false}."),
+    HISTORY_MISSING(
+            "The wallet cannot tell whether some transfers were paid, because no node has the blocks that it missed.",
+            "Add a node with all blocks to rensa.wallet.nodes. The node's command `import FOLDER` makes one from the"
+                    + " ledger's backup. Do not pay these transfers again.");
+
+    private final String detail;
+    private final String step;
+
+    TrackingProblem(String detail, String step) {
+        this.detail = detail;
+        this.step = step;
+    }
+
+    /** The name in API and metrics. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public String detail() {
+        return detail;
+    }
+
+    /** What ends it. */
+    public String step() {
+        return step;
+    }
+}

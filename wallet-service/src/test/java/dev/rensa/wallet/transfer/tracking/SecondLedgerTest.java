@@ -1,0 +1,248 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.OutsideIssuer;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.node.NodeState;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferState;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** All validators lose their volumes and begin again. The customer had 500 in the backup, and got 7 after it. */
+class SecondLedgerTest {
+
+    /** More than the wallet waits before it believes in a reset. */
+    private static final int ROUNDS = 35;
+
+    @TempDir
+    Path directory;
+
+    private final FakeChain chain = FakeChain.production();
+    private final FakeNode node = new FakeNode("a", chain);
+    private TestDatabase database;
+    private WalletBench wallet;
+    private Account cafe;
+    private PublicKey customer;
+    private AssetDefinition points;
+    private List<Block> backup;
+    private List<Transfer> late;
+
+    TestDatabase database(Path home) {
+        return TestDatabase.sqlite(home);
+    }
+
+    @BeforeEach
+    void payBeforeAndAfterABackup() {
+        database = database(directory);
+        wallet = new WalletBench(database, directory, chain, List.of(node));
+        cafe = wallet.faucet();
+        customer = wallet.wallets().create("hanako").wallet().accounts().getFirst().key();
+        points = OutsideIssuer.definition(cafe.key(), "BONUS");
+        chain.fund(cafe.key(), Amount.ofCoins(100).mon());
+        wallet.round();
+        chain.mine(12);
+        paid(new AssetClient(wallet, cafe).request("define", new AssetOperation.Define(points, "")));
+        give(500);
+        backup = chain.blocks();
+        late = give(7);
+    }
+
+    @AfterEach
+    void close() {
+        wallet.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3, 40})
+    void shouldWaitForTheRestoreAndThenPayAgainWhatItLacks(int secondHeight) {
+        beginSecondLedger(secondHeight);
+        // A round can come before the next health check.
+        tracker().round();
+        assertRefusesTheNodes();
+
+        restore();
+        late.forEach(this::paid);
+
+        assertThat(tracker().problem()).isEmpty();
+        assertCustomerHas(507);
+    }
+
+    @Test
+    void shouldStillRefuseASecondLedgerThatHasDeletedAllBlocksToCompare() {
+        beginSecondLedger(40);
+        wallet.round();
+
+        deleteBlocks();
+        restart(node);
+
+        assertRefusesTheNodes();
+    }
+
+    @Test
+    void shouldFollowALedgerThatWasRestoredWithoutItsOldBlocks() {
+        beginSecondLedger(3);
+        wallet.round();
+        chain.recall(backup);
+        deleteBlocks();
+
+        restore();
+        late.forEach(this::paid);
+
+        assertCustomerHas(507);
+    }
+
+    @Test
+    void shouldGoOnPayingBesideOneNodeWithAHigherLedger() {
+        FakeChain other = FakeChain.production();
+        other.part();
+        other.mine(40);
+        restart(new FakeNode("liar", other), node);
+
+        assertThat(tracker().adopt(false)).isFalse();
+        give(1);
+
+        assertThat(wallet.nodes().health().getFirst().state()).isEqualTo(NodeState.OTHER_LEDGER);
+        assertCustomerHas(508);
+    }
+
+    @Test
+    void shouldAdoptOnRequestOnlyWhenAllNodesAnswerAndListWhatALaterRestoreLacks() {
+        FakeNode second = new FakeNode("b", chain);
+        restart(node, second);
+        beginSecondLedger(3);
+        second.setDown(true);
+        assertThatThrownBy(() -> tracker().adopt(false)).isInstanceOf(NodeUnavailableException.class);
+        second.setDown(false);
+
+        assertThat(tracker().adopt(false)).isTrue();
+        wallet.lookUntil(() -> tracker().height() == 3);
+        assertThat(late).allMatch(each -> wallet.current(each).isOfFormerChain());
+        assertThat(wallet.lost()).isEmpty();
+
+        restore();
+
+        assertThat(wallet.lost()).containsExactlyInAnyOrderElementsOf(late.stream().map(wallet::current).toList());
+        give(500);
+        give(7);
+        assertCustomerHas(507);
+    }
+
+    @Test
+    void shouldPayEverythingAgainOnAnAdoptedLedgerOnRequest() {
+        beginSecondLedger(3);
+
+        assertThat(tracker().adopt(true)).isTrue();
+        late.forEach(this::paid);
+
+        assertCustomerHas(507);
+    }
+
+    @Test
+    void shouldSayWhyTransfersInDeletedBlocksStayOpenUntilANodeHasThem() {
+        List<Transfer> open = request(1);
+        wallet.lookUntil(() -> open.stream().allMatch(each -> wallet.isIn(each, TransferState.SUBMITTED)));
+        chain.mine(3);
+        deleteBlocks();
+        chain.mine();
+
+        wallet.lookUntil(() -> tracker().problem().equals(Optional.of(TrackingProblem.HISTORY_MISSING)));
+        assertThat(open).extracting(each -> wallet.current(each).reasonCode()).containsOnly("history-missing");
+        give(2);
+
+        restart(node, new FakeNode("full", chain));
+        wallet.runUntil(() -> open.stream().allMatch(each -> wallet.isIn(each, TransferState.FINAL)));
+        assertCustomerHas(510);
+    }
+
+    private void assertRefusesTheNodes() {
+        IntStream.range(0, ROUNDS).forEach(_ -> wallet.round());
+        assertThat(tracker().problem()).contains(TrackingProblem.OTHER_LEDGER);
+        assertThat(wallet.nodes().usable()).isEmpty();
+        assertThat(late).allMatch(each -> wallet.current(each).equals(each));
+    }
+
+    private void assertCustomerHas(long amount) {
+        assertThat(chain.balance(customer)).isEqualTo(amount);
+        assertThat(new AssetClient(wallet, cafe).lots(customer)).containsExactly(amount);
+    }
+
+    void beginSecondLedger(int height) {
+        chain.reset();
+        chain.mine(height);
+    }
+
+    private void deleteBlocks() {
+        node.joinFromSnapshot();
+        node.setLacksHeaders(true);
+    }
+
+    private void restore() {
+        chain.recall(backup);
+        chain.mine(5);
+        wallet.round();
+    }
+
+    private List<Transfer> give(long amount) {
+        return request(amount).stream().map(this::paid).toList();
+    }
+
+    private List<Transfer> request(long amount) {
+        AssetOperation issue = new AssetOperation.Issue(points.id(), customer, Day.NEVER, amount, "");
+        return List.of(
+                wallet.pay(cafe, customer, amount, "coins " + amount).join().transfer(),
+                new AssetClient(wallet, cafe).request("points " + amount, issue));
+    }
+
+    private Transfer paid(Transfer transfer) {
+        wallet.lookUntil(() -> {
+            if (chain.mempoolSize() > 0) {
+                chain.mine();
+                return false;
+            }
+            return wallet.isIn(transfer, TransferState.FINAL);
+        });
+        return wallet.current(transfer);
+    }
+
+    private void restart(FakeNode... nodes) {
+        wallet.close();
+        wallet = replica(nodes);
+    }
+
+    WalletBench replica(FakeNode... nodes) {
+        WalletBench started = new WalletBench(database, directory, chain, List.of(nodes));
+        started.round();
+        return started;
+    }
+
+    FakeNode node() {
+        return node;
+    }
+
+    Tracker tracker() {
+        return wallet.engine().tracker();
+    }
+}
