@@ -258,7 +258,9 @@ groups:
           description: That is more than three, and more than one of twenty accepted transfers.
           runbook: docs/operations.md, RensaTransfersFailing
       - alert: RensaExplorerLagging
-        expr: max by (namespace, rensa) (rensa_explorer_index_lag_blocks) > 100
+        expr: >-
+          max by (namespace, rensa) (rensa_explorer_index_lag_blocks) > 100
+          or max by (namespace, rensa) (rensa_explorer_index_lag_blocks and rensa_explorer_index_stuck > 0)
         for: 15m
         labels:
           severity: warning

@@ -58,6 +58,10 @@ class ExplorerMetrics {
                 "rensa.explorer.index.transactions.per.second",
                 "Transactions indexed lately while catching up, 0 otherwise",
                 () -> indexer.progress().transactionsPerSecond());
+        gauge(
+                "rensa.explorer.index.stuck",
+                "1 while no node has the next block of the index",
+                () -> indexer.progress().lacksHistory() ? 1 : 0);
         gauge("rensa.explorer.passports", "Transactions whose passports are kept", passports::size);
         gauge("rensa.explorer.events.clients", "Open event streams", live::clientCount);
         gauge(

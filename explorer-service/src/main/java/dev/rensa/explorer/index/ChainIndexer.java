@@ -28,17 +28,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChainIndexer {
 
+    private static final String WAY_OUT =
+            ". Without such a node, POST /api/index/rebuild deletes the history and begins at the next checkpoint";
+
     private final NodeDirectory directory;
     private final IndexStore store;
     private final BlockRun run;
     private final Speed speed;
+    private final CheckpointStart checkpoint;
     private final AtomicBoolean rebuildWanted = new AtomicBoolean();
     private volatile IndexProgress progress = IndexProgress.beforeTheFirstNode();
 
     /** Set while a node with a better chain than the index answers, but lacks the blocks that the index needs next. */
     private @Nullable Obstacle obstacle;
 
-    private record Obstacle(long targetHeight, String reason) {}
+    private record Obstacle(long targetHeight, String reason, boolean isGap) {}
 
     /**
      * Creates an indexer that resumes from the stored position.
@@ -51,6 +55,7 @@ public final class ChainIndexer {
         this.store = store;
         this.run = new BlockRun(executor);
         this.speed = new Speed(nanoClock);
+        this.checkpoint = new CheckpointStart(directory, store, nanoClock);
     }
 
     /** Requests a rebuild, which starts in the next step that reaches a node. Thread-safe. */
@@ -93,17 +98,23 @@ public final class ChainIndexer {
         Optional<IndexCursor> cursor = store.cursor();
         String trouble = "no node of the network can be reached";
         obstacle = null;
-        for (NodeView node : candidates()) {
+        List<NodeView> candidates = candidates();
+        int lacking = 0;
+        for (NodeView node : candidates) {
             Optional<ObservedNode> client = directory.client(node);
             Report report = node.report().orElseThrow();
             if (client.isEmpty() || (obstacle != null && hasLessWork(report, cursor))) {
+                lacking += report.baseHeight() > 0 ? 1 : 0;
                 continue;
             }
             try {
-                return follow(report, client.get());
+                boolean hasMore = follow(report, client.get());
+                checkpoint.postpone();
+                return hasMore;
             } catch (BelowBaseException e) {
-                if (obstacle == null) {
-                    obstacle = new Obstacle(report.head().height(), String.valueOf(e.getMessage()));
+                lacking++;
+                if (obstacle == null || !obstacle.isGap()) {
+                    obstacle = new Obstacle(report.head().height(), e.getMessage() + WAY_OUT, true);
                 }
             } catch (NodeUnavailableException e) {
                 // The next best node may answer what this one does not.
@@ -113,13 +124,23 @@ public final class ChainIndexer {
         // Read again: a step that failed may have begun the index before.
         long height = store.cursor().map(IndexCursor::height).orElse(-1L);
         report(State.WAITING, height, progress.targetHeight(), trouble);
-        return false;
+        if (obstacle == null || lacking < candidates.size()) {
+            checkpoint.postpone();
+            return false;
+        }
+        if (cursor.isEmpty() || !checkpoint.attempt(cursor.get(), rebuildWanted.get())) {
+            return false;
+        }
+        rebuildWanted.set(false);
+        return true;
     }
 
     /** Best chain first; while the index is to be rebuilt, nodes that have every block come before all others. */
     private List<NodeView> candidates() {
         List<NodeView> bestFirst = directory.bestFirst();
-        return rebuildWanted.get()
+        boolean wantsAll = rebuildWanted.get()
+                || bestFirst.stream().anyMatch(node -> mayComplete(node.report().orElseThrow()));
+        return wantsAll
                 ? bestFirst.stream()
                         .sorted(Comparator.comparing(
                                 node -> node.report().orElseThrow().baseHeight() > 0))
@@ -137,8 +158,14 @@ public final class ChainIndexer {
     private boolean follow(Report report, ObservedNode client) {
         Head head = report.head();
         if (!store.mayWrite() && !mayRebuild(report)) {
+            store.cursor()
+                    .filter(written -> written.network().equals(report.network()))
+                    .ifPresent(written -> requireNextBlock(report, written));
             reportFollowing(report);
             return false;
+        }
+        if (mayComplete(report)) {
+            rebuild();
         }
         Optional<IndexCursor> found = cursorFor(report, client);
         if (found.isEmpty()) {
@@ -146,7 +173,7 @@ public final class ChainIndexer {
             return false;
         }
         if (rebuildWanted.get() && obstacle == null) {
-            obstacle = new Obstacle(head.height(), "the index cannot be rebuilt: " + lackOf(report));
+            obstacle = new Obstacle(head.height(), "the index cannot be rebuilt: " + lackOf(report), false);
         }
         IndexCursor cursor = found.get();
         if (cursor.hash().equals(head.hash())) {
@@ -200,7 +227,18 @@ public final class ChainIndexer {
                     "node " + report.status().name() + " ends below the oldest block of the index");
         }
         rebuild();
-        return mayRebuild(report);
+        if (!mayRebuild(report)) {
+            throw new BelowBaseException("the index cannot be rebuilt: " + lackOf(report));
+        }
+        return true;
+    }
+
+    /** Whether a node has the older blocks that an index without a window lacks. */
+    private boolean mayComplete(Report report) {
+        return report.baseHeight() == 0
+                && store.keepsAllBlocks()
+                && store.oldestHeight() > 0
+                && !hasLessWork(report, store.cursor());
     }
 
     /** A fork is also at or below the cursor, so a node whose blocks start above the cursor cannot help. */
@@ -262,7 +300,8 @@ public final class ChainIndexer {
                 targetHeight,
                 speed.transactionsPerSecond(),
                 speed.secondsFor(targetHeight - height),
-                detail);
+                detail,
+                state == State.WAITING && (obstacle == null ? progress.lacksHistory() : obstacle.isGap()));
     }
 
     /**

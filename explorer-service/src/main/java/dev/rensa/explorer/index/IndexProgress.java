@@ -8,18 +8,19 @@ package dev.rensa.explorer.index;
  * @param transactionsPerSecond written lately while catching up, 0 otherwise
  * @param remainingSeconds until it has caught up at that speed, −1 if unknown
  * @param detail a human-readable message
+ * @param lacksHistory whether it cannot go on because no node has its next block
  */
 public record IndexProgress(
-        State state, long height, long targetHeight, long transactionsPerSecond, long remainingSeconds, String detail) {
+        State state, long height, long targetHeight, long transactionsPerSecond, long remainingSeconds, String detail, boolean lacksHistory) {
 
     static IndexProgress beforeTheFirstNode() {
-        return new IndexProgress(State.WAITING, -1, -1, 0, -1, "no node has been asked yet");
+        return new IndexProgress(State.WAITING, -1, -1, 0, -1, "no node has been asked yet", false);
     }
 
     /** Returns the progress with a rebuild pending, when the existing index no longer counts as current. */
     IndexProgress beforeRebuild() {
         return state == State.CURRENT
-                ? new IndexProgress(State.CATCHING_UP, height, targetHeight, 0, -1, "a rebuild of the index is pending")
+                ? new IndexProgress(State.CATCHING_UP, height, targetHeight, 0, -1, "a rebuild of the index is pending", false)
                 : this;
     }
 

@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.work.Work;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.node.Checkpoint;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,17 @@ public interface IndexStore {
      * @return whether it was done; not if another explorer writes now
      */
     boolean begin(Genesis genesis, boolean ordered);
+
+    /** Whether the index is meant to have every block, and not only a window. */
+    boolean keepsAllBlocks();
+
+    /**
+     * Replaces all data with one block and the state after it. Nothing changes if that state cannot be read.
+     *
+     * @param ordered as for {@link #begin}
+     * @return whether it was done; not if the cursor has moved since, or another explorer writes now
+     */
+    boolean beginAt(IndexCursor from, ConnectedBlock first, Checkpoint state, boolean ordered);
 
     /**
      * Takes back every block above a height, then appends blocks.

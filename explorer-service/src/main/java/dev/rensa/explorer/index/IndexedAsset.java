@@ -9,4 +9,8 @@ import dev.rensa.protocol.asset.AssetId;
  * @param height of the block that defined it; 0 if the genesis did
  * @param holders accounts with lots that have not expired
  */
-public record IndexedAsset(AssetId id, AssetDefinition definition, long height, long holders) {}
+public record IndexedAsset(AssetId id, AssetDefinition definition, long height, long holders) {
+
+    /** The height of an asset that is older than the checkpoint at which the index has begun. */
+    public static final long UNKNOWN_HEIGHT = -1;
+}

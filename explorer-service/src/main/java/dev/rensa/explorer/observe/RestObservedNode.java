@@ -8,6 +8,7 @@ import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.SubmissionView;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.api.ValidatorsView;
+import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
@@ -44,7 +45,7 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
     }
 
     private RestObservedNode(URI url, NodeCalls calls, Duration connectTimeout) {
-        super(calls, calls.client(connectTimeout).build(NodeApi.class));
+        super(calls, calls.client(connectTimeout).build(NodeApi.class), calls.client(connectTimeout).build(HistoryApi.class));
         this.url = url;
         this.quorum = calls.client(connectTimeout).build(QuorumApi.class);
     }
@@ -141,6 +142,7 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
 
     @Override
     public void close() {
-        calls.close(api, quorum);
+        super.close();
+        calls.close(quorum);
     }
 }

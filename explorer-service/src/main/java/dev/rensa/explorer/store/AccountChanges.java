@@ -2,6 +2,8 @@ package dev.rensa.explorer.store;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.Effect;
+import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
@@ -52,7 +54,7 @@ final class AccountChanges {
     /** Deletes accounts that only the undone blocks used, because a rebuilt index would not contain them. */
     private static final String DELETE_UNUSED = """
         DELETE FROM account
-        WHERE key = ? AND sent_count = 0 AND received_count = 0 AND mined_count = 0 AND allocated = 0
+        WHERE key = ? AND sent_count = 0 AND received_count = 0 AND mined_count = 0 AND allocated = 0 AND balance = 0
         """;
 
     private final Map<PublicKey, long[]> changes = new HashMap<>();
@@ -77,6 +79,19 @@ final class AccountChanges {
                 }
             }
         }
+    }
+
+    /** The accounts of a checkpoint. What they have sent and received before it is unknown. */
+    static AccountChanges opening(List<StateEntry> entries) {
+        AccountChanges opening = new AccountChanges();
+        for (StateEntry entry : entries) {
+            if (entry instanceof AccountState state) {
+                long[] account = opening.of(state.key());
+                account[BALANCE] = state.balance().mon();
+                account[SENT_COUNT] = state.nextNonce();
+            }
+        }
+        return opening;
     }
 
     void mined(PublicKey miner, long reward) {

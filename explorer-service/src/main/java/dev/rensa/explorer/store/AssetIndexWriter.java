@@ -1,6 +1,7 @@
 package dev.rensa.explorer.store;
 
 import dev.rensa.explorer.index.IndexCursor;
+import dev.rensa.explorer.index.IndexedAsset;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -14,6 +15,7 @@ import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
@@ -72,22 +74,44 @@ final class AssetIndexWriter {
 
     /** Empties the tables, and enters what the genesis has. */
     void begin(Genesis genesis, BlockHeader block0) throws SQLException {
+        clear();
+        for (HashedEntry entry : genesis.assetEntries()) {
+            if (entry instanceof AssetState asset) {
+                define(asset.definition(), 0);
+            }
+        }
+        addLots(0, genesis.assetEntries());
+        endAt(block0);
+    }
+
+    /** Empties the tables, and enters a checkpoint's block. {@link #addLots} and {@link #endAt} must follow. */
+    void beginAt(Block first, List<AssetDefinition> definitions) throws SQLException {
+        clear();
+        for (AssetDefinition definition : definitions) {
+            define(definition, IndexedAsset.UNKNOWN_HEIGHT);
+        }
+        write(rowsOf(first.height(), first.transactions()), Sql::insert);
+    }
+
+    private void clear() throws SQLException {
         // TRUNCATE could deadlock with a reader that has locked the other tables first.
         for (String table : TABLES) {
             sql.execute("DELETE FROM " + table);
         }
-        Map<AssetId, Map<LotKey, Long>> held = new HashMap<>();
-        for (HashedEntry entry : genesis.assetEntries()) {
-            if (entry instanceof AssetState asset) {
-                define(asset.definition(), 0);
-            } else if (entry instanceof Lot(LotKey lot, long amount)) {
-                held.computeIfAbsent(lot.asset(), _ -> new HashMap<>()).put(lot, amount);
+    }
+
+    /** Enters the lots among some entries of the first state. */
+    void addLots(long height, List<? extends StateEntry> entries) throws SQLException {
+        Map<String, Map<LotKey, Long>> held = new HashMap<>();
+        for (StateEntry entry : entries) {
+            if (entry instanceof Lot(LotKey lot, long amount)) {
+                symbolOf(lot.asset())
+                        .ifPresent(symbol -> held.computeIfAbsent(symbol, _ -> new HashMap<>()).put(lot, amount));
             }
         }
-        for (Map.Entry<AssetId, Map<LotKey, Long>> asset : held.entrySet()) {
-            lots.add(symbolOf(asset.getKey()).orElseThrow(), 0, asset.getValue());
+        for (Map.Entry<String, Map<LotKey, Long>> asset : held.entrySet()) {
+            lots.add(asset.getKey(), height, asset.getValue());
         }
-        endAt(block0);
     }
 
     /**
@@ -130,7 +154,7 @@ final class AssetIndexWriter {
         return header.version() >= RulesVersion.ASSETS;
     }
 
-    private void endAt(BlockHeader header) throws SQLException {
+    void endAt(BlockHeader header) throws SQLException {
         if (hasAssets(header)) {
             lots.expire(header.timestampMillis());
             sql.update(

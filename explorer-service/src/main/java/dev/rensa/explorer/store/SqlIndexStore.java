@@ -5,6 +5,7 @@ import dev.rensa.explorer.index.ConnectedBlock;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexStore;
 import dev.rensa.explorer.index.IndexedBlock;
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -13,10 +14,12 @@ import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.service.node.Checkpoint;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -90,6 +93,43 @@ public final class SqlIndexStore implements IndexStore {
             StoredGenesis.writeAssetEntries(sql, genesis);
             sql.execute("DELETE FROM balance_mark");
             new AssetIndexWriter(sql).begin(genesis, block0.header());
+            return true;
+        });
+    }
+
+    @Override
+    public boolean keepsAllBlocks() {
+        return window.length() == null;
+    }
+
+    @Override
+    public boolean beginAt(IndexCursor from, ConnectedBlock first, Checkpoint state, boolean ordered) {
+        // A lot can come before its asset, and a state may not fit into memory, so it is read twice.
+        List<AssetDefinition> definitions = new ArrayList<>();
+        state.read(page -> page.forEach(entry -> {
+            if (entry instanceof AssetState asset) {
+                definitions.add(asset.definition());
+            }
+        }));
+        return database.writeAndGet(sql -> {
+            if ((!ordered && !lease.renew(sql)) || !moveCursor(sql, from, first)) {
+                return false;
+            }
+            for (String table : List.of("transfer", "block", "account", "balance_mark")) {
+                // TRUNCATE would block all readers during the download.
+                sql.execute("DELETE FROM " + table);
+            }
+            insertAllocations(sql, from.genesis().allocations());
+            sql.execute("UPDATE account SET balance = 0");
+            AssetIndexWriter assets = new AssetIndexWriter(sql);
+            assets.beginAt(first.block(), definitions);
+            state.read(page -> {
+                AccountChanges.opening(page).add(sql);
+                assets.addLots(state.height(), page);
+            });
+            assets.endAt(first.block().header());
+            insertBlocks(sql, List.of(first));
+            insertTransactions(sql, List.of(first));
             return true;
         });
     }

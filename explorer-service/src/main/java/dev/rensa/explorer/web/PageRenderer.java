@@ -102,7 +102,8 @@ class PageRenderer {
                 clock.hasAssets(),
                 reader.aheadMillis(),
                 clock.nowMillis(),
-                genesis.flatMap(_ -> chain.windowStartMillis()).orElse(null));
+                genesis.flatMap(_ -> chain.windowStartMillis()).orElse(null),
+                chain.lacksHistory());
         return preferences.respond(
                 status,
                 page.setLocale(preferences.locale()).data("shell", shell).render());

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param aheadMillis how far a lab has moved the ledger's clock
  * @param ledgerMillis the time of the ledger
  * @param windowStartMillis the time of the oldest block; absent if the index has deleted none
+ * @param lacksHistory whether the index stands still, because no node has its next block
  */
 public record Shell(
         String lang,
@@ -40,7 +41,8 @@ public record Shell(
         boolean assets,
         long aheadMillis,
         long ledgerMillis,
-        @Nullable Long windowStartMillis) {
+        @Nullable Long windowStartMillis,
+        boolean lacksHistory) {
 
     /** The public name of an address; null if it has none. */
     public @Nullable String nameOf(String account) {

@@ -22,9 +22,9 @@ class ExplorerHealthTest {
         var queries = TestDatabase.sqlite(folder.resolve("index.db")).queries();
 
         HealthCheckResponse full =
-                ExplorerHealth.index(queries, new IndexProgress(State.FAILED, 5, 9, 0, -1, "database or disk is full"));
+                ExplorerHealth.index(queries, new IndexProgress(State.FAILED, 5, 9, 0, -1, "database or disk is full", false));
         HealthCheckResponse well =
-                ExplorerHealth.index(queries, new IndexProgress(State.CURRENT, 9, 9, 0, -1, "indexed"));
+                ExplorerHealth.index(queries, new IndexProgress(State.CURRENT, 9, 9, 0, -1, "indexed", false));
 
         assertThat(full.getStatus()).isEqualTo(Status.DOWN);
         assertThat(full.getData().orElseThrow()).containsEntry("detail", "database or disk is full");

@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.equalTo;
 import com.sun.net.httpserver.HttpServer;
 import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.JoinedNetwork;
+import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.observe.RestObservedNode;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.node.BelowBaseException;
@@ -46,8 +47,14 @@ class JoinedNodeTest {
                 .then()
                 .body("state", equalTo("waiting"))
                 .body("height", equalTo(0))
+                .body("code", equalTo("history-missing"))
                 .body("detail", allOf(containsString("node-1"), containsString("has every block")));
         assertThat(get("/").asString()).contains("The index stays at 0 of 30", "node node-1 does not have the blocks");
+        String account = "/address/" + TestNetwork.address(TestNetwork.ALICE);
+        for (String figures : List.of("", "/balance", "/statement")) {
+            get("/api" + account + figures).then().statusCode(503).body("code", equalTo("history-missing"));
+        }
+        assertThat(get(account + "?lang=ja").asString()).contains("最近の取引が反映されていません");
         get("/api/tx/" + UNKNOWN).then().statusCode(404).body("detail", containsString("block 0 of 30"));
 
         given().baseUri(config.nodes().orElseThrow().getLast().toString())

@@ -30,6 +30,15 @@ public interface RemoteNode extends AutoCloseable {
      */
     Optional<BlockHash> hashAt(long height);
 
+    /**
+     * A page for {@link Checkpoint}, without bytes after the last one. Empty if the node does not offer that state.
+     *
+     * @param after the last key of the page before; no bytes for the first page
+     */
+    default Optional<byte[]> statePage(long height, byte[] after) {
+        return Optional.empty();
+    }
+
     /** Releases the connections. Later calls fail. */
     @Override
     default void close() {}

@@ -13,12 +13,15 @@ import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.HexFormat;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +33,12 @@ public class RestNode implements RemoteNode, RemoteAssets {
 
     protected final NodeCalls calls;
     protected final NodeApi api;
+    private final HistoryApi history;
 
-    protected RestNode(NodeCalls calls, NodeApi api) {
+    protected RestNode(NodeCalls calls, NodeApi api, HistoryApi history) {
         this.calls = calls;
         this.api = api;
+        this.history = history;
     }
 
     @Override
@@ -59,6 +64,13 @@ public class RestNode implements RemoteNode, RemoteAssets {
     @Override
     public Optional<BlockHash> hashAt(long height) {
         return header(height, header -> BlockHash.fromHex(header.hash()));
+    }
+
+    @Override
+    public Optional<byte[]> statePage(long height, byte[] after) {
+        String key = after.length == 0 ? null : HexFormat.of().formatHex(after);
+        // The client may return null for the empty body after the last page.
+        return calls.attempt(() -> Objects.requireNonNullElse(history.statePage(height, key), new byte[0]));
     }
 
     @Override
@@ -144,6 +156,6 @@ public class RestNode implements RemoteNode, RemoteAssets {
 
     @Override
     public void close() {
-        calls.close(api);
+        calls.close(api, history);
     }
 }

@@ -34,6 +34,12 @@ public interface BookReader {
      */
     Optional<Map<PublicKey, Integer>> accounts(WalletId wallet, @Nullable Integer index);
 
+    /** Where the books of all those accounts have begun; empty if they begin with the genesis. */
+    Optional<Start> start(WalletId wallet, @Nullable Integer index);
+
+    /** The block of opening balances. Only later figures are known. */
+    record Start(long height, long atMillis) {}
+
     /**
      * The books of some accounts just before a place.
      *

@@ -55,6 +55,12 @@ public interface BookStore {
     /** Begins a search for the accounts that wait; false if none does. */
     boolean beginSearch(BookProgress progress);
 
+    /** Some of the accounts of the present search. */
+    Set<PublicKey> searching(int limit);
+
+    /** Continues the search after the block of these balances. Its other accounts wait for the next one. */
+    void open(BookProgress progress, OpeningBalances opening);
+
     /** Adds what the search found in its next blocks. At the tip it ends, and its accounts are covered. */
     void appendFound(BookProgress progress, List<BookBlock> blocks, List<Posting> postings);
 

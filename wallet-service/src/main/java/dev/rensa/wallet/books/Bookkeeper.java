@@ -10,6 +10,7 @@ import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.RunOfBlocks;
 import dev.rensa.wallet.node.UnknownHistoryException;
@@ -44,6 +45,9 @@ public final class Bookkeeper {
     private static final int MAX_CHECKS_PER_STEP = 100;
 
     private static final int MAX_STEPS_PER_ROUND = 50;
+
+    /** Accounts that get their opening balances from one download of the state, in one commit. */
+    private static final int MAX_OPENINGS_PER_STEP = 20_000;
 
     /** The longest wait for the step of another thread. */
     private static final long MAX_WAIT_MILLIS = 500;
@@ -112,7 +116,7 @@ public final class Bookkeeper {
             return false;
         }
         BookProgress progress = store.progress(network.hash()).orElse(null);
-        if (progress == null) {
+        if (progress == null || (progress.hasOpenings() && hasFirstBlock(chain))) {
             store.startOver(network.hash());
             return true;
         }
@@ -128,6 +132,15 @@ public final class Bookkeeper {
             search(network, chain, caughtUp.get());
         }
         return true;
+    }
+
+    /** A node with all blocks can replace opening balances with the entries before them. */
+    private boolean hasFirstBlock(CanonicalChain chain) {
+        boolean isOffered = nodes.health().stream()
+                .filter(NodeHealth::usable)
+                .map(NodeHealth::status)
+                .anyMatch(status -> status != null && status.snapshot().baseHeight() == 0);
+        return isOffered && chain.firstReadable(0, 1) == 1;
     }
 
     private static boolean isAt(BookProgress progress, FollowedBlock followed) {
@@ -158,7 +171,7 @@ public final class Bookkeeper {
             }
             store.append(progress, batch.blocks(), batch.postings());
         } catch (UnknownHistoryException e) {
-            // Wallets that are generated from now on still get books.
+            // Accounts with a past get opening balances from the next search.
             long first = chain.firstReadable(tip.height() + 1, followed.height());
             Optional<Block> block = first > followed.height() ? Optional.empty() : chain.block(first);
             if (!chain.everyNodeAnswered()) {
@@ -212,12 +225,34 @@ public final class Bookkeeper {
             return store.beginSearch(progress);
         }
         BookBlock tip = progress.tip();
-        Batch batch = read(network, chain, searched, tip.height(), true);
+        Batch batch;
+        try {
+            batch = read(network, chain, searched, tip.height(), true);
+        } catch (UnknownHistoryException e) {
+            if (!chain.everyNodeAnswered()) {
+                throw e;
+            }
+            store.open(progress, opening(network, chain, searched.height() + 1, tip).orElseThrow(() -> e));
+            return true;
+        }
         if ((batch.blocks().isEmpty() && searched.height() < tip.height()) || !has(chain, tip)) {
             return false;
         }
         store.appendFound(progress, batch.blocks(), batch.postings());
         return true;
+    }
+
+    private Optional<OpeningBalances> opening(Network network, CanonicalChain chain, long missing, BookBlock tip) {
+        Set<PublicKey> accounts = store.searching(MAX_OPENINGS_PER_STEP);
+        for (Node node : nodes.usable()) {
+            try {
+                return OpeningBalances.read(network, chain, node, accounts, missing)
+                        .filter(opening -> opening.block().height() <= tip.height() && has(chain, tip));
+            } catch (NodeUnavailableException e) {
+                failures.log("node " + node.url() + " gives no opening balances: " + e.getMessage());
+            }
+        }
+        return Optional.empty();
     }
 
     private record Batch(List<BookBlock> blocks, List<Posting> postings) {}

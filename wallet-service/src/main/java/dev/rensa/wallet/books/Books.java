@@ -13,10 +13,13 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +52,7 @@ public final class Books {
     /** The balance just before a time; for a time that has not come, the present one. */
     public Balance balanceBefore(BookSubject subject, long untilMillis) {
         return answer(subject, (books, state) -> {
+            state.requireKnown(subject, start -> untilMillis > start.atMillis());
             BookEnd end = state.endBefore(untilMillis);
             return new Balance(books.balance(end), end);
         });
@@ -57,14 +61,27 @@ public final class Books {
     /** The balance after a block. */
     public Balance balanceAfter(BookSubject subject, long height) {
         return answer(subject, (books, state) -> {
+            state.requireKnown(subject, start -> height >= start.height());
             BookEnd end = state.endAfter(height);
             return new Balance(books.balance(end), end);
         });
     }
 
+    /** Lets a period without a start begin after the opening balances, if the subject has some. */
+    public BookPeriod withStart(BookSubject subject, BookPeriod period) {
+        return period.hasStart()
+                ? period
+                : answer(subject, (_, state) -> state.start(subject)
+                        .map(start -> start.atMillis() + 1)
+                        .filter(period::contains)
+                        .map(from -> new BookPeriod(from, period.untilMillis(), period.zone()))
+                        .orElse(period));
+    }
+
     /** A page of a statement: the first, or the one after {@code next} of the previous page of the same period. */
     public StatementPage statement(BookSubject subject, BookPeriod period, @Nullable StatementCursor after, int limit) {
         return answer(subject, (books, state) -> {
+            state.requireKnown(subject, start -> period.fromMillis() > start.atMillis());
             BookEnd end = after == null ? state.endBefore(period.untilMillis()) : state.confirmed(after.end());
             return books.page(period.fromMillis(), end, after, limit);
         });
@@ -129,6 +146,20 @@ public final class Books {
                 throw behind("the nodes lack blocks that the wallet has read");
             }
             this.tip = reader.tip(network.hash()).orElseThrow(() -> unread("the wallet is still writing its books"));
+        }
+
+        Optional<BookReader.Start> start(BookSubject subject) {
+            return reader.start(subject.wallet(), subject.account());
+        }
+
+        void requireKnown(BookSubject subject, Predicate<BookReader.Start> isEarlyEnough) {
+            start(subject).filter(isEarlyEnough.negate()).ifPresent(start -> {
+                throw new BooksException(
+                        WalletProblem.HISTORY_MISSING,
+                        "the books of this wallet begin at " + Instant.ofEpochMilli(start.atMillis() + 1)
+                                + ", after block " + start.height() + ", because no node has all earlier blocks:"
+                                + " ask for a later time, or add a node with all blocks to rensa.wallet.nodes");
+            });
         }
 
         BookEnd endBefore(long untilMillis) {

@@ -6,6 +6,7 @@ import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.route.AssetApi;
+import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
@@ -58,12 +59,13 @@ public final class HttpNode extends RestNode implements Node {
                 url,
                 calls,
                 calls.client(connectTimeout).build(NodeApi.class),
-                calls.client(connectTimeout).build(QuorumApi.class));
+                calls.client(connectTimeout).build(QuorumApi.class),
+                calls.client(connectTimeout).build(HistoryApi.class));
     }
 
     /** With a client that exists already. */
-    HttpNode(URI url, NodeCalls calls, NodeApi api, QuorumApi quorum) {
-        super(calls, api);
+    HttpNode(URI url, NodeCalls calls, NodeApi api, QuorumApi quorum, HistoryApi history) {
+        super(calls, api, history);
         this.quorum = quorum;
         this.url = url.toString();
         this.accounts = new AccountReads<>(
@@ -158,7 +160,8 @@ public final class HttpNode extends RestNode implements Node {
 
     @Override
     public void close() {
-        calls.close(api, quorum);
+        super.close();
+        calls.close(quorum);
     }
 
     private static Optional<BlockPosition> position(TransactionView view) {

@@ -15,6 +15,7 @@ import dev.rensa.protocol.money.Amount;
  * @param spacingMillis target time between blocks
  * @param isQuorum whether validators make each block final
  * @param maxTransactionBytes of the largest transaction that fits into a block
+ * @param checkpointInterval blocks between two state roots
  */
 public record Network(
         BlockHash hash,
@@ -27,7 +28,8 @@ public record Network(
         long halvingInterval,
         long spacingMillis,
         boolean isQuorum,
-        int maxTransactionBytes) {
+        int maxTransactionBytes,
+        long checkpointInterval) {
 
     /**
      * Blocks from the one that holds a payment to the tip, both included, after which nothing undoes the payment.

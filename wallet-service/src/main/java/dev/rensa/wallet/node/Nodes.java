@@ -414,7 +414,8 @@ public final class Nodes {
                     genesis.halvingInterval(),
                     genesis.spacingMillis(),
                     genesis.quorum().isPresent(),
-                    Math.min(genesis.maxBlockBytes(), Transaction.LARGEST_BYTES)));
+                    Math.min(genesis.maxBlockBytes(), Transaction.LARGEST_BYTES),
+                    genesis.checkpointInterval()));
         } catch (NodeUnavailableException e) {
             return Optional.empty();
         }

@@ -208,6 +208,45 @@ class BooksStoryTest {
     }
 
     @Test
+    void shouldGoOnFromOpeningBalancesUntilANodeHasAllBlocks() {
+        int interval = Math.toIntExact(chain.genesis().checkpointInterval());
+        OutsideIssuer issuer = new OutsideIssuer(chain);
+        Account holder = bench.wallets().create("hanako").wallet().accounts().getFirst();
+        Day emptied = issuer.day(30);
+        issuer.issue(holder.key(), 40, emptied);
+        catchUp();
+        BookSubject points = new BookSubject(holder.wallet(), null, new Assets(bench.nodes()).definition(issuer.asset()));
+
+        chain.setMiner(holder.key());
+        issuer.issue(holder.key(), 100, Day.NEVER);
+        issuer.carryOut(new AssetOperation.Reclaim(issuer.asset(), holder.key(), OTHER, emptied, 40, ""));
+        node.joinFromSnapshot();
+        long opened = chain.mine().height();
+        long coins = chain.balance(holder.key());
+        issuer.issue(holder.key(), 5, Day.NEVER);
+        chain.setMiner(PublicKey.ZERO);
+        chain.mine(2 * interval);
+        issuer.issue(holder.key(), 1, Day.NEVER);
+        catchUp();
+
+        BookPeriod known = books.withStart(points, BookPeriod.ALWAYS);
+        assertThat(books.statement(points, known, null, 10).opening()).isEqualTo(100);
+        assertThat(books.statement(points, known, null, 10).rows())
+                .extracting(StatementRow::balance)
+                .containsExactly(105L, 106L);
+        assertThat(books.statement(subject(holder), known, null, 10))
+                .extracting(StatementPage::opening, StatementPage::closing)
+                .containsExactly(coins, chain.balance(holder.key()));
+        assertThatThrownBy(() -> books.balanceAfter(points, opened - 1)).hasMessageContaining("begin at");
+        assertThatThrownBy(() -> books.balanceBefore(points, known.fromMillis() - 1)).hasMessageContaining("begin at");
+        assertThatThrownBy(() -> kinds(holder)).hasMessageContaining("begin at");
+
+        node.fetchOldBlocks();
+        catchUp();
+        assertThat(kinds(holder)).containsOnly("reward");
+    }
+
+    @Test
     void shouldNotSkipBlocksThatASilentNodeMayHave() throws IOException {
         FakeNode full = new FakeNode("http://full", chain);
         bench.close();

@@ -9,6 +9,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView.ShopView;
+import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -151,8 +152,8 @@ class HttpNodeTest {
 
     private static HttpNode node(InvocationHandler calls) {
         Object api = Proxy.newProxyInstance(
-                NodeApi.class.getClassLoader(), new Class<?>[] {NodeApi.class, QuorumApi.class}, calls);
+                NodeApi.class.getClassLoader(), new Class<?>[] {NodeApi.class, QuorumApi.class, HistoryApi.class}, calls);
         URI url = URI.create("http://node");
-        return new HttpNode(url, new NodeCalls(url, Duration.ofSeconds(1)), (NodeApi) api, (QuorumApi) api);
+        return new HttpNode(url, new NodeCalls(url, Duration.ofSeconds(1)), (NodeApi) api, (QuorumApi) api, (HistoryApi) api);
     }
 }

@@ -46,6 +46,7 @@ public enum ExplorerProblem implements ProblemCode {
 
     HISTORY_DELETED(410),
 
+    HISTORY_MISSING(503),
     INDEX_UNAVAILABLE(503),
     NO_CHAIN_YET(503),
     NO_NODE_ANSWERS(503),

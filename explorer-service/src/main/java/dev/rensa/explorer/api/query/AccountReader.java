@@ -194,6 +194,7 @@ public class AccountReader {
     }
 
     private BalancesInfo balances(String address, int points, boolean fromGenesis) {
+        chain.requirePresent();
         IndexCursor cursor = chain.cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
         String text = new Address(cursor.genesis().addressPrefix(), key).toString();

@@ -182,6 +182,9 @@ public class AccountStatements {
     }
 
     private Moment before(long timeMillis, Moment tip) {
+        if (timeMillis > tip.timeMillis()) {
+            chain.requirePresent();
+        }
         return new Moment(
                 Math.min(queries.heightBefore(timeMillis), tip.height()), Math.min(timeMillis, tip.timeMillis()));
     }

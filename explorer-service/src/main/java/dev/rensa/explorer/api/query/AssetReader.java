@@ -108,6 +108,7 @@ public class AssetReader {
     }
 
     public AssetInfo.HoldersInfo holders(String name, int limit) {
+        chain.requirePresent();
         IndexCursor cursor = chain.cursor();
         IndexedAsset asset = indexed(name);
         return new AssetInfo.HoldersInfo(

@@ -140,6 +140,21 @@ public class ChainReader {
         return oldest == 0 ? Optional.empty() : queries.blockAt(oldest);
     }
 
+    /** Whether the index stands still, because no node has its next block. */
+    public boolean lacksHistory() {
+        return indexer.progress().lacksHistory();
+    }
+
+    /** Rejects a request about the present while the index cannot reach it. */
+    void requirePresent() {
+        IndexProgress progress = indexer.progress();
+        if (progress.lacksHistory()) {
+            throw new ProblemException(
+                    ExplorerProblem.HISTORY_MISSING,
+                    "The figures after block " + progress.height() + " are unknown: " + progress.detail() + ".");
+        }
+    }
+
     /** Rejects a request that needs a deleted block, or the balances after one. */
     void requireKept(long height) {
         long oldest = queries.oldestHeight();
@@ -200,6 +215,7 @@ public class ChainReader {
 
     /** Returns an account. All values are zero if it has no activity. */
     public AccountInfo account(String address) {
+        requirePresent();
         IndexCursor cursor = cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
         return new ChainViews(cursor, queries)

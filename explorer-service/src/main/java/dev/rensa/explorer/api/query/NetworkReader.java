@@ -189,7 +189,8 @@ public class NetworkReader {
                 progress.transactionsPerSecond(),
                 progress.remainingSeconds(),
                 progress.detail(),
-                queries.oldestHeight());
+                queries.oldestHeight(),
+                progress.lacksHistory() ? ExplorerProblem.HISTORY_MISSING.code() : null);
     }
 
     private static NodeInfo node(

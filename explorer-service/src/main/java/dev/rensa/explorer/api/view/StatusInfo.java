@@ -41,7 +41,9 @@ public record StatusInfo(
      * @param remainingSeconds until it has caught up at that speed, −1 if unknown
      * @param detail a human-readable message
      * @param oldestHeight of the first block that the index keeps; 0 unless it has deleted older ones
+     * @param code {@code history-missing} while no node has its next block; otherwise absent
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record IndexInfo(
             String state,
             long height,
@@ -51,5 +53,6 @@ public record StatusInfo(
             long transactionsPerSecond,
             long remainingSeconds,
             String detail,
-            long oldestHeight) {}
+            long oldestHeight,
+            @Nullable String code) {}
 }

@@ -118,15 +118,16 @@ public class BookResource {
             @QueryParam("account") @AccountIndex @Nullable Integer account,
             @QueryParam("after") @PageCursor @Nullable String after,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
-        BookPeriod period = BookPeriod.parse(from, to, zone);
+        BookPeriod asked = BookPeriod.parse(from, to, zone);
         StatementCursor cursor = after == null
                 ? null
                 : StatementCursor.parse(after)
                         .filter(last ->
-                                period.contains(last.atMillis()) && last.end().timeMillis() <= period.untilMillis())
+                                asked.contains(last.atMillis()) && last.end().timeMillis() <= asked.untilMillis())
                         .orElseThrow(() -> ProblemException.malformed(
                                 "`after` must be `next` of the previous page of the same period"));
         BookSubject subject = subject(id, account, asset);
+        BookPeriod period = patiently(() -> books.withStart(subject, asked));
         return presenter(subject).statement(period, patiently(() -> books.statement(subject, period, cursor, limit)));
     }
 
@@ -148,8 +149,9 @@ public class BookResource {
             @QueryParam("zone") @PeriodZone @Nullable String zone,
             @QueryParam("asset") @OneAsset @Nullable String asset,
             @QueryParam("account") @AccountIndex @Nullable Integer account) {
-        BookPeriod period = BookPeriod.parse(from, to, zone);
+        BookPeriod asked = BookPeriod.parse(from, to, zone);
         BookSubject subject = subject(id, account, asset);
+        BookPeriod period = patiently(() -> books.withStart(subject, asked));
         StatementPage first = patiently(() -> books.statement(subject, period, null, CSV_PAGE));
         if (first.next() != null && patiently(() -> books.exceeds(subject, period, first.end(), CsvTable.MAX_ROWS))) {
             throw new ProblemException(

@@ -7,9 +7,12 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.books.BookKey;
 import dev.rensa.wallet.books.BookReader;
+import dev.rensa.wallet.books.EntryKind;
+import dev.rensa.wallet.books.OpeningBalances;
 import dev.rensa.wallet.books.Posting;
 import java.sql.JDBCType;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +47,32 @@ final class EntryWriter {
         writer.load(keys, postings.getFirst().place());
         writer.create(keys.stream().filter(key -> !writer.ids.containsKey(key)).toList());
         sql.batch(INSERT + " ON CONFLICT (place) DO NOTHING", postings, writer::values);
+    }
+
+    /**
+     * Brings all books of some accounts to their opening balances, also those that were emptied in missing blocks. The
+     * entries follow those of their block, and no statement shows them.
+     */
+    static void open(Sql sql, OpeningBalances opening) throws SQLException {
+        long end = Posting.firstPlace(opening.block().height() + 1);
+        Map<BookKey, Long> changes = new HashMap<>(opening.amounts());
+        for (byte[] id : sql.query("SELECT DISTINCT asset FROM book", row -> row.getBytes(1))) {
+            AssetId asset = id == null || id.length == 0 ? null : AssetId.of(id);
+            BookRows.books(sql, opening.accounts(), asset, new Day(0), end)
+                    .forEach(book -> changes.merge(book.key(), -book.balance(), Long::sum));
+        }
+        changes.values().removeIf(change -> change == 0);
+        long place = Math.max(
+                end - Posting.PLACES_PER_BLOCK / 2,
+                sql.number("SELECT MAX(place) FROM book_entry WHERE place < ?", end));
+        List<Posting> postings = new ArrayList<>();
+        for (Map.Entry<BookKey, Long> change : changes.entrySet()) {
+            postings.add(new Posting(++place, change.getKey(), EntryKind.ALLOCATION, change.getValue(), null, null, ""));
+        }
+        if (place >= end) {
+            throw new IllegalStateException("one block has no room for so many opening balances");
+        }
+        write(sql, postings);
     }
 
     private void load(List<BookKey> keys, long place) throws SQLException {

@@ -89,6 +89,17 @@ final class JdbcBookReader implements BookReader {
     }
 
     @Override
+    public Optional<Start> start(WalletId wallet, @Nullable Integer index) {
+        return run(_ -> sql.first(
+                "SELECT opened_height, opened_at FROM account WHERE wallet_id = ? AND account_index BETWEEN ? AND ?"
+                        + " AND opened_height IS NOT NULL ORDER BY opened_height DESC LIMIT 1",
+                row -> new Start(row.getLong(1), row.getLong(2)),
+                wallet.value(),
+                index == null ? 0 : index,
+                index == null ? Wallet.MAX_ACCOUNTS : index));
+    }
+
+    @Override
     public List<OpenBook> books(Collection<PublicKey> accounts, @Nullable AssetId asset, Day firstDay, long place) {
         return run(_ -> BookRows.books(sql, accounts, asset, firstDay, place));
     }

@@ -8,6 +8,7 @@ import dev.rensa.wallet.books.BookBlock;
 import dev.rensa.wallet.books.BookProgress;
 import dev.rensa.wallet.books.BookReader;
 import dev.rensa.wallet.books.BookStore;
+import dev.rensa.wallet.books.OpeningBalances;
 import dev.rensa.wallet.books.Posting;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -50,9 +51,11 @@ public final class JdbcBookStore implements BookStore {
         return database.snapshot(sql -> {
             BookBlock tip = BookRows.blockUpTo(sql, Long.MAX_VALUE);
             return sql.first(
-                    "SELECT search_height, search_hash, search_at, token FROM book_progress WHERE network = ?",
+                    "SELECT search_height, search_hash, search_at, token, has_openings FROM book_progress"
+                            + " WHERE network = ?",
                     row -> new BookProgress(
-                            row.getLong("token"), tip, row.getObject(1) == null ? null : BookRows.readBlock(row)),
+                            row.getLong("token"), tip, row.getObject(1) == null ? null : BookRows.readBlock(row),
+                            row.getInt("has_openings") == 1),
                     network.toBytes());
         });
     }
@@ -62,7 +65,8 @@ public final class JdbcBookStore implements BookStore {
         database.write(sql -> {
             sql.update(
                     "INSERT INTO book_progress (id, network, token) VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE"
-                            + " SET network = excluded.network, token = excluded.token, search_height = NULL",
+                            + " SET network = excluded.network, token = excluded.token, search_height = NULL,"
+                            + " has_openings = NULL",
                     network.toBytes(),
                     ThreadLocalRandom.current().nextLong());
             // Readers begin with the blocks too, so none sees tables of which only some are empty.
@@ -71,6 +75,7 @@ public final class JdbcBookStore implements BookStore {
             }
             cover(sql, BookCoverage.COMPLETE, " WHERE coverage IS NULL");
             cover(sql, BookCoverage.COMPLETE, " WHERE coverage > 0");
+            sql.update("UPDATE account SET opened_height = NULL, opened_at = NULL WHERE opened_height IS NOT NULL");
         });
     }
 
@@ -109,6 +114,9 @@ public final class JdbcBookStore implements BookStore {
         write(progress, sql -> {
             sql.update("DELETE FROM book_block WHERE height > ?", fork.height());
             sql.updateWithFreshPlan("DELETE FROM book_entry WHERE place >= ?", Posting.firstPlace(fork.height() + 1));
+            if (progress.hasOpenings()) {
+                cover(sql, BookCoverage.WAITING, " WHERE opened_height > " + fork.height());
+            }
             BookBlock searched = progress.searched();
             if (searched != null && searched.height() > fork.height()) {
                 setSearched(sql, fork);
@@ -158,6 +166,30 @@ public final class JdbcBookStore implements BookStore {
             setSearched(sql, BookBlock.NONE);
         });
         return true;
+    }
+
+    @Override
+    public Set<PublicKey> searching(int limit) {
+        return Set.copyOf(database.query(
+                "SELECT public_key FROM account" + WITH_COVERAGE + BookCoverage.SEARCHING + " LIMIT ?",
+                row -> PublicKey.fromHex(row.getString(1)),
+                limit));
+    }
+
+    @Override
+    public void open(BookProgress progress, OpeningBalances opening) {
+        write(progress, sql -> {
+            insert(sql, List.of(opening.block()));
+            BookBlock block = BookRows.blockUpTo(sql, opening.block().height());
+            cover(sql, BookCoverage.WAITING, WITH_COVERAGE + BookCoverage.SEARCHING);
+            sql.batch(
+                    "UPDATE account SET coverage = ?, opened_height = ?, opened_at = ? WHERE public_key = ?",
+                    opening.accounts(),
+                    key -> Sql.values(BookCoverage.SEARCHING, block.height(), block.atMillis(), key.toHex()));
+            EntryWriter.open(sql, opening);
+            setSearched(sql, block);
+            sql.update("UPDATE book_progress SET has_openings = 1");
+        });
     }
 
     @Override

@@ -197,7 +197,7 @@ class SearchTest {
         }
         assertThat(cheaply(() -> store.unchecked(PAGE))).isEmpty();
         assertThat(cheaply(() -> store.covered(keys, false))).hasSize(2);
-        assertThat(cheaply(() -> store.beginSearch(new BookProgress(0, BookBlock.NONE, null))))
+        assertThat(cheaply(() -> store.beginSearch(new BookProgress(0, BookBlock.NONE, null, false))))
                 .isFalse();
     }
 
