@@ -2,12 +2,10 @@ package dev.rensa.wallet.sale;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToLongFunction;
 
 /** What one request uses of a till's daily limits. An accepted request counts, even if it ends unpaid or is undone. */
 final class DailyLimits {
@@ -28,21 +26,20 @@ final class DailyLimits {
     }
 
     DailyLimits ofSale(long spent, long earned) {
-        return claim("charged", spent, Till.Allowance::maxCharge).claim("given", earned, Till.Allowance::maxEarn);
+        return claim(LimitKind.CHARGE, spent).claim(LimitKind.EARN, earned);
     }
 
     DailyLimits ofRefund(long refunded, long takenBack) {
-        return claim("refunded", refunded, Till.Allowance::maxCharge)
-                .claim("taken back", takenBack, Till.Allowance::maxEarn);
+        return claim(LimitKind.REFUND, refunded).claim(LimitKind.REVOKE, takenBack);
     }
 
     /** Refuses early, because a refusal in the writer's commit makes the writer reload its state. */
-    private DailyLimits claim(String kind, long units, ToLongFunction<Till.Allowance> limit) {
+    private DailyLimits claim(LimitKind kind, long units) {
         if (seller.isTill() && units > 0) {
             Claim claim = new Claim(
                     new SaleStore.Tally(seller, asset.id(), day, kind),
                     units,
-                    limit.applyAsLong(seller.allowance(asset.symbol())));
+                    kind.limitIn(seller.allowance(asset.symbol())));
             if (units > claim.limit() - store.used(claim.tally())) {
                 throw refusal(claim);
             }
@@ -61,9 +58,15 @@ final class DailyLimits {
     }
 
     private TransferRefusedException refusal(Claim claim) {
+        String verb = switch (claim.tally().kind()) {
+            case CHARGE -> "charged";
+            case EARN -> "given";
+            case REFUND -> "refunded";
+            case REVOKE -> "taken back";
+        };
         return new TransferRefusedException(
                 WalletProblem.TILL_LIMIT,
-                "this till has " + claim.tally().kind() + " " + asset.format(store.used(claim.tally())) + " today, and "
+                "this till has " + verb + " " + asset.format(store.used(claim.tally())) + " today, and "
                         + asset.format(claim.units()) + " more would exceed its daily limit of "
                         + asset.format(claim.limit()) + ": ask an administrator for a key with a higher limit");
     }

@@ -17,7 +17,7 @@ public interface SaleStore {
     record Journal(BlockHash network, Seller seller, AssetId asset, Day day) {}
 
     /** Names one daily sum of a till. */
-    record Tally(Seller seller, AssetId asset, Day day, String kind) {}
+    record Tally(Seller seller, AssetId asset, Day day, LimitKind kind) {}
 
     /**
      * Adds a sale with its first transfer. False if the shop has one with this order number.

@@ -1,18 +1,18 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.step.StepKind;
 import java.sql.SQLException;
 
 /** Marks what was open in a backup: transfers, each with a line in its audit log, and approvals. */
 final class RestoredRows {
 
     private static final String HELD =
-            LostTransfer.RESTORED + " before it was signed. The original wallet may have paid it "
-                    + "since, so it is held until it is found on the chain, released or cancelled";
+            StepKind.RESTORED.cause(" before it was signed. The original wallet may have paid it "
+                    + "since, so it is held until it is found on the chain, released or cancelled");
 
-    private static final String OPEN = LostTransfer.RESTORED + ": its state is being checked on the chain";
+    private static final String OPEN = StepKind.RESTORED.cause(": its state is being checked on the chain");
 
     private RestoredRows() {}
 

@@ -14,13 +14,4 @@ public record LostTransfer(Transfer transfer, long height) {
 
     /** The value of a list's filter by state that selects lost transfers, open and ended ones. */
     public static final String FILTER = "lost";
-
-    /** How the cause of a step to MINED begins. The height follows. */
-    public static final String MINED_AT = "mined at height ";
-
-    /** How the cause of a step begins that finds a forgotten payment in a block. */
-    public static final String RECOGNISED = "recognised as ";
-
-    /** How the cause of a step begins that marks a transfer as open in a restored backup. */
-    public static final String RESTORED = "restored from a backup";
 }

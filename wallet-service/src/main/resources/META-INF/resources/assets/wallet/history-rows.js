@@ -1,5 +1,5 @@
 // The rows of a wallet's payments.
-import { asRequested, showSummary } from "./asset/operations.js";
+import { asRequested, showSummary, sumsOf } from "./asset/operations.js";
 import { say, setOptional, setText, setTime } from "./dom.js";
 import { linkReceived, linkTransfer } from "./explorer.js";
 import { show } from "./money.js";
@@ -44,7 +44,7 @@ export function fillReceived(parts, payment, path) {
     }
     show(parts.amount, payment.amount, symbol(), "+");
   }
-  const gains = parts.amount.textContent.startsWith("+");
+  const gains = payment.kind !== "assets" || sumsOf(payment.operations, payment)[0]?.plus === "+";
   parts.amount.classList.toggle("in", gains && isDone(payment));
   parts.amount.classList.toggle("gone", payment.state === "orphaned");
   showReceivedState(parts.state, payment);

@@ -2,15 +2,20 @@ package dev.rensa.wallet.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.sale.LimitKind;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.step.StepKind;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,5 +46,27 @@ class StoredPhrasesTest {
                     .extracting(LostTransfer::height)
                     .isEqualTo(isLost ? List.of(4711L) : List.of());
         }
+    }
+
+    @Test
+    void shouldKeepTheStoredFormsOfStepsAndLimits() {
+        String hash = "ab".repeat(32);
+        String givenUp = StepKind.withReplacement(StepKind.GIVEN_UP.cause("why"), TransactionId.fromHex(hash));
+
+        assertThat(StepKind.values())
+                .extracting(kind -> kind + "=" + kind.cause(""))
+                .containsExactly(
+                        "MINED=mined at height ",
+                        "RECOGNISED=recognised as ",
+                        "FOUND_ENDED=found ended by ",
+                        "RESTORED=restored from a backup",
+                        "GIVEN_UP=it cannot be paid again, because ",
+                        "CANCELLED_BY_CLIENT=to be cancelled by ");
+        assertThat(StepKind.minedIn(7, BlockHash.fromHex(hash))).isEqualTo("mined at height 7 in block " + hash);
+        assertThat(givenUp).endsWith("why, signed as " + hash);
+        assertThat(StepKind.GIVEN_UP.detailOf(givenUp)).isEqualTo("why");
+        assertThat(LimitKind.values())
+                .extracting(kind -> kind + "=" + kind.stored())
+                .containsExactly("CHARGE=charged", "EARN=given", "REFUND=refunded", "REVOKE=taken back");
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.service.database.Database;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.step.StepKind;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,8 @@ public final class LostRows {
             """
         kind <> '%2$s' AND (transfer.version > 3 OR %1$s > 0)
         AND (SELECT 1 FROM transfer_event AS step WHERE step.transfer_id = transfer.id AND (step.state = 'final'
-            OR (step.cause LIKE '%3$s%%' AND step.seq < %1$s) OR (step.cause LIKE '%4$s%%' AND %1$s > 0)) LIMIT 1) = 1
-        """.formatted(LAST_LOSS, Transfer.GAP_FILLER, LostTransfer.RESTORED, LostTransfer.RECOGNISED);
+            OR (%3$s AND step.seq < %1$s) OR (%4$s AND %1$s > 0)) LIMIT 1) = 1
+        """.formatted(LAST_LOSS, Transfer.GAP_FILLER, StepKind.RESTORED.matchesSql("step.cause"), StepKind.RECOGNISED.matchesSql("step.cause"));
 
     private LostRows() {}
 
@@ -32,9 +33,9 @@ public final class LostRows {
     public static Map<TransferId, Long> lastHeights(Database database, String where, Object... parameters) {
         return database
                 .query(
-                        "SELECT id, (SELECT cause FROM transfer_event WHERE transfer_id = transfer.id AND cause LIKE '"
-                                + LostTransfer.MINED_AT
-                                + "%' ORDER BY transfer_event.version DESC LIMIT 1) FROM transfer"
+                        "SELECT id, (SELECT cause FROM transfer_event WHERE transfer_id = transfer.id AND "
+                                + StepKind.MINED.matchesSql("cause")
+                                + " ORDER BY transfer_event.version DESC LIMIT 1) FROM transfer"
                                 + where,
                         row -> Map.entry(new TransferId(row.getString(1)), heightIn(row.getString(2))),
                         parameters)
@@ -43,9 +44,6 @@ public final class LostRows {
     }
 
     private static long heightIn(@Nullable String cause) {
-        int start = LostTransfer.MINED_AT.length();
-        return cause == null
-                ? LostTransfer.UNKNOWN_HEIGHT
-                : Long.parseLong(cause, start, cause.indexOf(' ', start), 10);
+        return cause == null ? LostTransfer.UNKNOWN_HEIGHT : StepKind.minedHeight(cause);
     }
 }

@@ -133,7 +133,7 @@ public final class JdbcSaleStore implements SaleStore {
                 seller.till(),
                 tally.asset().toHex(),
                 tally.day().number(),
-                tally.kind());
+                tally.kind().stored());
     }
 
     @Override

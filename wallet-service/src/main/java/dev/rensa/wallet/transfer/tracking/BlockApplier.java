@@ -4,9 +4,9 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.step.StepKind;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ final class BlockApplier {
         return journal.step(
                 transfer,
                 transfer.mined(transaction, height, block, journal.now()),
-                LostTransfer.MINED_AT + height + " in block " + block);
+                StepKind.minedIn(height, block));
     }
 
     /**
@@ -158,7 +158,7 @@ final class BlockApplier {
                                 block.height(),
                                 block.hash(),
                                 state.journal().now()),
-                        LostTransfer.MINED_AT + block.height() + " in block " + block.hash()
+                        StepKind.minedIn(block.height(), block.hash())
                                 + " although it had ended as " + ended.state().code());
     }
 

@@ -10,6 +10,7 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.step.StepKind;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.WriterState;
@@ -93,7 +94,7 @@ final class OverdueTransfers {
         return transfer.isBeingCancelled()
                 && transfer.isOverdue(now)
                 && store.history(transfer.id()).stream()
-                        .noneMatch(step -> step.cause().startsWith(TransferReplacements.CANCELLED_BY_CLIENT));
+                        .noneMatch(step -> StepKind.CANCELLED_BY_CLIENT.matches(step.cause()));
     }
 
     /** Ends a transfer whose nonce is used by another transaction. Does not commit. */

@@ -19,9 +19,9 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.step.StepKind;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
-import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import java.time.Clock;
@@ -224,7 +224,7 @@ final class Repayments {
                 state,
                 transfer.withObstacles(List.of()),
                 offered.cancelling(transfer.sender(), offered.fee()),
-                TransferReplacements.GIVEN_UP + why);
+                StepKind.GIVEN_UP.cause(why));
     }
 
     private static void sign(WriterState state, Transfer transfer, Order next, String cause) {

@@ -17,6 +17,7 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.step.StepKind;
 import java.math.BigInteger;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -35,9 +36,6 @@ import java.util.Set;
 public final class TransferJournal {
     /** Reason of a repeated request that had ended unpaid before the database lost it. */
     public static final String ENDED_BEFORE = "ended-before";
-
-    /** How the cause of the step begins that finds the transaction which ended such a request. */
-    private static final String FOUND_ENDED = "found ended by ";
 
     private final BlockHash network;
     private final TransferStore store;
@@ -135,8 +133,8 @@ public final class TransferJournal {
 
     /** Gives a transfer an unknown transaction that was signed for it, uncommitted. The next round finds its block. */
     void adopt(Transfer transfer, Transaction found) {
-        String cause = (transfer.isPaidBy(found) ? LostTransfer.RECOGNISED : FOUND_ENDED) + found.id()
-                + ", which the database did not know";
+        StepKind kind = transfer.isPaidBy(found) ? StepKind.RECOGNISED : StepKind.FOUND_ENDED;
+        String cause = kind.cause(found.id() + ", which the database did not know");
         unchecked.add(step(transfer, transfer.signed(found, now()), Transition.WALLET, cause, true));
     }
 
@@ -170,7 +168,7 @@ public final class TransferJournal {
 
     /** Whether the transaction that cancels a transfer is one that the database had forgotten. */
     public boolean hasEndedBefore(Transfer transfer) {
-        return lastCause(transfer, FOUND_ENDED).isPresent();
+        return lastDetail(transfer, StepKind.FOUND_ENDED).isPresent();
     }
 
     /** Ends such a transfer. Its nonce is used up. */
@@ -193,18 +191,17 @@ public final class TransferJournal {
         String reason = isLost ? LostTransfer.REASON : code;
         String why = isLost
                 ? "the chain lost this payment, and it was not paid again: "
-                        + lastCause(transfer, TransferReplacements.GIVEN_UP).orElse(detail)
+                        + lastDetail(transfer, StepKind.GIVEN_UP).orElse(detail)
                 : detail;
         return step(transfer, transfer.ended(end, reason, why, now()), actor, reason + ": " + why);
     }
 
-    /** The rest of the last cause with a beginning, without the transaction that the step signed. */
-    private Optional<String> lastCause(Transfer transfer, String beginning) {
+    private Optional<String> lastDetail(Transfer transfer, StepKind kind) {
         return store.history(transfer.id()).reversed().stream()
                 .map(TransferEvent::cause)
-                .filter(cause -> cause.startsWith(beginning))
+                .filter(kind::matches)
                 .findFirst()
-                .map(cause -> cause.substring(beginning.length()).replaceFirst(", signed as \\w+$", ""));
+                .map(kind::detailOf);
     }
 
     /** Makes all steps durable at once. */

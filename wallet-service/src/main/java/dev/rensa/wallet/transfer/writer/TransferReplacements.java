@@ -7,6 +7,7 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.step.StepKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -29,12 +30,6 @@ public final class TransferReplacements {
 
     /** The cause of the step that cancels a transfer whose time is over. */
     public static final String OVERDUE = "its time is over, so a payment of 1 mon to its own account is to end it";
-
-    /** How the cause begins with which the wallet cancels a lost transfer. The obstacle follows. */
-    public static final String GIVEN_UP = "it cannot be paid again, because ";
-
-    /** How the cause of a client's cancellation begins. */
-    public static final String CANCELLED_BY_CLIENT = "to be cancelled by ";
 
     private final TransferWriter writer;
     private final Outbox outbox;
@@ -92,7 +87,7 @@ public final class TransferReplacements {
                             current.withObstacles(List.of()),
                             current.offeredOrder().cancelling(current.sender(), Amount.ofMon(fee)),
                             actor,
-                            CANCELLED_BY_CLIENT + cancellation(current));
+                            StepKind.CANCELLED_BY_CLIENT.cause(cancellation(current)));
         });
     }
 

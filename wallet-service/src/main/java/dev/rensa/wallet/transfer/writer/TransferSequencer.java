@@ -10,6 +10,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.step.StepKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +120,6 @@ public final class TransferSequencer {
                 transfer,
                 transfer.signed(transaction, journal.now()),
                 actor,
-                cause + ", signed as " + transaction.id());
+                StepKind.withReplacement(cause, transaction.id()));
     }
 }
