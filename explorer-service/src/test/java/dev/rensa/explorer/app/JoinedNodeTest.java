@@ -13,6 +13,7 @@ import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.JoinedNetwork;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.observe.RestObservedNode;
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.node.BelowBaseException;
 import dev.rensa.service.node.NodeUnavailableException;
@@ -26,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** An explorer whose only node joined from a snapshot, until a whole one answers too. */
@@ -103,6 +105,29 @@ class JoinedNodeTest {
             assertThatThrownBy(() -> client.blocksFrom(1, 10)).isInstanceOf(NodeUnavailableException.class);
         } finally {
             proxy.stop(0);
+        }
+    }
+
+    @Test
+    void shouldTellTheEndOfAStateFromAStateThatIsNotKept() throws IOException {
+        Map<String, byte[]> pages = Map.of("height=10", new byte[] {7}, "height=10&after=07", new byte[0]);
+        HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        node.createContext("/history/state", exchange -> {
+            String query = exchange.getRequestURI().getQuery();
+            byte[] page = pages.getOrDefault(query, new byte[0]);
+            exchange.getResponseHeaders().add("Content-Type", NodeApi.PACKED);
+            exchange.sendResponseHeaders(pages.containsKey(query) ? 200 : 404, page.length == 0 ? -1 : page.length);
+            exchange.getResponseBody().write(page);
+            exchange.close();
+        });
+        node.start();
+        try (RestObservedNode client =
+                client(URI.create("http://127.0.0.1:" + node.getAddress().getPort()))) {
+            assertThat(client.statePage(10, new byte[0]).orElseThrow()).containsExactly(7);
+            assertThat(client.statePage(10, new byte[] {7}).orElseThrow()).isEmpty();
+            assertThat(client.statePage(20, new byte[0])).isEmpty();
+        } finally {
+            node.stop(0);
         }
     }
 

@@ -193,7 +193,7 @@ public class AssetReader {
     }
 
     private AssetInfo info(AssetView view) {
-        return AssetInfo.of(view, index.asset(AssetId.fromHex(view.id())));
+        return AssetInfo.of(view, chain.lacksHistory() ? Optional.empty() : index.asset(AssetId.fromHex(view.id())));
     }
 
     private static String checked(String name) {
