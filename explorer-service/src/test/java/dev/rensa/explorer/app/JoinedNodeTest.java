@@ -56,7 +56,7 @@ class JoinedNodeTest {
         for (String figures : List.of("", "/balance", "/statement")) {
             get("/api" + account + figures).then().statusCode(503).body("code", equalTo("history-missing"));
         }
-        assertThat(get(account + "?lang=ja").asString()).contains("最近の取引が反映されていません");
+        assertThat(get(account + "?lang=ja").asString()).contains("最近の送金が反映されていません");
         get("/api/tx/" + UNKNOWN).then().statusCode(404).body("detail", containsString("block 0 of 30"));
 
         given().baseUri(config.nodes().orElseThrow().getLast().toString())
