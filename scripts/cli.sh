@@ -9,7 +9,9 @@ cli_run() {
     export RENSA_HOME=$home RENSA_SCRIPT=$root/rensa
     case $command in
         up) cli_build_network "$@" ;;
-        genesis | validator-key | backup | restore | verify) [ -e "$(build_artifact node-service)" ] || build_if_needed >&2 ;;
+        genesis | validator-key | backup | verify) [ -e "$(build_artifact node-service)" ] || build_if_needed >&2 ;;
+        # It needs the node of this release.
+        restore) [ "$(build_artifact node-service)" -nt "$root/cli/src/main/bin/rensa" ] || build_if_needed >&2 ;;
         # It plays on this machine's network.
         demo) unset RENSA_WALLET_URL ;;
     esac
@@ -60,12 +62,12 @@ cli_build_network() {
 }
 
 cli_build_services() {
-    build_wait_for_lock
     build_is_stale || return 0
     if build_network_runs; then
         say "The sources are newer than the running network. ./rensa down and ./rensa up build them."
         return
     fi
+    build_wait_for_lock
     if ! cli_is_usable || [ -n "$(find "$root/cli/src/main" -newer "$(build_artifact cli)")" ]; then
         cli_build
     fi

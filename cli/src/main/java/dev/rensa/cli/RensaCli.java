@@ -9,6 +9,7 @@ import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.transport.ServiceRoute;
 import java.io.BufferedOutputStream;
 import java.io.Console;
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -75,9 +76,14 @@ public final class RensaCli {
             CommandFailure failure = explain(e);
             terminal.report(failure);
             // Scripts expect 1 from every failure of the launcher.
-            boolean isRefusal = failure.isUsage() && CommandCatalog.isOfLauncher(words.getFirst(), terminal);
+            boolean isRefusal = failure.isUsage() && isOfLauncher(words);
             return (isRefusal ? ExitStatus.REFUSED : failure.status()).number();
         }
+    }
+
+    private boolean isOfLauncher(List<String> words) {
+        boolean checksBackup = words.size() > 1 && words.getFirst().equals("verify") && new File(words.get(1)).isDirectory();
+        return CommandCatalog.isOfLauncher(checksBackup ? "backup" : words.getFirst(), terminal);
     }
 
     private CommandFailure explain(RuntimeException thrown) {
@@ -123,6 +129,10 @@ public final class RensaCli {
         }
         List<String> words = new ArrayList<>(arguments);
         Collections.rotate(words, -leading);
+        // A wrapper may add its own.
+        while (Collections.frequency(words, "--yes") > 1) {
+            words.remove("--yes");
+        }
         if (words.getFirst().equals("help")) {
             words.removeFirst();
             words.add("--help");
@@ -140,10 +150,13 @@ public final class RensaCli {
                 && !unmatched.getUnmatched().isEmpty()) {
             // What follows an unknown option may be a secret.
             String word = unmatched.getUnmatched().getFirst().replaceFirst("=.*", "");
-            String kind =
-                    word.startsWith("-") ? "option" : command.subcommands().isEmpty() ? "place for" : "command";
-            what = "there is no " + kind + " '" + word + "'"
-                    + (kind.equals("place for") && takesText(command) ? "; put text with spaces in quotes" : "");
+            if (word.startsWith("-")) {
+                what = "there is no option '" + word + "'";
+            } else if (command.subcommands().isEmpty()) {
+                what = "there is no place for '" + word + "'" + (takesText(command) ? "; put text with spaces in quotes" : "");
+            } else {
+                what = "there is no command '" + word + "'";
+            }
             if (word.matches("--(api-|admin-)?key")) {
                 what += "; keys come from RENSA_API_KEY and RENSA_ADMIN_KEY";
             }

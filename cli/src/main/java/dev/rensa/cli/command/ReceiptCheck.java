@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
@@ -35,7 +36,8 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
 
     void run(Path file, @Nullable Path genesis) {
         try {
-            check(text(genesis == null ? localGenesis() : genesis), text(file));
+            String receipt = text(file);
+            check(text(genesis == null ? localGenesis() : genesis), receipt);
         } catch (UnprovenReceiptException e) {
             throw invalid(e.reason());
         } catch (InvalidReceiptException e) {
@@ -86,9 +88,8 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
     }
 
     private Path localGenesis() {
-        Path genesis = terminal.variable("RENSA_HOME")
-                .filter(_ -> isInCheckout())
-                .map(home -> Path.of(home, "network", "genesis.json"))
+        Path genesis = NetworkHome.find(terminal)
+.map(NetworkHome::genesis)
                 .filter(Files::exists)
                 .orElseThrow(() -> CommandFailure.usage("Name the genesis document of the receipt's network: "
                         + terminal.command("verify FILE --genesis genesis.json") + "."));

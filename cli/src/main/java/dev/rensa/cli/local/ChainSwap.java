@@ -1,10 +1,12 @@
 package dev.rensa.cli.local;
 
+import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The last step of a restore: puts the chains of all nodes aside, and gives one node the restored chain. A record of the
@@ -40,6 +42,7 @@ record ChainSwap(ProcessName target, String trustedBlock, String aside) {
                 .with("node", target.number())
                 .with("trustedBlock", trustedBlock)
                 .with("aside", aside);
+        DurableFiles.sync(home.data(target));
         DurableFiles.write(recordFile(home), record.toJson());
         complete(home);
     }
@@ -79,8 +82,17 @@ record ChainSwap(ProcessName target, String trustedBlock, String aside) {
 
     /** Every step can be repeated. While the restored chain is on the stage, each node's chain is a former one. */
     private void complete(NetworkHome home) throws IOException {
-        DurableFiles.write(home.trustedBlockFile(), trustedBlock + "\n");
         Path restored = stage(home, target).resolve("chain");
+        // The empty stage outlasts the record, and then shows that the chain has arrived.
+        boolean hasArrived = Files.exists(stage(home, target)) && home.nodesWithChains().equals(List.of(target));
+        if (!Files.exists(restored) && !hasArrived) {
+            throw CommandFailure.refused(
+                    "restore-unfinished",
+                    "A restore was interrupted, and its chain " + restored + " is missing. If that volume is not mounted,"
+                            + " mount it. Otherwise delete " + recordFile(home)
+                            + ", and repeat ./rensa restore before you start a node.");
+        }
+        DurableFiles.write(home.trustedBlockFile(), trustedBlock + "\n");
         if (Files.exists(restored)) {
             for (ProcessName node : home.nodesWithChains()) {
                 DurableFiles.move(home.chain(node), home.data(node).resolve(aside));

@@ -93,7 +93,7 @@ final class DurableFiles {
                 .collect(Collectors.toMap(name -> name, properties::getProperty));
     }
 
-    private static void sync(Path path) throws IOException {
+    static void sync(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path)) {
             channel.force(true);
         }

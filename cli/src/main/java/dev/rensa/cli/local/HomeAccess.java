@@ -42,7 +42,11 @@ final class HomeAccess {
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (channel.tryLock() == null) {
             terminal.note("Waiting for another ./rensa command that changes this network …");
-            channel.lock();
+            try (channel) {
+                channel.lock();
+            }
+            // A reset has perhaps deleted the file meanwhile.
+            return lock(home, terminal);
         }
         return channel;
     }

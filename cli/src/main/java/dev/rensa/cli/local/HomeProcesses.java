@@ -98,6 +98,7 @@ public final class HomeProcesses {
         for (var each : commands.entrySet()) {
             wait.watch(each.getKey(), spawn(each.getKey(), each.getValue()));
         }
+        Files.deleteIfExists(home.restartMark());
     }
 
     List<String> command(ProcessName name, NetworkSettings network) throws IOException {
@@ -150,6 +151,7 @@ public final class HomeProcesses {
     public List<ProcessName> stopAll(Consumer<String> report) throws IOException {
         List<RunningProcess> running = running();
         stop(running, report);
+        Files.deleteIfExists(home.restartMark());
         return running.stream().map(RunningProcess::name).toList();
     }
 

@@ -106,6 +106,11 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         return run().resolve(name + ".tmp");
     }
 
+    /** Says that a restore has stopped the network, so that a repeated one starts it too. */
+    Path restartMark() {
+        return run().resolve("stopped-for-restore");
+    }
+
     Path peerGroupFile() {
         return folder.resolve("peer-group");
     }

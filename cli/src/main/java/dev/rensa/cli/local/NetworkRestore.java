@@ -28,6 +28,9 @@ public final class NetworkRestore {
     /** The codes of a run that has saved every block of a node. */
     private static final Set<String> ADDED_ALL = Set.of("done", "state-not-saved");
 
+    private static final String IF_TOO_SHORT = "If the backup only ends too early, extend it first: ./rensa backup FOLDER,"
+            + " or from a stopped node with ./rensa node backup NAME FOLDER.";
+
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT);
 
     private final NetworkHome home;
@@ -60,7 +63,9 @@ public final class NetworkRestore {
         JsonObject result;
         try (var _ = HomeAccess.lock(home, terminal)) {
             ChainSwap.recover(home, terminal);
-            wasRunning = processes.anyRuns();
+            wasRunning = processes.anyRuns() || Files.exists(home.restartMark());
+            requireRoomForNewerBlocks();
+            requireStartable(afterwards, wasRunning);
             Optional<ProcessName> archive = archiveNode();
             try {
                 result = restore(archive.orElse(ProcessName.node(1)), allBlocks.orElse(archive.isPresent()));
@@ -87,6 +92,35 @@ public final class NetworkRestore {
         }
     }
 
+    private void requireRoomForNewerBlocks() {
+        Path lock = backup.resolve("lock");
+        boolean isWritable = Files.isWritable(backup) && (Files.isWritable(lock) || !Files.exists(lock));
+        if (!isWritable && !home.nodesWithChains().isEmpty()) {
+            throw CommandFailure.refused(
+                    "no-permission",
+                    "The nodes' newer blocks cannot be added to " + backup + ", because you may not write to it. Keep all"
+                            + " chains, copy the folder, and restore from the copy.");
+        }
+    }
+
+    /** Finds now what would keep the restored network from starting. */
+    private void requireStartable(NetworkHome afterwards, boolean restarts) throws IOException {
+        NetworkSettings network = home.settings();
+        for (ProcessName node : ProcessName.nodes(network.nodeCount())) {
+            new LaunchSettings(node.toString(), afterwards.userSettings(node))
+                    .require(LaunchSettings.LAB, network.hasLab(), "./rensa up sets it with --lab or --no-lab.")
+                    .require(
+                            LaunchSettings.TRUSTED_BLOCK,
+                            "the new value of this restore",
+                            "To check the backup against it, give it to this command as RENSA_TRUSTED_BLOCK.");
+        }
+        if (restarts) {
+            for (ProcessName name : network.names()) {
+                new HomeProcesses(afterwards, terminal).command(name, network);
+            }
+        }
+    }
+
     /** The first node that keeps all blocks. Any other might delete them before this one has fetched them. */
     private Optional<ProcessName> archiveNode() throws IOException {
         for (ProcessName node : ProcessName.nodes(home.settings().nodeCount())) {
@@ -102,7 +136,9 @@ public final class NetworkRestore {
         terminal.announce("Checking the backup …");
         List<Path> checked = backupFiles();
         NodeProgram.Ending built = build(target, allBlocks);
-        if (!processes.stopAll(_ -> {}).isEmpty()) {
+        if (processes.anyRuns()) {
+            DurableFiles.write(home.restartMark(), "");
+            processes.stop(processes.running(), _ -> {});
             terminal.announce("The network is stopped. If the restore fails, ./rensa up starts it again.");
         }
         List<ProcessName> former = home.nodesWithChains();
@@ -142,7 +178,8 @@ public final class NetworkRestore {
                 .run(List.of("restore", backup.toString(), allBlocks ? "--all" : "--newest-state"));
         if (built.status() != 0) {
             built.unshown().forEach(terminal::note);
-            throw CommandFailure.refused(built.code(), "Nothing was restored, and all chains are unchanged.");
+            throw CommandFailure.refused(built.code(), "Nothing was restored, and all chains are unchanged.")
+                    .listing(home.nodesWithChains().isEmpty() ? List.of() : List.of(IF_TOO_SHORT));
         }
         return built;
     }
@@ -164,8 +201,10 @@ public final class NetworkRestore {
                                 failure.get().code(),
                                 "Nothing was restored, because " + node
                                         + " may have newer payments that could not be added to the backup.")
-                        .listing(List.of("If the chain of " + node + " is damaged, move " + home.chain(node)
-                                + " away. Payments that only this node has are then lost."));
+                        .listing(List.of(
+ "If the backup is damaged, in use or on a full disk, keep all chains, remove that cause and repeat.",
+ "Only if the cause is the chain itself, which ./rensa node verify " + node + " checks, move " + home.chain(node)
+ + " away. Payments that only this node has are then lost."));
             }
         }
     }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs commands of the node's program, which alone can create a genesis, and read stores and backups. */
@@ -29,10 +30,11 @@ public final class NodeProgram {
     public NodeProgram(NetworkHome home, Terminal terminal) {
         this.home = home;
         this.terminal = terminal;
-        // The system's temporary folder may be small, or forbid the native libraries that the program unpacks.
-        this.workplace = Files.isWritable(home.folder())
-                ? home.folder()
-                : Path.of(System.getProperty(LaunchSettings.TEMPORARY_FOLDER));
+        // The system's temporary folder may forbid the native libraries that the program unpacks.
+        this.workplace = Stream.of(home.run(), home.folder())
+                .filter(Files::isWritable)
+                .findFirst()
+                .orElse(systemTemporary(terminal));
     }
 
     /**
@@ -70,7 +72,7 @@ public final class NodeProgram {
         try (var _ = HomeAccess.lock(home, terminal)) {
             ChainSwap.recover(home, terminal);
         }
-        return on(name, home.folder());
+        return on(name, home.run());
     }
 
     /** Works on the data of a node. Temporary files go below the given folder. */
@@ -103,11 +105,11 @@ public final class NodeProgram {
     }
 
     Ending run(List<String> arguments) throws IOException {
-        Path temporary = Files.createTempDirectory(workplace, "command").toAbsolutePath();
-        try {
+        try (CommandFolders folders = new CommandFolders(terminal)) {
+            Path temporary = folders.createIn(workplace);
             Path result = temporary.resolve("result.json");
             Path output = temporary.resolve("output");
-            List<String> command = new ArrayList<>(command(temporary));
+            List<String> command = new ArrayList<>(command(temporary, folders, arguments.getFirst().equals("verify")));
             command.addAll(arguments);
             boolean isRead = isQuiet || terminal.wantsJson();
             // A scheduled backup must also work until the node of an earlier release, which lacks this option, is rebuilt.
@@ -121,33 +123,28 @@ public final class NodeProgram {
                 builder.directory(Files.createDirectories(home.data(node)).toFile());
             }
             int status =
-                    ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), () -> delete(temporary));
+                    ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), folders::close);
             return new Ending(
                     status,
                     DurableFiles.readValue(result).map(JsonObject::parse).orElse(JsonObject.EMPTY),
                     LogTail.of(output).lines());
-        } finally {
-            delete(temporary);
         }
     }
 
-    private List<String> command(Path temporary) throws IOException {
+    /** The check of a backup builds a whole store, which must not fill the disk of running nodes. */
+    private List<String> command(Path temporary, CommandFolders folders, boolean needsStore) throws IOException {
         LaunchSettings all = node != null
                 ? LaunchSettings.onData(node, home, temporary)
                 : new LaunchSettings("the command", new UserSettings(home.environment(), Path.of("")))
                         .propose(LaunchSettings.TEMPORARY_FOLDER, temporary)
-                        .propose(ServiceKind.NODE.dataSetting(), temporary);
+                        .propose(ServiceKind.NODE.dataSetting(), needsStore ? folders.createIn(systemTemporary(terminal)) : temporary);
         home.trustedBlock().ifPresent(block -> all.propose(LaunchSettings.TRUSTED_BLOCK, block));
         settings.forEach(all::set);
         ServiceCommand command = new ServiceCommand(ServiceKind.NODE, all.toMap(), home.environment());
         return (node == null ? command.withoutHeapLimit() : command).ofJar(home.root());
     }
 
-    private void delete(Path temporary) {
-        try {
-            DurableFiles.deleteTree(temporary);
-        } catch (IOException e) {
-            terminal.note("The temporary folder " + temporary + " could not be deleted: " + e + ".");
-        }
+    private static Path systemTemporary(Terminal terminal) {
+        return Path.of(terminal.variable("TMPDIR").orElse(System.getProperty(LaunchSettings.TEMPORARY_FOLDER)));
     }
 }

@@ -155,6 +155,9 @@ class HomeProcessesTest {
         Path obstacle = test.write("node-2/aside", "");
         assertThatIOException().isThrownBy(() -> new ChainSwap(NODE, "7:ab:9", "aside").commit(test.home));
         Files.delete(obstacle);
+        Path unmounted = Files.move(test.home.data(NODE), temp.resolve("unmounted"));
+        assertThatThrownBy(() -> start(RUNS)).hasMessageContaining("If that volume is not mounted");
+        Files.move(unmounted, test.home.data(NODE));
 
         start("cat chain/blocks; echo \"$@\"; " + RUNS);
 

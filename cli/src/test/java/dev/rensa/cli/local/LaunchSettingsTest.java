@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A setting of the user is used or refused. */
 class LaunchSettingsTest {
@@ -76,6 +78,17 @@ class LaunchSettingsTest {
         assertThat(expected.remove(replaced)).isTrue();
 
         assertThat(walletWith(own)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rensa.trusted-block", "rensa.lab.enabled"})
+    void shouldRefuseBeforeARestoreWhatItWouldRefuseAfterwards(String setting) throws IOException {
+        TestHome test = new TestHome(folder);
+        Path backup = test.write("network/genesis.json", "{}").getParent();
+        test.write("node-2/config/application.properties", setting + "=true");
+
+        assertThatThrownBy(() -> new NetworkRestore(test.home, backup, test.terminal).run(Optional.empty()))
+                .hasMessageContainingAll(setting, "Remove that setting");
     }
 
     private static List<String> walletWith(String options) {

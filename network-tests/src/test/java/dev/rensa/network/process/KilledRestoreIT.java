@@ -71,7 +71,12 @@ class KilledRestoreIT {
 
         assertThat(step - 1).as("the steps at which it was killed").isEqualTo(12);
         done("start", "node-1");
-        assertThat(done("restore", backup, "--yes")).contains("The network is stopped.", "wallet     is healthy");
+        // With a running network, the stop lies between these two steps.
+        KilledCommand.runUntil(3, rensa, "restore", backup, "--yes");
+        assertThat(done("status")).containsPattern("node-1 .* is healthy");
+        KilledCommand.runUntil(4, rensa, "restore", backup, "--yes");
+        assertThat(done("status")).doesNotContain("is healthy");
+        assertThat(done("restore", backup, "--yes")).contains("wallet     is healthy");
         done("pay", "6", "--from", "after", "--to", "before");
         Await.until("the follower has the ledger", Duration.ofMinutes(2), () -> done("status"), () -> node(2).block(tip).isPresent());
     }

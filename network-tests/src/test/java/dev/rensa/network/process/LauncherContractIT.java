@@ -43,6 +43,8 @@ class LauncherContractIT {
         help restore                           | 0 | --all
         genesis --help                         | 0 | --validators
         down                                   | 0 | Nothing is running.
+        --yes down --yes                       | 0 | Nothing is running.
+        verify . --colour                      | 1 | rensa verify
         fly                                    | 1 | There is no command 'fly'
         up --no-build --nodes=10               | 1 | --nodes takes 1 to 9, not 10
         up --no-build --nodes three            | 1 | 'three'
