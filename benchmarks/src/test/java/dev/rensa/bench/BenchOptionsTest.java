@@ -70,10 +70,7 @@ class BenchOptionsTest {
                 .allSatisfy(part -> assertThat(
                                 BenchArguments.parse(List.of(part.group(2))).parts())
                         .isEqualTo(part.group(1)));
-        assertThat(Pattern.compile("(?m)^  (--\\S+)")
-                        .matcher(script)
-                        .results()
-                        .map(option -> option.group(1)))
+        assertThat(Pattern.compile("(?m)^  (--\\S+)").matcher(script).results().map(option -> option.group(1)))
                 .hasSameElementsAs(CommandSpec.forAnnotatedObject(new BenchArguments())
                         .optionsMap()
                         .keySet());
@@ -95,7 +92,8 @@ class BenchOptionsTest {
 
     @Test
     void shouldPlanAShortSoakWithManyBlocks() {
-        BenchOptions options = BenchArguments.parse(List.of("o", "--seconds", "300", "--spacing", "1", "--rate", "400"));
+        BenchOptions options =
+                BenchArguments.parse(List.of("o", "--seconds", "300", "--spacing", "1", "--rate", "400"));
 
         assertThat(options.parts()).isEqualTo("o");
         assertThat(options.soak()).isEqualTo(new SoakBench.Plan(Duration.ofMinutes(5), Optional.of(1), 400, 100_000));
@@ -118,7 +116,8 @@ class BenchOptionsTest {
     void shouldSayWhatIsWrong() {
         assertThatThrownBy(() -> BenchArguments.parse(List.of("b", "--peers"))).hasMessageContaining("Add part f");
         assertThatThrownBy(() -> BenchArguments.parse(List.of("x"))).hasMessageContaining("no part 'x'");
-        assertThatThrownBy(() -> BenchArguments.parse(List.of("--seconds", "0"))).hasMessageContaining("not '0'");
+        assertThatThrownBy(() -> BenchArguments.parse(List.of("--seconds", "0")))
+                .hasMessageContaining("not '0'");
         assertThatThrownBy(() -> BenchArguments.parse(List.of("--seconds"))).hasMessageContaining("--seconds");
         assertThatThrownBy(() -> BenchArguments.parse(List.of("--colour", "red")))
                 .hasMessageContaining("'--colour'");

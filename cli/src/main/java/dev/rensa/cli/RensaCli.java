@@ -82,7 +82,8 @@ public final class RensaCli {
     }
 
     private boolean isOfLauncher(List<String> words) {
-        boolean checksBackup = words.size() > 1 && words.getFirst().equals("verify") && new File(words.get(1)).isDirectory();
+        boolean checksBackup =
+                words.size() > 1 && words.getFirst().equals("verify") && new File(words.get(1)).isDirectory();
         return CommandCatalog.isOfLauncher(checksBackup ? "backup" : words.getFirst(), terminal);
     }
 
@@ -91,7 +92,8 @@ public final class RensaCli {
             case ParameterException wrong -> misused(wrong);
             case IOException failed ->
                 CommandFailure.refused(
-                        "unusable-file", "A file cannot be used: " + failed + ". Remove the cause, and repeat the command.");
+                        "unusable-file",
+                        "A file cannot be used: " + failed + ". Remove the cause, and repeat the command.");
             case Throwable other -> new Explainer(session).explain(other);
         };
     }
@@ -153,7 +155,8 @@ public final class RensaCli {
             if (word.startsWith("-")) {
                 what = "there is no option '" + word + "'";
             } else if (command.subcommands().isEmpty()) {
-                what = "there is no place for '" + word + "'" + (takesText(command) ? "; put text with spaces in quotes" : "");
+                what = "there is no place for '" + word + "'"
+                        + (takesText(command) ? "; put text with spaces in quotes" : "");
             } else {
                 what = "there is no command '" + word + "'";
             }

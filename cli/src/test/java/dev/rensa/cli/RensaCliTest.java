@@ -439,7 +439,8 @@ class RensaCliTest {
 
     @Test
     void shouldShowExamplesThatItAcceptsAndBeKnownToScriptAndManual() throws IOException {
-        Terminal terminal = new Terminal(InputStream.nullInputStream(), System.out, System.err, Map.of("RENSA_SCRIPT", "rensa"), false);
+        Terminal terminal = new Terminal(
+                InputStream.nullInputStream(), System.out, System.err, Map.of("RENSA_SCRIPT", "rensa"), false);
         CommandLine root = new CommandCatalog(new WalletSession(terminal)).load("");
         Set<String> names = root.getSubcommands().keySet();
 

@@ -88,7 +88,8 @@ class ValidatorCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"arm,PUT /validators/rules/3", "disarm,DELETE /validators/rules", "remove node-1,DELETE /validators/k1"})
+    @CsvSource({"arm,PUT /validators/rules/3", "disarm,DELETE /validators/rules", "remove node-1,DELETE /validators/k1"
+    })
     void shouldReportAPartIfANamedValidatorRefusesOrDoesNotAnswer(String command, String call) {
         one.on(call, "{}");
         assertThat(run(command + " --yes").status()).isEqualTo(6);
@@ -96,7 +97,8 @@ class ValidatorCommandsTest {
         two.on("GET /status", 404, "{}");
         assertThat(run(command + " --yes").status()).isEqualTo(6);
 
-        assertThat(CliRun.of("validators " + command + " --yes --node-url " + one.url(), Map.of()).status())
+        assertThat(CliRun.of("validators " + command + " --yes --node-url " + one.url(), Map.of())
+                        .status())
                 .isZero();
     }
 

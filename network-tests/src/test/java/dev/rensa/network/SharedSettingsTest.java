@@ -41,7 +41,9 @@ class SharedSettingsTest {
                 "explorer-service/src/main/resources/application.properties"
             })
     void shouldLimitInliningAsTheLocalNetworkDoes(String file) throws IOException {
-        assertThat(inliningOptions(file)).isNotEmpty().isEqualTo(inliningOptions("cli/src/main/java/dev/rensa/cli/local/ServiceCommand.java"));
+        assertThat(inliningOptions(file))
+                .isNotEmpty()
+                .isEqualTo(inliningOptions("cli/src/main/java/dev/rensa/cli/local/ServiceCommand.java"));
     }
 
     private static List<String> inliningOptions(String file) throws IOException {

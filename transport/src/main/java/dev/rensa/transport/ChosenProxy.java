@@ -34,9 +34,8 @@ record ChosenProxy(String variable, InetSocketAddress address, Optional<String> 
 
     /** The variable that names a proxy for a URL, whatever its value is. */
     static Optional<String> variableFor(HostUrl url, RouteVariables variables) {
-        String exceptions = variables.get("no_proxy")
-                .or(() -> variables.get("NO_PROXY"))
-                .orElse("");
+        String exceptions =
+                variables.get("no_proxy").or(() -> variables.get("NO_PROXY")).orElse("");
         if ((url.isLoopback() && !url.isTls())
                 || Stream.of(exceptions.split("[,\\s]+")).anyMatch(entry -> covers(entry, url))) {
             return Optional.empty();

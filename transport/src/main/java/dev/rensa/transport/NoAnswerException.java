@@ -12,7 +12,10 @@ public final class NoAnswerException extends IOException {
     private final @Nullable String advice;
 
     NoAnswerException(URI node, Throwable cause, Optional<String> advice) {
-        super(node + " does not answer: " + cause + "." + advice.map(" "::concat).orElse(""), cause);
+        super(
+                node + " does not answer: " + cause + "."
+                        + advice.map(" "::concat).orElse(""),
+                cause);
         this.advice = advice.orElse(null);
     }
 

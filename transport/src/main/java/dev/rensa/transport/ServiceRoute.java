@@ -52,7 +52,8 @@ public final class ServiceRoute {
     /** The way to a node, which is direct within the cluster or the private network. */
     static ServiceRoute toNode(HostUrl url, RouteVariables variables) {
         boolean isDirect = ChosenProxy.variableFor(url, variables).isEmpty()
-                || (url.isClusterName() && variables.get("KUBERNETES_SERVICE_HOST").isPresent())
+                || (url.isClusterName()
+                        && variables.get("KUBERNETES_SERVICE_HOST").isPresent())
                 || url.addresses().stream().filter(HostUrl::isPrivate).anyMatch(address -> accepts(address, url));
         return new ServiceRoute(url, variables, !isDirect);
     }
@@ -88,8 +89,8 @@ public final class ServiceRoute {
 
     /** What to do about a failure that this way has caused, as sentences; empty if the service itself may be the cause. */
     public Optional<String> advice(Throwable failure) {
-        List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .toList();
+        List<Throwable> causes =
+                Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
         if (causes.stream().anyMatch(CertPathBuilderException.class::isInstance)) {
             return Optional.of("The certificate of " + url.host() + " is from an unknown authority. Put the path of"
                     + " that authority's PEM file into SSL_CERT_FILE.");
@@ -118,7 +119,10 @@ public final class ServiceRoute {
         List<InetAddress> all = url.addresses();
         Optional<InetAddress> first = all.stream().findFirst();
         Optional<InetAddress> chosen = all.size() > 1 && proxy.isEmpty()
-                ? all.stream().filter(address -> accepts(address, url)).findFirst().or(() -> first)
+                ? all.stream()
+                        .filter(address -> accepts(address, url))
+                        .findFirst()
+                        .or(() -> first)
                 : first;
         if (url.suitsJdk()) {
             return chosen.equals(first) ? Optional.empty() : chosen;

@@ -1,10 +1,10 @@
 package dev.rensa.cli.command;
 
 import dev.rensa.cli.local.NetworkHome;
+import dev.rensa.cli.local.NetworkRestore;
 import dev.rensa.cli.local.NodeProgram;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.cli.local.NetworkRestore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.rensa.cli.command;
 
 import dev.rensa.cli.demo.Demo;
 import dev.rensa.cli.local.ChildProgram;
-import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.HomeProcesses;
+import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.NetworkStart;
 import dev.rensa.cli.local.ProcessName;
@@ -98,7 +98,8 @@ public final class NetworkCommands {
             @Mixin Terminal terminal)
             throws IOException {
         NetworkHome home = NetworkHome.of(terminal);
-        List<ProcessName> names = new ArrayList<>(words == null ? home.settings().names() : named(words, home));
+        List<ProcessName> names =
+                new ArrayList<>(words == null ? home.settings().names() : named(words, home));
         names.removeIf(name -> !Files.exists(home.log(name)));
         if (names.isEmpty()) {
             throw CommandFailure.refused("no-network", "There are no logs yet. Start a network first: ./rensa up.");

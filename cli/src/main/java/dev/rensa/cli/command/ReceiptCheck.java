@@ -89,7 +89,7 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
 
     private Path localGenesis() {
         Path genesis = NetworkHome.find(terminal)
-.map(NetworkHome::genesis)
+                .map(NetworkHome::genesis)
                 .filter(Files::exists)
                 .orElseThrow(() -> CommandFailure.usage("Name the genesis document of the receipt's network: "
                         + terminal.command("verify FILE --genesis genesis.json") + "."));

@@ -102,12 +102,13 @@ public final class ReceiptCommands {
             },
             footer = {"verify receipt.json --genesis genesis.json", "verify ledger-backup"})
     static void verify(
-            @Parameters(paramLabel = "FILE", description = "the receipt, the proof, or the folder of a backup") Path file,
+            @Parameters(paramLabel = "FILE", description = "the receipt, the proof, or the folder of a backup")
+                    Path file,
             @Option(
                             names = "--genesis",
                             paramLabel = "FILE",
                             description = "the network's genesis, from a source that you trust "
- + "(default: that of ./rensa up, or that in the backup)")
+                                    + "(default: that of ./rensa up, or that in the backup)")
                     @Nullable
                     Path genesis,
             @Option(
@@ -123,14 +124,16 @@ public final class ReceiptCommands {
                                     "what a restore of the ledger has printed; it excludes the lost blocks. Repeat it for each restore")
                     @Nullable
                     List<String> restores,
-            @Mixin Terminal terminal) throws IOException {
+            @Mixin Terminal terminal)
+            throws IOException {
         if (!Files.isDirectory(file)) {
             new ReceiptCheck(anchor, Objects.requireNonNullElse(restores, List.of()), terminal).run(file, genesis);
         } else if (anchor == null && restores == null) {
             LedgerCommands.verifyBackup(file, genesis, terminal);
         } else {
             throw CommandFailure.refused(
-                    "usage", "--trust and --restored are for receipts. A backup is checked against RENSA_TRUSTED_BLOCK.");
+                    "usage",
+                    "--trust and --restored are for receipts. A backup is checked against RENSA_TRUSTED_BLOCK.");
         }
     }
 }

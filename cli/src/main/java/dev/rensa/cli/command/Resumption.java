@@ -73,8 +73,9 @@ final class Resumption {
     }
 
     void run() {
-        List<Report> reports =
-                nodes.stream().map(node -> new Report(node, node.ask(VALIDATORS))).toList();
+        List<Report> reports = nodes.stream()
+                .map(node -> new Report(node, node.ask(VALIDATORS)))
+                .toList();
         List<Question> first = questions(reports);
         if (first.isEmpty()) {
             endWithoutQuestion(reports);
@@ -89,10 +90,14 @@ final class Resumption {
                 failures.add(failure);
             }
             if (failures.isEmpty()) {
-                await(isQuorum ? PATIENCE : BLOCK_TIME, () -> goesOn.getAsBoolean() || !questions(read()).isEmpty());
+                await(
+                        isQuorum ? PATIENCE : BLOCK_TIME,
+                        () -> goesOn.getAsBoolean() || !questions(read()).isEmpty());
             }
             reports = read();
-        } while (failures.isEmpty() && !goesOn.getAsBoolean() && !questions(reports).isEmpty());
+        } while (failures.isEmpty()
+                && !goesOn.getAsBoolean()
+                && !questions(reports).isEmpty());
         if (confirmed.isEmpty() && !failures.isEmpty()) {
             throw failures.getFirst();
         }
@@ -136,7 +141,10 @@ final class Resumption {
     private void confirm(List<Report> reports, BooleanSupplier goesOn) {
         List<Question> questions = questions(reports);
         describe(reports).forEach(terminal::note);
-        questions.stream().map(it -> "Risk: " + it.confirmation().risk()).distinct().forEach(terminal::note);
+        questions.stream()
+                .map(it -> "Risk: " + it.confirmation().risk())
+                .distinct()
+                .forEach(terminal::note);
         if (!force) {
             questions.forEach(question -> requireUndisputed(question, reports));
         }
@@ -222,7 +230,8 @@ final class Resumption {
 
     private static List<String> describe(List<Report> reports) {
         StandstillReport all = new StandstillReport();
-        reports.forEach(report -> report.standstill().ifPresent(it -> all.add(report.node().name(), it)));
+        reports.forEach(report ->
+                report.standstill().ifPresent(it -> all.add(report.node().name(), it)));
         return all.lines();
     }
 

@@ -37,7 +37,10 @@ public final class StoppedNodeCommands {
         program(name, terminal).carryOut(withPath("export", file));
     }
 
-    @Command(name = "import", description = "Add the blocks of a file or a backup.", footer = "node import node-1 chain.bin")
+    @Command(
+            name = "import",
+            description = "Add the blocks of a file or a backup.",
+            footer = "node import node-1 chain.bin")
     static void importBlocks(
             @Parameters(paramLabel = "NAME", description = NAME) String name,
             @Parameters(paramLabel = "FILE", description = "an exported chain, or the folder of a backup") Path file,
@@ -46,7 +49,10 @@ public final class StoppedNodeCommands {
         program(name, terminal).carryOut(withPath("import", file));
     }
 
-    @Command(name = "backup", description = "Add its final blocks to a backup.", footer = "node backup node-1 ledger-backup")
+    @Command(
+            name = "backup",
+            description = "Add its final blocks to a backup.",
+            footer = "node backup node-1 ledger-backup")
     static void backup(
             @Parameters(paramLabel = "NAME", description = NAME) String name,
             @Parameters(paramLabel = "FOLDER", description = "the backup") Path folder,

@@ -189,7 +189,8 @@ public final class ValidatorCommands {
     }
 
     private static CommandFailure partlyDone(List<NodeSession.Reached> accepted, String rest) {
-        return new CommandFailure(ExitStatus.PARTIAL, "partly-done", "Only " + names(accepted) + " accepted it. " + rest);
+        return new CommandFailure(
+                ExitStatus.PARTIAL, "partly-done", "Only " + names(accepted) + " accepted it. " + rest);
     }
 
     private static String key(String node, List<NodeSession.Reached> nodes) {

@@ -84,7 +84,9 @@ public final class WalletCommands {
             result = result.with("faucet", payment.json());
         }
         // A repetition finds the file of its first run.
-        if (wordsFile != null && wallet.mnemonic().isEmpty() && wordsFile.toFile().length() == 0) {
+        if (wordsFile != null
+                && wallet.mnemonic().isEmpty()
+                && wordsFile.toFile().length() == 0) {
             throw CommandFailure.partial(result, "no-words", "Create another wallet if you need words.");
         }
         terminal.result(result);

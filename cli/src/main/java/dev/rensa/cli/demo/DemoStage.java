@@ -86,10 +86,10 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
 
     void killVictim() {
         try {
- processes.kill(victimsProcess());
- } catch (IOException e) {
- throw new StoryBrokenException(victim() + " cannot be killed: " + e);
- }
+            processes.kill(victimsProcess());
+        } catch (IOException e) {
+            throw new StoryBrokenException(victim() + " cannot be killed: " + e);
+        }
         try {
             victim().status();
         } catch (UnansweredException e) {
@@ -102,10 +102,10 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
     /** Starts the killed node, and waits until it has what the first one has now. */
     void bringVictimBack(RensaWallet account, Amount balance) {
         try {
- processes.start(victimsProcess());
- } catch (IOException e) {
- throw new StoryBrokenException(victim() + " cannot be started: " + e);
- }
+            processes.start(victimsProcess());
+        } catch (IOException e) {
+            throw new StoryBrokenException(victim() + " cannot be started: " + e);
+        }
         String tip = first().status().tip();
         Duration taken = await(
                 RECOVERY_LIMIT,

@@ -84,11 +84,13 @@ record ChainSwap(ProcessName target, String trustedBlock, String aside) {
     private void complete(NetworkHome home) throws IOException {
         Path restored = stage(home, target).resolve("chain");
         // The empty stage outlasts the record, and then shows that the chain has arrived.
-        boolean hasArrived = Files.exists(stage(home, target)) && home.nodesWithChains().equals(List.of(target));
+        boolean hasArrived =
+                Files.exists(stage(home, target)) && home.nodesWithChains().equals(List.of(target));
         if (!Files.exists(restored) && !hasArrived) {
             throw CommandFailure.refused(
                     "restore-unfinished",
-                    "A restore was interrupted, and its chain " + restored + " is missing. If that volume is not mounted,"
+                    "A restore was interrupted, and its chain " + restored
+                            + " is missing. If that volume is not mounted,"
                             + " mount it. Otherwise delete " + recordFile(home)
                             + ", and repeat ./rensa restore before you start a node.");
         }

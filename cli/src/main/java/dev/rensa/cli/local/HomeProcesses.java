@@ -102,7 +102,8 @@ public final class HomeProcesses {
     }
 
     List<String> command(ProcessName name, NetworkSettings network) throws IOException {
-        Map<String, String> settings = LaunchSettings.ofService(name, home, network).toMap();
+        Map<String, String> settings =
+                LaunchSettings.ofService(name, home, network).toMap();
         ServiceCommand command = new ServiceCommand(name.kind(), settings, home.environment());
         String packaging = terminal.variable("RENSA_PACKAGING").orElse("jvm");
         return switch (packaging.toLowerCase(Locale.ROOT)) {
@@ -119,7 +120,8 @@ public final class HomeProcesses {
         if (Files.exists(log)) {
             Files.move(log, Path.of(log + ".previous"), StandardCopyOption.REPLACE_EXISTING);
         }
-        List<String> detached = Stream.concat(DETACHED.stream(), command.stream()).toList();
+        List<String> detached =
+                Stream.concat(DETACHED.stream(), command.stream()).toList();
         Process process = ServiceEnvironment.apply(home.environment(), ServiceCommand.logging(detached, log))
                 .directory(Files.createDirectories(home.data(name)).toFile())
                 .start();

@@ -36,7 +36,10 @@ final class LaunchSettings {
     static LaunchSettings ofService(ProcessName name, NetworkHome home, NetworkSettings network) throws IOException {
         LaunchSettings settings = onData(name, home, home.temporary(name))
                 .require("quarkus.http.host", NetworkSettings.HOST, ONLY_LOOPBACK)
-                .require("quarkus.http.port", network.httpPort(name), byOption("--" + name.kind().word() + "-port"))
+                .require(
+                        "quarkus.http.port",
+                        network.httpPort(name),
+                        byOption("--" + name.kind().word() + "-port"))
                 .require("quarkus.management.host", NetworkSettings.HOST, ONLY_LOOPBACK)
                 .require("quarkus.management.port", network.managementPort(name), byOption("--management-port"));
         String nodes = network.nodes().stream().map(URI::toString).collect(Collectors.joining(","));
@@ -85,8 +88,9 @@ final class LaunchSettings {
         if (other.isPresent()) {
             throw CommandFailure.refused(
                     "setting-conflict",
-                    setting + " is '" + other.get().value() + "' in " + other.get().place() + ", but " + process
-                            + " needs " + value + ". Remove that setting. " + advice);
+                    setting + " is '" + other.get().value() + "' in "
+                            + other.get().place() + ", but " + process + " needs " + value + ". Remove that setting. "
+                            + advice);
         }
         return set(setting, value);
     }

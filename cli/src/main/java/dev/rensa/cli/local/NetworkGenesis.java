@@ -38,7 +38,9 @@ final class NetworkGenesis {
 
     /** The number of validators that the options bring to this machine. */
     int validators() throws IOException {
-        return options.genesis == null ? Objects.requireNonNullElse(options.quorum, 0) : keys(options.genesis).size();
+        return options.genesis == null
+                ? Objects.requireNonNullElse(options.quorum, 0)
+                : keys(options.genesis).size();
     }
 
     /** Refuses another network than the one that the folder holds. */
@@ -61,7 +63,8 @@ final class NetworkGenesis {
         } else if (keys(home.genesis()).size() != validators()) {
             throw other("a network with another number of validators", "leave --quorum out");
         } else if (options.rules != null
-                && !Optional.of(options.rules).equals(parse(home.genesis()).quorum().map(QuorumRules::rules))) {
+                && !Optional.of(options.rules)
+                        .equals(parse(home.genesis()).quorum().map(QuorumRules::rules))) {
             throw other("a network that began with other rules", "leave --rules out");
         }
     }
@@ -131,7 +134,9 @@ final class NetworkGenesis {
 
     /** The development network and those of {@code --quorum} give coins to the faucet's well-known account. */
     boolean hasFaucet() throws IOException {
-        return DurableFiles.readValue(home.genesis()).map(text -> text.contains(FAUCET)).orElse(true);
+        return DurableFiles.readValue(home.genesis())
+                .map(text -> text.contains(FAUCET))
+                .orElse(true);
     }
 
     private static List<String> keys(Path genesis) throws IOException {

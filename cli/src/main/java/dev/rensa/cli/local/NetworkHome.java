@@ -21,7 +21,8 @@ import java.util.Optional;
 public record NetworkHome(Path folder, Path root, Map<String, String> environment) {
 
     private static final String GIT_TITLE = "# The keys and data of ./rensa up";
-    private static final String GIT_PATTERNS = "/network/\n/node-[1-9]/\n/wallet/\n/explorer/\n/log/\n/run/\n/peer-group\n";
+    private static final String GIT_PATTERNS =
+            "/network/\n/node-[1-9]/\n/wallet/\n/explorer/\n/log/\n/run/\n/peer-group\n";
 
     /** The folder that {@code ./rensa} has handed over; empty in a copy of the command line. */
     public static Optional<NetworkHome> find(Terminal terminal) {
@@ -142,7 +143,8 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         Path file = folder.resolve(".gitignore");
         try {
             // Git does not read a link.
-            if (Files.isSymbolicLink(file) || !DurableFiles.readValue(file).orElse("").contains(GIT_TITLE)) {
+            if (Files.isSymbolicLink(file)
+                    || !DurableFiles.readValue(file).orElse("").contains(GIT_TITLE)) {
                 Files.writeString(
                         file,
                         "\n" + GIT_TITLE + "\n" + GIT_PATTERNS,

@@ -28,8 +28,9 @@ public final class NetworkRestore {
     /** The codes of a run that has saved every block of a node. */
     private static final Set<String> ADDED_ALL = Set.of("done", "state-not-saved");
 
-    private static final String IF_TOO_SHORT = "If the backup only ends too early, extend it first: ./rensa backup FOLDER,"
-            + " or from a stopped node with ./rensa node backup NAME FOLDER.";
+    private static final String IF_TOO_SHORT =
+            "If the backup only ends too early, extend it first: ./rensa backup FOLDER,"
+                    + " or from a stopped node with ./rensa node backup NAME FOLDER.";
 
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT);
 
@@ -98,7 +99,8 @@ public final class NetworkRestore {
         if (!isWritable && !home.nodesWithChains().isEmpty()) {
             throw CommandFailure.refused(
                     "no-permission",
-                    "The nodes' newer blocks cannot be added to " + backup + ", because you may not write to it. Keep all"
+                    "The nodes' newer blocks cannot be added to " + backup
+                            + ", because you may not write to it. Keep all"
                             + " chains, copy the folder, and restore from the copy.");
         }
     }
@@ -202,9 +204,10 @@ public final class NetworkRestore {
                                 "Nothing was restored, because " + node
                                         + " may have newer payments that could not be added to the backup.")
                         .listing(List.of(
- "If the backup is damaged, in use or on a full disk, keep all chains, remove that cause and repeat.",
- "Only if the cause is the chain itself, which ./rensa node verify " + node + " checks, move " + home.chain(node)
- + " away. Payments that only this node has are then lost."));
+                                "If the backup is damaged, in use or on a full disk, keep all chains, remove that cause and repeat.",
+                                "Only if the cause is the chain itself, which ./rensa node verify " + node
+                                        + " checks, move " + home.chain(node)
+                                        + " away. Payments that only this node has are then lost."));
             }
         }
     }
@@ -224,13 +227,16 @@ public final class NetworkRestore {
     }
 
     private NodeProgram program(ProcessName node) throws IOException {
-        return new NodeProgram(home, terminal).on(node, Files.createDirectories(ChainSwap.workplace(home))).quiet();
+        return new NodeProgram(home, terminal)
+                .on(node, Files.createDirectories(ChainSwap.workplace(home)))
+                .quiet();
     }
 
     private String unusedName(List<ProcessName> nodes) {
         return Stream.iterate(LocalDateTime.now(ZoneId.systemDefault()), time -> time.plusSeconds(1))
                 .map(time -> "chain.before-" + STAMP.format(time))
-                .filter(name -> nodes.stream().noneMatch(node -> Files.exists(home.data(node).resolve(name))))
+                .filter(name -> nodes.stream()
+                        .noneMatch(node -> Files.exists(home.data(node).resolve(name))))
                 .findFirst()
                 .orElseThrow();
     }

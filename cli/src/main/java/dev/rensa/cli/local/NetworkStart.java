@@ -90,14 +90,16 @@ public final class NetworkStart {
 
     private void prepare(NetworkSettings network) throws IOException {
         List<RunningProcess> running = processes.running();
-        boolean grows = !running.isEmpty() && network.nodeCount() > home.settings().nodeCount();
+        boolean grows =
+                !running.isEmpty() && network.nodeCount() > home.settings().nodeCount();
         for (ProcessName name : grows ? network.names() : missing(network, running)) {
             // A missing program is refused before anything changes.
             processes.command(name, network);
         }
         if (grows) {
             terminal.announce("The wallet and the explorer restart to use the new nodes.");
-            processes.stop(running.stream().filter(each -> !each.name().isNode()).toList(), _ -> {});
+            processes.stop(
+                    running.stream().filter(each -> !each.name().isNode()).toList(), _ -> {});
         }
         network.write(home.settingsFile());
         home.hideFromGit(terminal);

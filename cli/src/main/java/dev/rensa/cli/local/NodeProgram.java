@@ -67,7 +67,8 @@ public final class NodeProgram {
         }
         if (RunningProcess.find(home, name).isPresent()) {
             throw CommandFailure.refused(
-                    "already-running", name + " is running. Stop it first: ./rensa down, or ./rensa kill " + name + ".");
+                    "already-running",
+                    name + " is running. Stop it first: ./rensa down, or ./rensa kill " + name + ".");
         }
         try (var _ = HomeAccess.lock(home, terminal)) {
             ChainSwap.recover(home, terminal);
@@ -109,21 +110,21 @@ public final class NodeProgram {
             Path temporary = folders.createIn(workplace);
             Path result = temporary.resolve("result.json");
             Path output = temporary.resolve("output");
-            List<String> command = new ArrayList<>(command(temporary, folders, arguments.getFirst().equals("verify")));
+            List<String> command = new ArrayList<>(
+                    command(temporary, folders, arguments.getFirst().equals("verify")));
             command.addAll(arguments);
             boolean isRead = isQuiet || terminal.wantsJson();
-            // A scheduled backup must also work until the node of an earlier release, which lacks this option, is rebuilt.
+            // A scheduled backup must also work until the node of an earlier release, which lacks this option, is
+            // rebuilt.
             if (isRead && WITH_RESULT.contains(arguments.getFirst())) {
                 command.add("--result=" + result);
             }
-            ProcessBuilder builder = isRead
-                    ? ServiceCommand.logging(command, output)
-                    : new ProcessBuilder(command).inheritIO();
+            ProcessBuilder builder =
+                    isRead ? ServiceCommand.logging(command, output) : new ProcessBuilder(command).inheritIO();
             if (node != null) {
                 builder.directory(Files.createDirectories(home.data(node)).toFile());
             }
-            int status =
-                    ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), folders::close);
+            int status = ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), folders::close);
             return new Ending(
                     status,
                     DurableFiles.readValue(result).map(JsonObject::parse).orElse(JsonObject.EMPTY),
@@ -137,7 +138,9 @@ public final class NodeProgram {
                 ? LaunchSettings.onData(node, home, temporary)
                 : new LaunchSettings("the command", new UserSettings(home.environment(), Path.of("")))
                         .propose(LaunchSettings.TEMPORARY_FOLDER, temporary)
-                        .propose(ServiceKind.NODE.dataSetting(), needsStore ? folders.createIn(systemTemporary(terminal)) : temporary);
+                        .propose(
+                                ServiceKind.NODE.dataSetting(),
+                                needsStore ? folders.createIn(systemTemporary(terminal)) : temporary);
         home.trustedBlock().ifPresent(block -> all.propose(LaunchSettings.TRUSTED_BLOCK, block));
         settings.forEach(all::set);
         ServiceCommand command = new ServiceCommand(ServiceKind.NODE, all.toMap(), home.environment());

@@ -53,7 +53,9 @@ record RunningProcess(ProcessName name, ProcessHandle handle, boolean wasMoved) 
     }
 
     private static Optional<Long> number(Path pidFile) throws IOException {
-        return DurableFiles.readValue(pidFile).filter(text -> text.matches("[1-9][0-9]{0,8}")).map(Long::valueOf);
+        return DurableFiles.readValue(pidFile)
+                .filter(text -> text.matches("[1-9][0-9]{0,8}"))
+                .map(Long::valueOf);
     }
 
     /** Who has started it, if that was another user. */

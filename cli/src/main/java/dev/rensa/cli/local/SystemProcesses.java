@@ -49,7 +49,8 @@ final class SystemProcesses {
     static void kill(ProcessHandle process) {
         process.destroyForcibly();
         if (!awaitEnd(process)) {
-            throw CommandFailure.refused("not-stopped", "Process " + process.pid() + " does not end. Stop it manually.");
+            throw CommandFailure.refused(
+                    "not-stopped", "Process " + process.pid() + " does not end. Stop it manually.");
         }
     }
 

@@ -54,7 +54,8 @@ final class UserSettings {
     }
 
     private List<String> list(String setting, String otherwise) {
-        return List.of(find(setting, List.of()).map(Given::value).orElse(otherwise).split(","));
+        return List.of(
+                find(setting, List.of()).map(Given::value).orElse(otherwise).split(","));
     }
 
     private void add(Path file) throws IOException {
@@ -70,6 +71,9 @@ final class UserSettings {
     }
 
     private static String asVariable(String setting) {
-        return setting.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_').replace('%', '_');
+        return setting.toUpperCase(Locale.ROOT)
+                .replace('.', '_')
+                .replace('-', '_')
+                .replace('%', '_');
     }
 }

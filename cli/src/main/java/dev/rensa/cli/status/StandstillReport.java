@@ -44,7 +44,9 @@ public final class StandstillReport {
                 .sorted(Map.Entry.comparingByKey(StandstillView.CAUSES_FIRST))
                 .map(said -> "No block becomes final on " + String.join(", ", said.getValue()) + ": "
                         + said.getKey().message()
-                        + (said.getKey().code().isEmpty() ? "" : " [" + said.getKey().code() + "]"))
+                        + (said.getKey().code().isEmpty()
+                                ? ""
+                                : " [" + said.getKey().code() + "]"))
                 .toList();
     }
 

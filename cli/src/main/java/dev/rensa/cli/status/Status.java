@@ -73,7 +73,10 @@ public final class Status {
     /** Starting a node risks nothing, so it comes first. */
     private static void printSteps(StandstillReport standstills, List<String> down, Terminal terminal) {
         String program = terminal.program();
-        printStep("Start what is down:", down.stream().map(name -> program + " start " + name).toList(), terminal);
+        printStep(
+                "Start what is down:",
+                down.stream().map(name -> program + " start " + name).toList(),
+                terminal);
         printStep(
                 "Correct the cause, then restart each node that had it:",
                 standstills
@@ -88,14 +91,20 @@ public final class Status {
                         .toList(),
                 terminal);
         boolean isResume = standstills.command().equals(Optional.of(StandstillView.RESUME));
-        boolean mayBeLost = !standstills.nodesWith(StandstillCode.LEDGER_EXPECTED).isEmpty();
+        boolean mayBeLost =
+                !standstills.nodesWith(StandstillCode.LEDGER_EXPECTED).isEmpty();
         if (isResume && mayBeLost) {
-            printStep("If the network has made blocks before:", List.of(program + " " + StandstillView.RESTORE), terminal);
+            printStep(
+                    "If the network has made blocks before:",
+                    List.of(program + " " + StandstillView.RESTORE),
+                    terminal);
         }
         String condition = down.isEmpty() ? "To end the standstill:" : "If that is not possible, or does not help:";
         printStep(
                 isResume && mayBeLost ? "If it has never made a block:" : condition,
-                standstills.command().stream().map(command -> program + " " + command).toList(),
+                standstills.command().stream()
+                        .map(command -> program + " " + command)
+                        .toList(),
                 terminal);
     }
 

@@ -36,8 +36,8 @@ public final class WalletStatusReport {
                                     .orElse(""));
         }
         String ready = status.json().has("standstill") ? " answers, but no payment becomes final." : " is ready.";
-        terminal.say("The wallet at " + session.rensa().connection().url()
-                + (status.isReady() ? ready : " is not ready."));
+        terminal.say(
+                "The wallet at " + session.rensa().connection().url() + (status.isReady() ? ready : " is not ready."));
         terminal.say(table);
         printStandstills(status.json(), terminal);
         if (!status.isReady()) {

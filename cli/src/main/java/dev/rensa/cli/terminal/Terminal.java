@@ -172,7 +172,9 @@ public final class Terminal {
     }
 
     public void report(CommandFailure failure) {
-        Optional.ofNullable(failure.getMessage()).filter(text -> !text.isEmpty()).ifPresent(this::note);
+        Optional.ofNullable(failure.getMessage())
+                .filter(text -> !text.isEmpty())
+                .ifPresent(this::note);
         failure.details().forEach(this::note);
         result(failure.done().with("error", failure.json()));
         out.flush();

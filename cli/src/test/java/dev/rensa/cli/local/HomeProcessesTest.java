@@ -45,7 +45,8 @@ class HomeProcessesTest {
         health = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         health.createContext("/", exchange -> {
             try (exchange) {
-                boolean isHealthy = Files.exists(temp.resolve("home/healthy")) || test.output().contains("37 %");
+                boolean isHealthy = Files.exists(temp.resolve("home/healthy"))
+                        || test.output().contains("37 %");
                 exchange.sendResponseHeaders(isHealthy ? 200 : 503, -1);
             }
         });
@@ -67,7 +68,8 @@ class HomeProcessesTest {
         AtomicLong hours = new AtomicLong();
         InstantSource clock = () -> Instant.EPOCH.plus(Duration.ofHours(hours.incrementAndGet()));
 
-        test.launch(NODE, "echo Building the index, 37 %; while :; do sleep 0.1; done", clock).await(NODE, probe);
+        test.launch(NODE, "echo Building the index, 37 %; while :; do sleep 0.1; done", clock)
+                .await(NODE, probe);
 
         assertThat(test.output()).contains("node-1 is still starting after", "its log: Building the index, 37 %");
     }
@@ -83,7 +85,8 @@ class HomeProcessesTest {
         int port = health.getAddress().getPort();
         new NetworkSettings(1, false, port, port, port, port, port).write(test.home.settingsFile());
         ProcessTable.print(test.home, test.terminal);
-        assertThat(test.output()).contains("wallet has ended. Its last error: 10:01 ERROR The disk", "./rensa start wallet");
+        assertThat(test.output())
+                .contains("wallet has ended. Its last error: 10:01 ERROR The disk", "./rensa start wallet");
     }
 
     @Test
@@ -95,7 +98,10 @@ class HomeProcessesTest {
     void shouldOutliveTheTerminalAndGetOnlyTheVariablesOfAService() throws IOException {
         start("kill -INT $$; kill -HUP $$; env; " + RUNS);
 
-        assertThat(test.home.log(NODE)).content().contains("JAVA_TOOL_OPTIONS=-ea").doesNotContain("RENSA_");
+        assertThat(test.home.log(NODE))
+                .content()
+                .contains("JAVA_TOOL_OPTIONS=-ea")
+                .doesNotContain("RENSA_");
     }
 
     @Test
@@ -131,10 +137,12 @@ class HomeProcessesTest {
     @ParameterizedTest
     @CsvSource({"HOME/node-1, true", "HOME-other/node-1, false", "HOME/node-10, false"})
     void shouldStopANodeOfAnEarlierReleaseButNoStrangerWithItsNumber(String data, boolean isOurs) throws IOException {
-        String mark = "-Drensa.data-dir=" + data.replace("HOME", test.home.folder().toString());
+        String mark =
+                "-Drensa.data-dir=" + data.replace("HOME", test.home.folder().toString());
         Process process = new ProcessBuilder("sh", "-c", "echo; read -r _", mark, "-jar").start();
         assertThat(process.inputReader().readLine()).isEmpty();
-        assertThat(test.write("run/node-1.pid", process.pid() + "\n").toFile().setLastModified(0)).isTrue();
+        assertThat(test.write("run/node-1.pid", process.pid() + "\n").toFile().setLastModified(0))
+                .isTrue();
 
         test.processes().stopAll(_ -> {});
 
@@ -143,8 +151,10 @@ class HomeProcessesTest {
 
     @Test
     void shouldWaitForTheLastThreadOfAKilledProcess() {
-        assertThat(SystemProcesses.isUncollected("State:\tZ (zombie)\nThreads:\t12\n")).isFalse();
-        assertThat(SystemProcesses.isUncollected("State:\tZ (zombie)\nThreads:\t1\n")).isTrue();
+        assertThat(SystemProcesses.isUncollected("State:\tZ (zombie)\nThreads:\t12\n"))
+                .isFalse();
+        assertThat(SystemProcesses.isUncollected("State:\tZ (zombie)\nThreads:\t1\n"))
+                .isTrue();
     }
 
     @Test

@@ -38,7 +38,8 @@ class NetworkHomeTest {
         UpOptions options = TestHome.options("--wallet-port 5000 --port-offset 100 --nodes 3 --quorum 4");
 
         assertThat(options.applyTo(test.home, 4)).isEqualTo(new NetworkSettings(3, true, 8181, 7501, 9101, 5000, 8170));
-        assertThat(TestHome.options("--quorum 4").applyTo(test.home, 4).nodeCount()).isEqualTo(4);
+        assertThat(TestHome.options("--quorum 4").applyTo(test.home, 4).nodeCount())
+                .isEqualTo(4);
     }
 
     @ParameterizedTest
@@ -54,7 +55,8 @@ class NetworkHomeTest {
         test.write(existing, "");
         UpOptions options = TestHome.options(line.replace("OWN", "'" + test.write("own.json", "{}") + "'"));
 
-        assertThatThrownBy(new NetworkStart(test.home, options, test.terminal)::run).hasMessageContaining(reason);
+        assertThatThrownBy(new NetworkStart(test.home, options, test.terminal)::run)
+                .hasMessageContaining(reason);
         assertThat(test.home.wasStarted()).isFalse();
     }
 
@@ -79,7 +81,9 @@ class NetworkHomeTest {
         FolderGroup.createIfMissing(test.home);
 
         assertThat(FolderGroup.read(test.home)).contains("random-" + FolderGroup.checksum(folder.toString()));
-        assertThat(FolderGroup.checksum("/srv/連鎖".repeat(30))).as("the result of cksum").isEqualTo(2935908228L);
+        assertThat(FolderGroup.checksum("/srv/連鎖".repeat(30)))
+                .as("the result of cksum")
+                .isEqualTo(2935908228L);
     }
 
     @Test

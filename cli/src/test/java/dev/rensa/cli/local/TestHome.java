@@ -37,7 +37,8 @@ final class TestHome {
     }
 
     static UpOptions options(String line) {
-        return CommandLine.populateCommand(new UpOptions(), ServiceEnvironment.words(line).toArray(String[]::new));
+        return CommandLine.populateCommand(
+                new UpOptions(), ServiceEnvironment.words(line).toArray(String[]::new));
     }
 
     String output() {

@@ -48,7 +48,9 @@ class StatusTest {
             {"standstill": {"code": "%s", "message": "It waits.", "command": "%s"}}
             """.formatted(code, command);
 
-        assertThat(status("", validators).strip()).contains("It waits. [" + code + "]").endsWith(last);
+        assertThat(status("", validators).strip())
+                .contains("It waits. [" + code + "]")
+                .endsWith(last);
     }
 
     private static String statusWithPeers(String peers) throws IOException {

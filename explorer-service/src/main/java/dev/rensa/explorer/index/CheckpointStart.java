@@ -67,10 +67,12 @@ final class CheckpointStart {
                 return false;
             }
             Block block = blockAt(node, height);
-            Checkpoint state = new Checkpoint(node, height, blockAt(node, height + interval).header());
+            Checkpoint state = new Checkpoint(
+                    node, height, blockAt(node, height + interval).header());
             boolean hasBegun = node.headAt(height)
                     .filter(head -> head.hash().equals(block.hash()))
-                    .map(head -> new ConnectedBlock(block, head.work(), cursor.genesis().subsidyAt(height)))
+                    .map(head -> new ConnectedBlock(
+                            block, head.work(), cursor.genesis().subsidyAt(height)))
                     .map(first -> store.beginAt(cursor, first, state, ordered))
                     .orElse(false);
             if (hasBegun) {

@@ -11,7 +11,13 @@ package dev.rensa.explorer.index;
  * @param lacksHistory whether it cannot go on because no node has its next block
  */
 public record IndexProgress(
-        State state, long height, long targetHeight, long transactionsPerSecond, long remainingSeconds, String detail, boolean lacksHistory) {
+        State state,
+        long height,
+        long targetHeight,
+        long transactionsPerSecond,
+        long remainingSeconds,
+        String detail,
+        boolean lacksHistory) {
 
     static IndexProgress beforeTheFirstNode() {
         return new IndexProgress(State.WAITING, -1, -1, 0, -1, "no node has been asked yet", false);
@@ -20,7 +26,8 @@ public record IndexProgress(
     /** Returns the progress with a rebuild pending, when the existing index no longer counts as current. */
     IndexProgress beforeRebuild() {
         return state == State.CURRENT
-                ? new IndexProgress(State.CATCHING_UP, height, targetHeight, 0, -1, "a rebuild of the index is pending", false)
+                ? new IndexProgress(
+                        State.CATCHING_UP, height, targetHeight, 0, -1, "a rebuild of the index is pending", false)
                 : this;
     }
 

@@ -45,7 +45,10 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
     }
 
     private RestObservedNode(URI url, NodeCalls calls, Duration connectTimeout) {
-        super(calls, calls.client(connectTimeout).build(NodeApi.class), calls.client(connectTimeout).build(HistoryApi.class));
+        super(
+                calls,
+                calls.client(connectTimeout).build(NodeApi.class),
+                calls.client(connectTimeout).build(HistoryApi.class));
         this.url = url;
         this.quorum = calls.client(connectTimeout).build(QuorumApi.class);
     }

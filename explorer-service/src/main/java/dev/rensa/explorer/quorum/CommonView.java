@@ -29,7 +29,8 @@ public record CommonView(ValidatorsView newest, Map<String, ValidatorsView> byNo
     public record Accusation(EvidenceView evidence, List<String> nodes) {}
 
     /** What a node says about why no block becomes final. */
-    public record Trouble(String nodeKey, String problem, @Nullable StandstillView standstill) {}
+    public record Trouble(
+            String nodeKey, String problem, @Nullable StandstillView standstill) {}
 
     /** Merges what nodes say, by their keys; empty if none says anything. */
     public static Optional<CommonView> of(Map<String, ValidatorsView> byNode) {
@@ -60,7 +61,8 @@ public record CommonView(ValidatorsView newest, Map<String, ValidatorsView> byNo
                 .forEach(said -> {
                     String problem = said.getValue().problem();
                     if (problem != null) {
-                        troubles.add(new Trouble(said.getKey(), problem, said.getValue().standstill()));
+                        troubles.add(new Trouble(
+                                said.getKey(), problem, said.getValue().standstill()));
                     }
                 });
         return troubles;

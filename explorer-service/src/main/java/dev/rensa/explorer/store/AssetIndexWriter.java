@@ -106,7 +106,8 @@ final class AssetIndexWriter {
         for (StateEntry entry : entries) {
             if (entry instanceof Lot(LotKey lot, long amount)) {
                 symbolOf(lot.asset())
-                        .ifPresent(symbol -> held.computeIfAbsent(symbol, _ -> new HashMap<>()).put(lot, amount));
+                        .ifPresent(symbol -> held.computeIfAbsent(symbol, _ -> new HashMap<>())
+                                .put(lot, amount));
             }
         }
         for (Map.Entry<String, Map<LotKey, Long>> asset : held.entrySet()) {

@@ -21,8 +21,8 @@ class ExplorerHealthTest {
         // The database still answers what is asked of it, as with a full disk.
         var queries = TestDatabase.sqlite(folder.resolve("index.db")).queries();
 
-        HealthCheckResponse full =
-                ExplorerHealth.index(queries, new IndexProgress(State.FAILED, 5, 9, 0, -1, "database or disk is full", false));
+        HealthCheckResponse full = ExplorerHealth.index(
+                queries, new IndexProgress(State.FAILED, 5, 9, 0, -1, "database or disk is full", false));
         HealthCheckResponse well =
                 ExplorerHealth.index(queries, new IndexProgress(State.CURRENT, 9, 9, 0, -1, "indexed", false));
 

@@ -144,7 +144,9 @@ class CheckpointStartTest {
                 .containsExactly(899L, 5L);
         assertThat(database.assets().balance(ALICE, Cafe.POINT, 100, now)).isEqualTo(600);
         assertThat(database.assets().balance(ALICE, Cafe.POINT, 201, now)).isEqualTo(590);
-        assertThat(database.count("holding")).as("holders without the expired lot").isEqualTo(1);
+        assertThat(database.count("holding"))
+                .as("holders without the expired lot")
+                .isEqualTo(1);
     }
 
     /** Grows a chain in February, up to block 200 with the root of the state. */
@@ -157,7 +159,8 @@ class CheckpointStartTest {
         state.stream()
                 .collect(Collectors.groupingBy(entry -> entry.stateKey().bucket()))
                 .forEach((bucket, entries) -> roots.put(bucket, new StateBucket(entries).root()));
-        BlockHeader header = chain.tip().header().withStateRoot(BucketRoots.EMPTY.with(roots).stateRoot());
+        BlockHeader header =
+                chain.tip().header().withStateRoot(BucketRoots.EMPTY.with(roots).stateRoot());
         List<Block> blocks = new ArrayList<>(chain.blocks());
         blocks.set(200, new Block(header, List.of()));
         return TestChain.of(blocks);

@@ -2,8 +2,8 @@ package dev.rensa.network.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.network.cluster.LocalPorts;
+import dev.rensa.network.cluster.RensaScript;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

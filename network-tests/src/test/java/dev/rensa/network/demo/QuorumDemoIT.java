@@ -2,12 +2,12 @@ package dev.rensa.network.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.cli.rest.ExplorerClient;
 import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.client.Rensa;
 import dev.rensa.fixture.GitRepository;
 import dev.rensa.network.cluster.LocalPorts;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.network.document.Tutorial;
 import java.io.IOException;
 import java.net.URI;

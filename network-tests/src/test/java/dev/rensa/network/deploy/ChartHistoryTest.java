@@ -65,7 +65,8 @@ class ChartHistoryTest {
                         Scenario.find(objects, "CronJob", "rensa-backup"),
                         Scenario.find(objects, "StatefulSet", "rensa-node")))
                 .allSatisfy(object -> assertThat(object.pod().findValues("secretKeyRef"))
-                        .map(key -> key.path("name").asText() + "/" + key.path("key").asText())
+                        .map(key -> key.path("name").asText() + "/"
+                                + key.path("key").asText())
                         .containsExactly("points-validators/hold-key"));
     }
 

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.NodeProbe;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.protocol.api.StatusView;
 import java.io.IOException;
 import java.io.InputStream;

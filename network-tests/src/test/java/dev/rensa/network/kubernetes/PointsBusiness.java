@@ -3,7 +3,6 @@ package dev.rensa.network.kubernetes;
 import static dev.rensa.network.kubernetes.ProductionRelease.NETWORK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Quantity;
@@ -12,6 +11,7 @@ import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.NewTill;
 import dev.rensa.client.view.AccessKey;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;

@@ -2,8 +2,8 @@ package dev.rensa.network.kubernetes;
 
 import static dev.rensa.network.kubernetes.Surroundings.MACHINES;
 
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.RensaScript;
 import java.time.Duration;
 import java.util.UUID;
 

@@ -3,9 +3,9 @@ package dev.rensa.network.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.junit.RensaNetwork;
 import dev.rensa.junit.RensaTest;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package dev.rensa.network.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.client.PaymentOrder;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Quantity;
@@ -14,6 +13,7 @@ import dev.rensa.client.request.Operation;
 import dev.rensa.client.view.AssetReport;
 import dev.rensa.junit.RensaNetwork;
 import dev.rensa.junit.RensaTest;
+import dev.rensa.network.cluster.RensaScript;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Map;

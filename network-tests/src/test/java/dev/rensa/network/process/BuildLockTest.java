@@ -98,6 +98,8 @@ class BuildLockTest {
                 sleep() { echo waits; exit 1; }
                 await() { until [ -e "$1" ] || [ ! -e script ]; do command sleep 0.05; done; }
                 pause() { touch began; await finish; }
-                """ + lines).output().strip();
+                """ + lines)
+                .output()
+                .strip();
     }
 }

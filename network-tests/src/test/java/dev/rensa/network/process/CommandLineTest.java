@@ -6,7 +6,6 @@ import dev.rensa.network.cluster.RensaScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +38,8 @@ class CommandLineTest {
     @Test
     void shouldExplainEachCommandWithoutCarryingItOut() throws Exception {
         String lines = "for name in $ARCHIVE_SOURCE_COMMANDS jdk; do say $name; done";
-        List<String> names = ScriptParts.run(home, "console archive", lines).output().lines().toList();
+        List<String> names =
+                ScriptParts.run(home, "console archive", lines).output().lines().toList();
 
         assertThat(names)
                 .contains("images", "bench")

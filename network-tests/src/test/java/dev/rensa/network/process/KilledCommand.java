@@ -89,7 +89,8 @@ final class KilledCommand {
         for (String method : STEPS.get(type.name())) {
             type.virtualMachine()
                     .eventRequestManager()
-                    .createBreakpointRequest(type.methodsByName(method).getFirst().location())
+                    .createBreakpointRequest(
+                            type.methodsByName(method).getFirst().location())
                     .enable();
         }
     }

@@ -78,7 +78,11 @@ class KilledRestoreIT {
         assertThat(done("status")).doesNotContain("is healthy");
         assertThat(done("restore", backup, "--yes")).contains("wallet     is healthy");
         done("pay", "6", "--from", "after", "--to", "before");
-        Await.until("the follower has the ledger", Duration.ofMinutes(2), () -> done("status"), () -> node(2).block(tip).isPresent());
+        Await.until(
+                "the follower has the ledger",
+                Duration.ofMinutes(2),
+                () -> done("status"),
+                () -> node(2).block(tip).isPresent());
     }
 
     private void refuseADamagedBackupWhileTheNetworkRuns() {
@@ -97,7 +101,9 @@ class KilledRestoreIT {
 
     private void requireBlock(String hash, int step) {
         done("start", "node-1");
-        assertThat(node(1).block(hash).map(BlockView::canonical)).as("the last payment after step " + step).contains(true);
+        assertThat(node(1).block(hash).map(BlockView::canonical))
+                .as("the last payment after step " + step)
+                .contains(true);
         done("kill", "node-1");
     }
 
@@ -107,7 +113,8 @@ class KilledRestoreIT {
 
     /** Runs a line in the working folder. Its first argument is the network's folder. */
     private void shell(String line) {
-        var outcome = RensaScript.at(Path.of("/bin/sh")).run("-c", "cd \"$0\" && " + line, work.toString(), home.toString());
+        var outcome =
+                RensaScript.at(Path.of("/bin/sh")).run("-c", "cd \"$0\" && " + line, work.toString(), home.toString());
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
     }
 

@@ -104,7 +104,8 @@ class OtherUserIT {
                 """.formatted(SETPRIV, copy));
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxr-xr-x"));
-        var copying = new ProcessBuilder("cp", "-a", "--parents", "rensa", "scripts", "cli/target/rensa-cli", copy.toString())
+        var copying = new ProcessBuilder(
+                        "cp", "-a", "--parents", "rensa", "scripts", "cli/target/rensa-cli", copy.toString())
                 .directory(new File(ROOT))
                 .start();
         assertThat(copying.onExit().join().exitValue()).isZero();

@@ -61,8 +61,7 @@ class SecondBuildTest {
 
     /** Runs the lines while a first build runs in a process group of its own. */
     private String run(String lines) throws IOException {
-        var outcome =
-                ScriptParts.run(checkout, "console home maven build cli", """
+        var outcome = ScriptParts.run(checkout, "console home maven build cli", """
                 root=$home
                 cd "$root"
                 archive_check() { :; }

@@ -2,10 +2,10 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalPorts;
+import dev.rensa.network.cluster.RensaScript;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

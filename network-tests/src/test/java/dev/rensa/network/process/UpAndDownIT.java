@@ -3,8 +3,8 @@ package dev.rensa.network.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.network.cluster.LocalPorts;
+import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

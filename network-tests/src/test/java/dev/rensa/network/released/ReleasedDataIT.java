@@ -3,7 +3,6 @@ package dev.rensa.network.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.view.PaymentState;
@@ -12,6 +11,7 @@ import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.network.cluster.RensaScript;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;

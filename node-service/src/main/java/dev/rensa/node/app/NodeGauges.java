@@ -217,7 +217,11 @@ final class NodeGauges {
         for (StandstillCode code : StandstillCode.values()) {
             Gauge.builder(
                             "rensa.quorum.standstill.cause",
-                            () -> node.standstill().filter(it -> it.hasCode(code)).isPresent() ? 1 : 0)
+                            () -> node.standstill()
+                                            .filter(it -> it.hasCode(code))
+                                            .isPresent()
+                                    ? 1
+                                    : 0)
                     .tag("code", code.code())
                     .description("1 for the code of this node's standstill")
                     .register(registry);

@@ -79,8 +79,9 @@ final class NodeLogic implements AutoCloseable {
                 events.validatorReporter()));
         quorum.map(QuorumNode::pacemaker).ifPresent(events::drive);
         quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);
-        quorum.ifPresent(it -> QuorumStart.isNewNetwork(config.newNetwork(), config.production(), chain, clock.instant())
-                .ifPresent(it::expectNewNetwork));
+        quorum.ifPresent(
+                it -> QuorumStart.isNewNetwork(config.newNetwork(), config.production(), chain, clock.instant())
+                        .ifPresent(it::expectNewNetwork));
         this.ledgerMark = quorum.map(_ -> new LedgerMark(config.dataDir(), chain));
         ledgerMark.ifPresent(LedgerMark::update);
         ledgerMark.filter(LedgerMark::isSet).flatMap(_ -> quorum).ifPresent(QuorumNode::markLedgerSeen);

@@ -155,8 +155,13 @@ final class RunningNode {
         }
         return logic.quorum
                 .map(QuorumNode::role)
-                .flatMap(role -> logic.core.joinProblem().filter(_ -> !role.isAbandoned()).or(role::standstill))
-                .map(found -> certificate.map(it -> it.explain(found, clock.instant())).orElse(found));
+                .flatMap(role -> logic.core
+                        .joinProblem()
+                        .filter(_ -> !role.isAbandoned())
+                        .or(role::standstill))
+                .map(found -> certificate
+                        .map(it -> it.explain(found, clock.instant()))
+                        .orElse(found));
     }
 
     private void endProcess(Throwable cause) {

@@ -71,7 +71,8 @@ final class OperatorQuestions {
             return false;
         }
         if (present.hasCode(StandstillCode.DATE_UNCONFIRMED)) {
-            Optional<LocalDate> shown = times.unconfirmedDate().filter(date -> aboutDate(date).equals(present));
+            Optional<LocalDate> shown =
+                    times.unconfirmedDate().filter(date -> aboutDate(date).equals(present));
             if (shown.isEmpty()) {
                 return false;
             }
@@ -84,8 +85,8 @@ final class OperatorQuestions {
     }
 
     StandstillView aboutDate(LocalDate today) {
-        LocalDate newest = LocalDate.ofInstant(
-                Instant.ofEpochMilli(chain.head().header().timestampMillis()), ZoneOffset.UTC);
+        LocalDate newest =
+                LocalDate.ofInstant(Instant.ofEpochMilli(chain.head().header().timestampMillis()), ZoneOffset.UTC);
         return question(
                 StandstillCode.DATE_UNCONFIRMED,
                 "This validator's clock shows " + today + " (UTC), but the newest block is dated " + newest
@@ -100,8 +101,8 @@ final class OperatorQuestions {
         Validators validators = consensus.state().validators();
         List<PublicKey> unheard = others(key ->
                 !peers.isConnected(key) || validator.permit().answerOf(key).isEmpty());
-        List<PublicKey> ahead =
-                others(key -> validator.permit().answerOf(key).filter(this::isAhead).isPresent());
+        List<PublicKey> ahead = others(
+                key -> validator.permit().answerOf(key).filter(this::isAhead).isPresent());
         if (!validator.isWaitingForOthers()
                 || validator.permit().hasAllVotes()
                 || validators.size() - unheard.size() < validators.quorum()
@@ -124,7 +125,9 @@ final class OperatorQuestions {
     /** Whether a connected validator claims blocks that this node lacks. */
     boolean isSaidToBeBehind() {
         return !others(key -> peers.isConnected(key)
-                        && validator.permit().answerOf(key)
+                        && validator
+                                .permit()
+                                .answerOf(key)
                                 .filter(answer -> answer.height() > chain.head().height())
                                 .isPresent())
                 .isEmpty();
@@ -148,8 +151,8 @@ final class OperatorQuestions {
                                 + " start them first if you can.")
                         .orElse("")
                 + StallDetector.names(ahead)
-                        .map(names -> " Ahead by their own word, without proof: " + names
-                                + ". Ask their operators first.")
+                        .map(names ->
+                                " Ahead by their own word, without proof: " + names + ". Ask their operators first.")
                         .orElse("");
     }
 
@@ -204,7 +207,12 @@ final class OperatorQuestions {
     /** The situation covers all that the operator reads, the head, and this run of this node. */
     private StandstillView question(StandstillCode code, String message, String risk, boolean isDisputed) {
         String shown = String.join(
-                " ", self.toHex(), Long.toString(startMillis), chain.head().hash().toHex(), message, risk);
+                " ",
+                self.toHex(),
+                Long.toString(startMillis),
+                chain.head().hash().toHex(),
+                message,
+                risk);
         String situation =
                 HexFormat.of().formatHex(Sha256.hash(shown.getBytes(StandardCharsets.UTF_8)), 0, SITUATION_BYTES);
         return new StandstillView(

@@ -27,7 +27,6 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.verdict.Rejection;

@@ -197,7 +197,8 @@ final class StallDetector {
     private StandstillView ofOthers(Validators validators, List<PeerLink> others) {
         String missing = unreachable(validators, others).map(text -> " " + text).orElse("");
         return names(keys(others.stream()
-                        .filter(link -> !validator.slots().hasRecentVote(link.key().key()))))
+                        .filter(link ->
+                                !validator.slots().hasRecentVote(link.key().key()))))
                 .map(names -> StandstillView.of(
                         StandstillCode.VALIDATORS_NOT_VOTING,
                         "Connected, but not voting: " + names + ". The status of these nodes says why." + missing))

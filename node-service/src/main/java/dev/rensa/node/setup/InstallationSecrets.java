@@ -25,7 +25,8 @@ final class InstallationSecrets {
 
     /** Two Kubernetes Secrets whose names begin with this one. */
     String manifests(String name) {
-        StringBuilder yaml = new StringBuilder("""
+        StringBuilder yaml =
+                new StringBuilder("""
             # Keep this file secret. A quorum of the validators' keys controls the ledger.
             apiVersion: v1
             kind: Secret

@@ -107,7 +107,8 @@ class LabValidatorApiTest {
 
     @Test
     void shouldRefuseToConfirmASituationThatItIsNotIn() {
-        expectProblem(given().post("/validators/resume?situation=5f0c6e1d9a3b7c42").then(), 409, "situation-changed");
+        expectProblem(
+                given().post("/validators/resume?situation=5f0c6e1d9a3b7c42").then(), 409, "situation-changed");
         given().post("/validators/resume").then().statusCode(200);
     }
 

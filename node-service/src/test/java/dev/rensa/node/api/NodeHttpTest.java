@@ -19,11 +19,15 @@ class NodeHttpTest {
 
     @Test
     void shouldPermitOnlyTheHoldWithItsKey() {
-        assertThat(rules.permitsHold(HttpMethod.PUT, "/history/backup/7", "hold")).isTrue();
-        assertThat(rules.permitsHold(HttpMethod.PUT, "/history/backup/7", "other")).isFalse();
+        assertThat(rules.permitsHold(HttpMethod.PUT, "/history/backup/7", "hold"))
+                .isTrue();
+        assertThat(rules.permitsHold(HttpMethod.PUT, "/history/backup/7", "other"))
+                .isFalse();
         assertThat(rules.permitsHold(HttpMethod.PUT, "/history/backup/7", null)).isFalse();
-        assertThat(rules.permitsHold(HttpMethod.DELETE, "/history/backup", "hold")).isFalse();
-        assertThat(rules.permitsHold(HttpMethod.PUT, "/validators/rules/3", "hold")).isFalse();
+        assertThat(rules.permitsHold(HttpMethod.DELETE, "/history/backup", "hold"))
+                .isFalse();
+        assertThat(rules.permitsHold(HttpMethod.PUT, "/validators/rules/3", "hold"))
+                .isFalse();
     }
 
     @Test

@@ -61,7 +61,8 @@ class BackupCommandsTest {
         assertThat(result().get("baseHeight").asLong()).isEqualTo(base);
         assertThat(result().get("height").asLong()).isEqualTo(12);
         assertThat(said.toString(StandardCharsets.UTF_8))
-                .endsWith("\nrensa.trusted-block=" + result().get("trustedBlock").asText() + "\n");
+                .endsWith(
+                        "\nrensa.trusted-block=" + result().get("trustedBlock").asText() + "\n");
     }
 
     @ParameterizedTest

@@ -77,7 +77,8 @@ class QuorumStartTest {
         node.grow(1);
         mark.update();
 
-        assertThat(new LedgerMark(directory, new FinalChain("marked").chain()).isSet()).isTrue();
+        assertThat(new LedgerMark(directory, new FinalChain("marked").chain()).isSet())
+                .isTrue();
         assertThat(new LedgerMark(directory, mined).isSet()).isFalse();
     }
 

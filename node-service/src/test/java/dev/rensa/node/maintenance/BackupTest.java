@@ -197,7 +197,10 @@ class BackupTest {
         trusted = Optional.of(TrustedBlock.restoredAt(node.chain().head().header(), LATER));
         node.consensus().trust(trusted.get());
 
-        assertRefused(() -> backUp(survivor.source()), "block 3 belongs to the history that was lost", ResultCode.LOST_HISTORY);
+        assertRefused(
+                () -> backUp(survivor.source()),
+                "block 3 belongs to the history that was lost",
+                ResultCode.LOST_HISTORY);
 
         backUp(node.grow(1).source());
         assertValidUpTo(3);
@@ -222,7 +225,8 @@ class BackupTest {
         backUp(node.grow(2).source());
         trusted = Optional.of(new TrustedBlock(9, node.grow(1).chain().head().hash()));
 
-        assertRefused(() -> backUp(node.source()), "end at height 3, below rensa.trusted-block", ResultCode.NODE_BEHIND);
+        assertRefused(
+                () -> backUp(node.source()), "end at height 3, below rensa.trusted-block", ResultCode.NODE_BEHIND);
         assertRefused(this::verify, "end at height 2, below rensa.trusted-block");
         assertRefused(() -> restorer(LATER).restore(store()), "end at height 2, below rensa.trusted-block");
     }

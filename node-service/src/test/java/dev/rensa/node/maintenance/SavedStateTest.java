@@ -173,7 +173,8 @@ class SavedStateTest {
         pruned.pruneBelow(21);
         List<Long> ends = new ArrayList<>();
 
-        MaintenanceResult result = backUp(ends::add, pruned.source(), node.grow(20).source());
+        MaintenanceResult result =
+                backUp(ends::add, pruned.source(), node.grow(20).source());
 
         assertThat(text()).contains("oldest block is 21, and the backup needs the blocks from 13", "Added 20 blocks");
         assertThat(ends).containsExactly(12L, 32L);

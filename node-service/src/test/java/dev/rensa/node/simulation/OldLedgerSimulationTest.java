@@ -141,10 +141,12 @@ class OldLedgerSimulationTest {
             TrustedBlock deleted = new TrustedBlock(kept, archive.chain().head().hash());
             archive.loseDisk();
             archive.restartWith(deleted);
-            world.await("it asks for a newer anchor", () -> archive.core()
-                    .joinProblem()
-                    .filter(it -> it.hasCode(StandstillCode.TRUSTED_BLOCK_MISSING))
-                    .isPresent());
+            world.await(
+                    "it asks for a newer anchor",
+                    () -> archive.core()
+                            .joinProblem()
+                            .filter(it -> it.hasCode(StandstillCode.TRUSTED_BLOCK_MISSING))
+                            .isPresent());
             world.awaitFinalBlocks(20);
             StoreAudit.check(pruning.chain(), pruning.storage());
             assertThat(StoreAudit.rows(pruning.storage()).get(Column.BODIES)).isLessThanOrEqualTo((int)
@@ -300,7 +302,8 @@ class OldLedgerSimulationTest {
         if (node.isUp() && node.slot() > point.slot() + 1) {
             node.standstill()
                     .map(StandstillView::confirmation)
-                    .ifPresent(asked -> node.run(() -> node.quorum().orElseThrow().confirm(asked.situation())));
+                    .ifPresent(
+                            asked -> node.run(() -> node.quorum().orElseThrow().confirm(asked.situation())));
         }
         world.schedule().after(OPERATOR_MILLIS, () -> resumeIfLate(world, node, point));
     }

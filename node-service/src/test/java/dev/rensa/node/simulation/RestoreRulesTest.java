@@ -72,7 +72,8 @@ class RestoreRulesTest {
         show(newBlocks(1));
 
         assertThat(standing().isAbandoned()).isTrue();
-        assertThat(standing().standstill().map(StandstillView::text).orElseThrow()).contains("restored from a backup", "delete its chain");
+        assertThat(standing().standstill().map(StandstillView::text).orElseThrow())
+                .contains("restored from a backup", "delete its chain");
         survivor.decide(slot, VoteKind.NOTARIZE, proposal.hash());
         assertThat(survivor.hasVoted(slot, VoteKind.FINALIZE, proposal.hash())).isFalse();
         survivor.announce(proposal);
@@ -153,7 +154,8 @@ class RestoreRulesTest {
         show(newBlocks(1));
 
         assertThat(standing().isAbandoned()).isFalse();
-        assertThat(standing().standstill().map(StandstillView::text).orElseThrow()).contains("Former validators");
+        assertThat(standing().standstill().map(StandstillView::text).orElseThrow())
+                .contains("Former validators");
     }
 
     @Test
@@ -218,7 +220,8 @@ class RestoreRulesTest {
 
         survivor.tell(survivor.peer, ConsensusMessages.answer(1, SLOT + 1));
 
-        assertThat(standing().standstill().map(StandstillView::text).orElseThrow()).contains("rensa.trusted-block", "Do not call");
+        assertThat(standing().standstill().map(StandstillView::text).orElseThrow())
+                .contains("rensa.trusted-block", "Do not call");
     }
 
     private List<BlockHeader> newBlocks(int count) {

@@ -38,7 +38,8 @@ class StandstillTest {
     void shouldAskAboutAFirstStartOnlyWithAQuorum() {
         world.withoutFirstStartMarks();
         start(2);
-        assertThat(await(node(0), StandstillCode.VALIDATORS_MISSING).confirmation()).isNull();
+        assertThat(await(node(0), StandstillCode.VALIDATORS_MISSING).confirmation())
+                .isNull();
 
         world.addNodes(1);
 
@@ -84,7 +85,8 @@ class StandstillTest {
             loseVolume(node(3));
         }
 
-        assertThat(await(node(0), StandstillCode.VALIDATORS_NOT_VOTING).message()).contains(name(node(2)));
+        assertThat(await(node(0), StandstillCode.VALIDATORS_NOT_VOTING).message())
+                .contains(name(node(2)));
         assertThat(await(node(2), StandstillCode.VOTES_LOST).message().contains(name(node(3))))
                 .isEqualTo(isDown);
 
@@ -103,7 +105,8 @@ class StandstillTest {
         scene.world.runFor(31_000);
 
         assertThat(scene.node.standstill()).map(StandstillView::code).contains("restore-waiting");
-        assertThat(scene.node.quorum().orElseThrow().confirm(asked(scene.node).situation())).isEmpty();
+        assertThat(scene.node.quorum().orElseThrow().confirm(asked(scene.node).situation()))
+                .isEmpty();
         assertThat(scene.isVoting()).isTrue();
     }
 
@@ -175,7 +178,8 @@ class StandstillTest {
 
     private void confirm(List<SimulatedNode> nodes, StandstillCode code) {
         nodes.forEach(node -> await(node, code));
-        nodes.forEach(node -> assertThat(node.quorum().orElseThrow().confirm(asked(node).situation()))
+        nodes.forEach(node -> assertThat(
+                        node.quorum().orElseThrow().confirm(asked(node).situation()))
                 .isEmpty());
     }
 
@@ -183,11 +187,14 @@ class StandstillTest {
         long height = node(0).height();
         world.runFor(8_000);
         assertThat(node(0).height()).isGreaterThan(height);
-        assertThat(world.nodes()).allMatch(node -> !node.isUp() || node.standstill().isEmpty());
+        assertThat(world.nodes())
+                .allMatch(node -> !node.isUp() || node.standstill().isEmpty());
     }
 
     private StandstillView await(SimulatedNode node, StandstillCode code) {
-        world.await(code.code(), () -> node.standstill().filter(it -> it.hasCode(code)).isPresent());
+        world.await(
+                code.code(),
+                () -> node.standstill().filter(it -> it.hasCode(code)).isPresent());
         return node.standstill().orElseThrow();
     }
 

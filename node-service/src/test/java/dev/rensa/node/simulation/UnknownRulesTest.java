@@ -127,7 +127,10 @@ class UnknownRulesTest {
         assertThat(stopped.core().progress().ready()).isFalse();
         assertThat(admissions).singleElement().isInstanceOf(Admission.Refused.class);
         assertThat(role.isVoting()).isFalse();
-        assertThat(role.standstill().map(StandstillView::text)).get().asString().contains("a release that knows rules " + (NEWEST + 1));
+        assertThat(role.standstill().map(StandstillView::text))
+                .get()
+                .asString()
+                .contains("a release that knows rules " + (NEWEST + 1));
         assertThat(scene.peer.points()).isZero();
         assertThat(scene.peer.takeHeard())
                 .noneMatch(message -> message instanceof Message.GetBodies || message instanceof Message.GetStateRoots)

@@ -357,7 +357,8 @@ class VotingPermitTest {
         assertThat(node.quorum()
                         .orElseThrow()
                         .role()
-                        .standstill().map(StandstillView::text)
+                        .standstill()
+                        .map(StandstillView::text)
                         .filter(text -> text.contains("after a restore"))
                         .isPresent())
                 .isEqualTo(isSuspected);

@@ -2,7 +2,6 @@ package dev.rensa.protocol.codec;
 
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Bytes that do not have the canonical form. Thrown by decoders and turned into a {@link Rejection} at the boundary

@@ -62,7 +62,10 @@ class WalletMetrics {
 
     void registerReconciliation(@Observes StartupEvent event, MeterRegistry registry, Tracker tracker) {
         for (TrackingProblem problem : TrackingProblem.values()) {
-            Gauge.builder("rensa.wallet.problem", tracker, each -> each.problem().equals(Optional.of(problem)) ? 1 : 0)
+            Gauge.builder(
+                            "rensa.wallet.problem",
+                            tracker,
+                            each -> each.problem().equals(Optional.of(problem)) ? 1 : 0)
                     .tag("code", problem.code())
                     .description("1 while the wallet waits for its operator for this reason")
                     .register(registry);

@@ -232,7 +232,9 @@ public final class Bookkeeper {
             if (!chain.everyNodeAnswered()) {
                 throw e;
             }
-            store.open(progress, opening(network, chain, searched.height() + 1, tip).orElseThrow(() -> e));
+            store.open(
+                    progress,
+                    opening(network, chain, searched.height() + 1, tip).orElseThrow(() -> e));
             return true;
         }
         if ((batch.blocks().isEmpty() && searched.height() < tip.height()) || !has(chain, tip)) {

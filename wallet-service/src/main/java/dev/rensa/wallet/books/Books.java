@@ -71,11 +71,13 @@ public final class Books {
     public BookPeriod withStart(BookSubject subject, BookPeriod period) {
         return period.hasStart()
                 ? period
-                : answer(subject, (_, state) -> state.start(subject)
-                        .map(start -> start.atMillis() + 1)
-                        .filter(period::contains)
-                        .map(from -> new BookPeriod(from, period.untilMillis(), period.zone()))
-                        .orElse(period));
+                : answer(
+                        subject,
+                        (_, state) -> state.start(subject)
+                                .map(start -> start.atMillis() + 1)
+                                .filter(period::contains)
+                                .map(from -> new BookPeriod(from, period.untilMillis(), period.zone()))
+                                .orElse(period));
     }
 
     /** A page of a statement: the first, or the one after {@code next} of the previous page of the same period. */

@@ -39,7 +39,8 @@ public record OpeningBalances(BookBlock block, Set<PublicKey> accounts, Map<Book
      */
     static Optional<OpeningBalances> read(
             Network network, CanonicalChain chain, Node node, Set<PublicKey> accounts, long missing) {
-        long height = Checkpoint.newestHeight(network.checkpointInterval(), node.status().height());
+        long height = Checkpoint.newestHeight(
+                network.checkpointInterval(), node.status().height());
         long first = chain.firstReadable(Math.max(missing, height - MAX_BLOCKS_BACK), height);
         Optional<Block> committing =
                 first > height ? Optional.empty() : chain.block(height + network.checkpointInterval());

@@ -63,8 +63,10 @@ public record NodeHealth(
      * only where no such validator is known.
      */
     public static Optional<StandstillView> standstillOf(List<NodeHealth> nodes) {
-        List<NodeHealth> reporting = nodes.stream().filter(NodeHealth::isReporting).toList();
-        long height = reporting.stream().mapToLong(it -> it.answer().height()).max().orElse(0);
+        List<NodeHealth> reporting =
+                nodes.stream().filter(NodeHealth::isReporting).toList();
+        long height =
+                reporting.stream().mapToLong(it -> it.answer().height()).max().orElse(0);
         List<NodeHealth> newest =
                 reporting.stream().filter(it -> it.answer().height() == height).toList();
         List<NodeHealth> validators = newest.stream()

@@ -215,7 +215,8 @@ class BooksStoryTest {
         Day emptied = issuer.day(30);
         issuer.issue(holder.key(), 40, emptied);
         catchUp();
-        BookSubject points = new BookSubject(holder.wallet(), null, new Assets(bench.nodes()).definition(issuer.asset()));
+        BookSubject points =
+                new BookSubject(holder.wallet(), null, new Assets(bench.nodes()).definition(issuer.asset()));
 
         chain.setMiner(holder.key());
         issuer.issue(holder.key(), 100, Day.NEVER);
@@ -238,7 +239,8 @@ class BooksStoryTest {
                 .extracting(StatementPage::opening, StatementPage::closing)
                 .containsExactly(coins, chain.balance(holder.key()));
         assertThatThrownBy(() -> books.balanceAfter(points, opened - 1)).hasMessageContaining("begin at");
-        assertThatThrownBy(() -> books.balanceBefore(points, known.fromMillis() - 1)).hasMessageContaining("begin at");
+        assertThatThrownBy(() -> books.balanceBefore(points, known.fromMillis() - 1))
+                .hasMessageContaining("begin at");
         assertThatThrownBy(() -> kinds(holder)).hasMessageContaining("begin at");
 
         node.fetchOldBlocks();

@@ -152,8 +152,11 @@ class HttpNodeTest {
 
     private static HttpNode node(InvocationHandler calls) {
         Object api = Proxy.newProxyInstance(
-                NodeApi.class.getClassLoader(), new Class<?>[] {NodeApi.class, QuorumApi.class, HistoryApi.class}, calls);
+                NodeApi.class.getClassLoader(),
+                new Class<?>[] {NodeApi.class, QuorumApi.class, HistoryApi.class},
+                calls);
         URI url = URI.create("http://node");
-        return new HttpNode(url, new NodeCalls(url, Duration.ofSeconds(1)), (NodeApi) api, (QuorumApi) api, (HistoryApi) api);
+        return new HttpNode(
+                url, new NodeCalls(url, Duration.ofSeconds(1)), (NodeApi) api, (QuorumApi) api, (HistoryApi) api);
     }
 }

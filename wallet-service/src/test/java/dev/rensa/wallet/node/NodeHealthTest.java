@@ -28,8 +28,10 @@ class NodeHealthTest {
 
     @Test
     void shouldNotTakeOneStuckNodeForAStandstillOfTheNetwork() {
-        assertThat(NodeHealth.standstillOf(List.of(emptied, node("validator", 9, null)))).isEmpty();
-        assertThat(NodeHealth.standstillOf(List.of(emptied, node("follower", 10, null)))).isEmpty();
+        assertThat(NodeHealth.standstillOf(List.of(emptied, node("validator", 9, null))))
+                .isEmpty();
+        assertThat(NodeHealth.standstillOf(List.of(emptied, node("follower", 10, null))))
+                .isEmpty();
     }
 
     private static NodeHealth node(String role, long height, @Nullable String code) {

@@ -72,7 +72,8 @@ class PostgresSaleReplicasTest {
 
             assertThat(restored.sales.find(cafe.till, "1")).isEqualTo(cafe.sale("1"));
             assertRefused("card-revoked", () -> restored.cards.presented(cafe.card, "local"));
-            assertThat(restored.store.used(new SaleStore.Tally(cafe.till, cafe.points.id(), cafe.today(), LimitKind.CHARGE)))
+            assertThat(restored.store.used(
+                            new SaleStore.Tally(cafe.till, cafe.points.id(), cafe.today(), LimitKind.CHARGE)))
                     .isEqualTo(150);
             assertThat(restored.recoveries.find(recovery).orElseThrow().state()).isEqualTo("freezing");
         }

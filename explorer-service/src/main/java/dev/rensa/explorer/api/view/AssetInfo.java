@@ -40,7 +40,9 @@ public record AssetInfo(
                 view.issuer(),
                 view.totals(),
                 indexed.map(IndexedAsset::holders).orElse(null),
-                indexed.map(IndexedAsset::height).filter(height -> height != IndexedAsset.UNKNOWN_HEIGHT).orElse(null),
+                indexed.map(IndexedAsset::height)
+                        .filter(height -> height != IndexedAsset.UNKNOWN_HEIGHT)
+                        .orElse(null),
                 view.today(),
                 view.height(),
                 view.timeMillis(),

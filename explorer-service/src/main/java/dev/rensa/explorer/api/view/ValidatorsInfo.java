@@ -45,7 +45,8 @@ public record ValidatorsInfo(
      * @param standstill the same with its code and its command; absent from older nodes
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record NodeProblem(NodeRef node, String problem, @Nullable StandstillView standstill) {}
+    public record NodeProblem(
+            NodeRef node, String problem, @Nullable StandstillView standstill) {}
 
     /**
      * One validator.

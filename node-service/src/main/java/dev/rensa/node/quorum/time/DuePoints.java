@@ -55,7 +55,8 @@ final class DuePoints implements LongPredicate {
         List<AssetState> assets = state.assets("", MAX_ASSETS + 1);
         return assets.size() > MAX_ASSETS
                 || assets.stream()
-                        .anyMatch(asset -> AssetCalendar.at(timeMillis, asset, state).expired()
+                        .anyMatch(asset -> AssetCalendar.at(timeMillis, asset, state)
+                                        .expired()
                                 > AssetCalendar.at(headMillis, asset, state).expired());
     }
 }

@@ -23,8 +23,8 @@ public record StandstillView(
     public static final String RESTORE = "restore FOLDER";
 
     /** Puts causes before symptoms. An unknown code counts as a cause. */
-    public static final Comparator<StandstillView> CAUSES_FIRST = Comparator.comparing(
-            view -> StandstillCode.find(view.code()).orElse(StandstillCode.NODE_TOO_OLD));
+    public static final Comparator<StandstillView> CAUSES_FIRST =
+            Comparator.comparing(view -> StandstillCode.find(view.code()).orElse(StandstillCode.NODE_TOO_OLD));
 
     /**
      * A question to the operator.

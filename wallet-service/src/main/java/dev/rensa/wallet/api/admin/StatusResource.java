@@ -87,7 +87,8 @@ public class StatusResource {
                 caller.actor(),
                 clock.millis(),
                 isLimited
-                        ? new StatusViews.ReconciliationView(0, reconciliation.missingBlocks(), null, reconciliation.problem())
+                        ? new StatusViews.ReconciliationView(
+                                0, reconciliation.missingBlocks(), null, reconciliation.problem())
                         : reconciliation,
                 ledger.map(StatusView.LedgerView::rules).orElse(null),
                 ledger.map(StatusView.LedgerView::timeMillis).orElse(null),

@@ -67,7 +67,8 @@ final class EntryWriter {
                 sql.number("SELECT MAX(place) FROM book_entry WHERE place < ?", end));
         List<Posting> postings = new ArrayList<>();
         for (Map.Entry<BookKey, Long> change : changes.entrySet()) {
-            postings.add(new Posting(++place, change.getKey(), EntryKind.ALLOCATION, change.getValue(), null, null, ""));
+            postings.add(
+                    new Posting(++place, change.getKey(), EntryKind.ALLOCATION, change.getValue(), null, null, ""));
         }
         if (place >= end) {
             throw new IllegalStateException("one block has no room for so many opening balances");

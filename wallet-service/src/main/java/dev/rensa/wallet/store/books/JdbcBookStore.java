@@ -54,7 +54,9 @@ public final class JdbcBookStore implements BookStore {
                     "SELECT search_height, search_hash, search_at, token, has_openings FROM book_progress"
                             + " WHERE network = ?",
                     row -> new BookProgress(
-                            row.getLong("token"), tip, row.getObject(1) == null ? null : BookRows.readBlock(row),
+                            row.getLong("token"),
+                            tip,
+                            row.getObject(1) == null ? null : BookRows.readBlock(row),
                             row.getInt("has_openings") == 1),
                     network.toBytes());
         });

@@ -20,12 +20,15 @@ public final class LostRows {
      * chain, the log lacks that step. A transfer then counts if it was open in the backup, or was found in a block.
      * The version spares the search in the log for ordinary open transfers.
      */
-    public static final String WAS_FINAL =
-            """
+    public static final String WAS_FINAL = """
         kind <> '%2$s' AND (transfer.version > 3 OR %1$s > 0)
         AND (SELECT 1 FROM transfer_event AS step WHERE step.transfer_id = transfer.id AND (step.state = 'final'
             OR (%3$s AND step.seq < %1$s) OR (%4$s AND %1$s > 0)) LIMIT 1) = 1
-        """.formatted(LAST_LOSS, Transfer.GAP_FILLER, StepKind.RESTORED.matchesSql("step.cause"), StepKind.RECOGNISED.matchesSql("step.cause"));
+        """.formatted(
+                    LAST_LOSS,
+                    Transfer.GAP_FILLER,
+                    StepKind.RESTORED.matchesSql("step.cause"),
+                    StepKind.RECOGNISED.matchesSql("step.cause"));
 
     private LostRows() {}
 

@@ -46,9 +46,7 @@ final class BlockApplier {
             TransferJournal journal, Transfer transfer, Transaction transaction, long height, BlockHash block) {
         endRival(journal, transfer, transaction.nonce());
         return journal.step(
-                transfer,
-                transfer.mined(transaction, height, block, journal.now()),
-                StepKind.minedIn(height, block));
+                transfer, transfer.mined(transaction, height, block, journal.now()), StepKind.minedIn(height, block));
     }
 
     /**
@@ -158,8 +156,8 @@ final class BlockApplier {
                                 block.height(),
                                 block.hash(),
                                 state.journal().now()),
-                        StepKind.minedIn(block.height(), block.hash())
-                                + " although it had ended as " + ended.state().code());
+                        StepKind.minedIn(block.height(), block.hash()) + " although it had ended as "
+                                + ended.state().code());
     }
 
     /** Other transfers with the nonce of a mined transfer can never be mined. */

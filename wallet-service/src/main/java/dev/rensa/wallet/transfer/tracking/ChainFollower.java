@@ -202,7 +202,10 @@ final class ChainFollower {
         stopsAtGap = false;
         try {
             boolean isOnChain = follow(chain, status, allNodesAnswer);
-            if (mayHaveReturned && !isDevelopment && status.height() > 0 && hasFollowed(status.height(), status.tip())) {
+            if (mayHaveReturned
+                    && !isDevelopment
+                    && status.height() > 0
+                    && hasFollowed(status.height(), status.tip())) {
                 recorded.endMissingAfterReturn();
                 mayHaveReturned = false;
             }

@@ -159,7 +159,8 @@ public final class Tracker {
             boolean isAlone = writer.call(
                     network.hash(),
                     state -> state.leases().holdsChain()
-                            && !reconciliationStore.hasReplicaBesides(state.leases().replica()));
+                            && !reconciliationStore.hasReplicaBesides(
+                                    state.leases().replica()));
             if (!isAlone || !follower.adopt(other, status, payAgain)) {
                 throw new TransferRefusedException(
                         WalletProblem.BUSY, "stop the other replicas, wait for rensa.wallet.lease, and try again");

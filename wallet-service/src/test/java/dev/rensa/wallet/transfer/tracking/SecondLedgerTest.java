@@ -59,7 +59,8 @@ class SecondLedgerTest {
         database = database(directory);
         wallet = new WalletBench(database, directory, chain, List.of(node));
         cafe = wallet.faucet();
-        customer = wallet.wallets().create("hanako").wallet().accounts().getFirst().key();
+        customer =
+                wallet.wallets().create("hanako").wallet().accounts().getFirst().key();
         points = OutsideIssuer.definition(cafe.key(), "BONUS");
         chain.fund(cafe.key(), Amount.ofCoins(100).mon());
         wallet.round();
@@ -144,7 +145,9 @@ class SecondLedgerTest {
 
         restore();
 
-        assertThat(wallet.lost()).containsExactlyInAnyOrderElementsOf(late.stream().map(wallet::current).toList());
+        assertThat(wallet.lost())
+                .containsExactlyInAnyOrderElementsOf(
+                        late.stream().map(wallet::current).toList());
         give(500);
         give(7);
         assertCustomerHas(507);
