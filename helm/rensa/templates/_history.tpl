@@ -61,7 +61,6 @@ lead to any node, also to one that has lost its volume.
 {{- $urls := list }}
 {{- range $pods }}
 {{- $host := printf "%s-node-%s.%s.%s.svc" (include "rensa.fullname" $) . (include "rensa.peersName" $) $.Release.Namespace }}
-{{- /* A hold on a stopped pod would fail each run. */}}
 {{- if lt (int .) ($.Values.node.stoppedFrom | default $.Values.node.replicas | int) }}
 {{- $urls = append $urls (printf $pattern $host) }}
 {{- end }}

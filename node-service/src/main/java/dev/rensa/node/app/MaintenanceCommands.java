@@ -11,6 +11,7 @@ import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.chain.ProofOfWork;
 import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.maintenance.BackupHold;
 import dev.rensa.node.maintenance.BackupSource;
 import dev.rensa.node.maintenance.ChainBackup;
 import dev.rensa.node.maintenance.ChainExport;
@@ -39,11 +40,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -279,13 +277,9 @@ final class MaintenanceCommands {
         if (nodes.isEmpty()) {
             throw new MaintenanceException("--from names no node.");
         }
-        // Only a node's last answer counts.
-        Map<HttpBackupSource, Optional<String>> refusals = new LinkedHashMap<>();
-        LongConsumer hold = height -> nodes.forEach(node -> refusals.put(node, node.holdAbove(height, adminKey)));
-        new ChainBackup(folder, trustedBlock(), holds ? hold : _ -> {}, progress, result).takeFrom(nodes);
-        refusals.values().stream()
-                .flatMap(Optional::stream)
-                .forEach(refusal -> result.fail(ResultCode.NOT_HELD, refusal));
+        BackupHold hold = new BackupHold(nodes, adminKey);
+        new ChainBackup(folder, trustedBlock(), holds ? hold::above : _ -> {}, progress, result).takeFrom(nodes);
+        hold.report(result).forEach(warning -> err.println(Printable.line(warning)));
     }
 
     private void backUpStore(Path folder, MaintenanceResult result) {

@@ -89,17 +89,12 @@ public final class HttpBackupSource implements BackupSource {
                 + (after.length == 0 ? "" : "&after=" + HexFormat.of().formatHex(after)));
     }
 
-    /** Tells the node to delete no block above a height. Returns the reason if that has failed. */
-    public Optional<String> holdAbove(long height, Optional<String> adminKey) {
+    /** Tells the node to delete no block above a height. */
+    void holdAbove(long height, Optional<String> adminKey) {
         String path = "/history/backup/" + height;
-        try {
-            Map<String, String> headers =
-                    adminKey.map(key -> Map.of(NodeApi.ADMIN_KEY_HEADER, key)).orElse(Map.of());
-            bodyOf(path, call("PUT", path, headers));
-            return Optional.empty();
-        } catch (MaintenanceException e) {
-            return Optional.of("A node was not told where the backup ends. " + e.getMessage());
-        }
+        Map<String, String> headers =
+                adminKey.map(key -> Map.of(NodeApi.ADMIN_KEY_HEADER, key)).orElse(Map.of());
+        bodyOf(path, call("PUT", path, headers));
     }
 
     private <T> List<T> packed(String path, Function<ByteReader, T> element) {

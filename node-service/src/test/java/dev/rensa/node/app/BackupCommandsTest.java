@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,7 +92,7 @@ class BackupCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"right, 0, done", "wrong, 1, not-held"})
-    void shouldFailIfANodeRefusesToHoldItsBlocks(String key, int status, String code) throws IOException {
+    void shouldFailIfANodeRefusesTheHoldButNotIfOneIsDown(String key, int status, String code) throws IOException {
         settings.put("rensa.admin-key", key.repeat(8));
         BackupSource.Position position =
                 new FinalChain("old", RulesVersion.REFUNDS).grow(12).source().position();
@@ -106,12 +107,21 @@ class BackupCommandsTest {
             call.getResponseBody().write(answer);
             call.close();
         });
+        List<String> sentToProxy = new CopyOnWriteArrayList<>();
+        node.createContext("/down", call -> {
+            sentToProxy.add(call.getRequestMethod());
+            call.sendResponseHeaders(502, -1);
+            call.close();
+        });
         node.start();
         try {
             String url = "http://127.0.0.1:" + node.getAddress().getPort();
 
-            assertThat(run("none", "backup --hold --from " + url)).isEqualTo(status);
+            assertThat(run("none", "backup --hold --from " + url + "/down," + url))
+                    .isEqualTo(status);
             assertThat(result().get("code").asText()).isEqualTo(code);
+            assertThat(said.toString(StandardCharsets.UTF_8)).contains("where the backup ends. " + url + "/down");
+            assertThat(sentToProxy).containsOnly("GET");
         } finally {
             node.stop(0);
         }
