@@ -37,6 +37,11 @@ template:
           - name: RENSA_TRUSTED_BLOCK
             {{- omit . "where" | toYaml | nindent 12 }}
           {{- end }}
+          {{- if and (has "restore" .args) (not (has "--all" .args)) }}
+          # With any window, a restore begins at the newest state. Older images do that too, but refuse --newest-state.
+          - name: RENSA_HISTORY_WINDOW
+            value: P30D
+          {{- end }}
           {{- if has "--hold" .args }}
           - name: RENSA_ADMIN_KEY
             valueFrom:
@@ -180,7 +185,8 @@ data:
     {{- $keepAll := include "rensa.keepAll" . | fromJsonArray }}
     {{- /* The first node begins at a saved state only if it needs no older blocks, or gets them from another pod. */}}
     {{- $needsAll := or (has "0" $keepAll) (not (or $keepAll (include "rensa.window" .))) }}
-    {{- $restore := list "restore" "/backup/chain" (ternary "--all" "--newest-state" $needsAll) }}
+    {{- $restore := list "restore" "/backup/chain" }}
+    {{- if $needsAll }}{{ $restore = append $restore "--all" }}{{ end }}
     {{- include "rensa.fillNode" (dict "root" $ "pod" "0" "job" "restore" "args" $restore) | nindent 4 }}
     {{- range without $keepAll "0" }}
     ---

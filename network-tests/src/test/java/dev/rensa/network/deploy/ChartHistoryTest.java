@@ -112,7 +112,9 @@ class ChartHistoryTest {
         Manifest follower = Scenario.find(restore, "Job", "rensa-import-4");
 
         assertThat(arguments(Scenario.find(restore, "Job", "rensa-restore")))
-                .containsExactly("restore", "/backup/chain", "--newest-state");
+                .containsExactly("restore", "/backup/chain");
+        assertThat(Scenario.find(restore, "Job", "rensa-restore").pod().findValuesAsText("name"))
+                .contains("RENSA_HISTORY_WINDOW");
         assertThat(arguments(follower)).containsExactly("import", "/backup/chain");
         assertThat(follower.pod().findValuesAsText("claimName")).contains("data-rensa-node-4");
         assertThat(restore).map(Manifest::name).contains("data-rensa-node-4");

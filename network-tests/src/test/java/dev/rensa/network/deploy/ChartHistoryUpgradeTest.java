@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChartHistoryUpgradeTest {
 
     private static final Scenario HISTORY = new Scenario("history");
+    private static final String CLAIM = "data-rensa-node-4";
 
     @TempDir
     Path directory;
@@ -31,9 +32,25 @@ class ChartHistoryUpgradeTest {
         "'',    20Gi,  node.stopped=true"
     })
     void shouldKeepAClaimAsItIs(String release, String size, String values) throws IOException {
-        assertThat(besideClaim(release, size, values))
-                .map(claim -> claim.at("/spec/resources/requests/storage").asText())
-                .containsExactly(size);
+        List<Manifest> rendered = besideClaim(release, size, values);
+
+        Manifest claim = Scenario.find(rendered, "PersistentVolumeClaim", CLAIM);
+        assertThat(claim.at("/spec/resources/requests/storage").asText()).isEqualTo(size);
+        Manifest list = Scenario.find(rendered, "ConfigMap", "rensa-node-claims");
+        assertThat(list.at("/data/claims").asText()).isEqualTo(CLAIM);
+    }
+
+    @Test
+    void shouldLetOnlyAProtectedClaimLeaveTheRelease() throws IOException {
+        assertThatThrownBy(() -> besideClaim("", "20Gi", "node.history.allBlocksSize="))
+                .hasMessageContaining("annotate pvc data-rensa-node-4 helm.sh/resource-policy=keep");
+        assertThat(besideClaim("rensa", "240Gi", "node.history.allBlocksSize=")).isEmpty();
+    }
+
+    /** Helm would refuse the upgrade with which an import begins. */
+    @Test
+    void shouldNotAddTheOldClaimOfAStoppedPod() throws IOException {
+        assertThat(besideClaim("", "20Gi", "node.stoppedFrom=4", "")).isEmpty();
     }
 
     @Test
@@ -52,12 +69,20 @@ class ChartHistoryUpgradeTest {
     }
 
     private List<Manifest> besideClaim(String release, String size, String values) throws IOException {
+        return besideClaim(release, size, values, CLAIM);
+    }
+
+    private List<Manifest> besideClaim(String release, String size, String values, String listed) throws IOException {
+        ExistingObject list = new ExistingObject("configmaps/rensa-node-claims", """
+            {"apiVersion": "v1", "kind": "ConfigMap", "data": {"claims": "%s"}}""".formatted(listed));
+        String policy = release.isEmpty() ? "" : "keep";
         String claim = """
             {"apiVersion": "v1", "kind": "PersistentVolumeClaim",
-             "metadata": {"name": "data-rensa-node-4", "annotations": {"meta.helm.sh/release-name": "%s"}},
-             "spec": {"resources": {"requests": {"storage": "%s"}}}}""".formatted(release, size);
+             "metadata": {"name": "data-rensa-node-4",
+                          "annotations": {"meta.helm.sh/release-name": "%s", "helm.sh/resource-policy": "%s"}},
+             "spec": {"resources": {"requests": {"storage": "%s"}}}}""".formatted(release, policy, size);
         return new ExistingObject("persistentvolumeclaims/data-rensa-node-4", claim)
-                .render(directory, HISTORY, "node/claims.yaml", values);
+                .render(directory, HISTORY, "node/claims.yaml", values, list);
     }
 
     private void holdBesideSecret(String key) throws IOException {

@@ -7,11 +7,12 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * A claim or a Secret that the chart finds in a stand-in for an API server.
+ * A claim, a Secret or a ConfigMap that the chart finds in a stand-in for an API server.
  *
  * @param name such as {@code secrets/keys}
  */
@@ -20,11 +21,13 @@ record ExistingObject(String name, String json) {
     private static final String RESOURCES = """
             {"kind": "APIResourceList", "groupVersion": "v1",
              "resources": [{"name": "persistentvolumeclaims", "kind": "PersistentVolumeClaim", "namespaced": true},
+                           {"name": "configmaps", "kind": "ConfigMap", "namespaced": true},
                            {"name": "secrets", "kind": "Secret", "namespaced": true}]}""";
 
     /** Renders only one template, because the stand-in knows no other kinds of objects. */
-    List<Manifest> render(Path directory, Scenario scenario, String template, String values) throws IOException {
-        Map<String, String> answers = Map.of(
+    List<Manifest> render(Path directory, Scenario scenario, String template, String values, ExistingObject... others)
+            throws IOException {
+        Map<String, String> answers = new HashMap<>(Map.of(
                 "/version",
                 "{\"major\": \"1\", \"minor\": \"35\", \"gitVersion\": \"v1.35.0\"}",
                 "/api",
@@ -32,7 +35,10 @@ record ExistingObject(String name, String json) {
                 "/api/v1",
                 RESOURCES,
                 "/api/v1/namespaces/chain/" + name,
-                json);
+                json));
+        for (ExistingObject other : others) {
+            answers.put("/api/v1/namespaces/chain/" + other.name, other.json);
+        }
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", call -> {
             try (call) {
