@@ -32,6 +32,7 @@ public final class StatusCommand {
         if (ProcessTable.print(home, terminal)) {
             terminal.say("");
             Status.print(home.settings().nodes(), terminal);
+            session.statusIfAnswering().ifPresent(wallet -> WalletStatusReport.printProblem(wallet.json(), terminal));
         }
     }
 }

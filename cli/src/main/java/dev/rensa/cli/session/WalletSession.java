@@ -8,6 +8,7 @@ import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.ServiceStatus;
@@ -81,6 +82,17 @@ public final class WalletSession {
             }
         }
         return rensa;
+    }
+
+    /** The status after one short attempt; empty if the wallet is down, or refuses the caller. */
+    public Optional<ServiceStatus> statusIfAnswering() {
+        Rensa.Builder builder = route().client().retryTime(Duration.ZERO).timeout(Duration.ofSeconds(3));
+        terminal.variable("RENSA_API_KEY").ifPresent(builder::apiKey);
+        try (Rensa once = builder.build()) {
+            return Optional.of(once.status());
+        } catch (RensaException e) {
+            return Optional.empty();
+        }
     }
 
     /** Whether it is the wallet of {@code ./rensa up}. */

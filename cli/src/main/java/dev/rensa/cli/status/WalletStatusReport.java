@@ -40,12 +40,24 @@ public final class WalletStatusReport {
                 "The wallet at " + session.rensa().connection().url() + (status.isReady() ? ready : " is not ready."));
         terminal.say(table);
         printStandstills(status.json(), terminal);
+        printProblem(status.json(), terminal);
         if (!status.isReady()) {
             throw new CommandFailure(
                             ExitStatus.UNAVAILABLE, "not-ready", "The wallet needs its database and a usable node.")
                     .with("status", status.json());
         }
         terminal.result(status.json());
+    }
+
+    /** Says why the wallet waits for its operator, if it does. */
+    public static void printProblem(JsonObject status, Terminal terminal) {
+        status.findObject("reconciliation")
+                .flatMap(it -> it.findObject("problem"))
+                .ifPresent(problem -> {
+                    terminal.say("");
+                    terminal.say(problem.text("detail") + " [" + problem.text("code") + "]");
+                    terminal.say(problem.text("step"));
+                });
     }
 
     private static void printStandstills(JsonObject status, Terminal terminal) {

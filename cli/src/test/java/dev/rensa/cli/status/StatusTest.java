@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -51,6 +52,19 @@ class StatusTest {
         assertThat(status("", validators).strip())
                 .contains("It waits. [" + code + "]")
                 .endsWith(last);
+    }
+
+    @Test
+    void shouldSayWhyTheWalletWaits() {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        JsonObject status = JsonObject.parse("""
+            {"reconciliation": {"problem": {"code": "other-ledger", "detail": "It waits.", "step": "Restore."}}}
+            """);
+
+        WalletStatusReport.printProblem(
+                status, new Terminal(System.in, new PrintStream(output), System.err, Map.of(), false));
+
+        assertThat(output.toString(StandardCharsets.UTF_8).lines()).endsWith("It waits. [other-ledger]", "Restore.");
     }
 
     private static String statusWithPeers(String peers) throws IOException {

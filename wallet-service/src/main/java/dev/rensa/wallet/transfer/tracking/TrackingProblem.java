@@ -6,9 +6,9 @@ import java.util.Locale;
 public enum TrackingProblem {
     OTHER_LEDGER(
             "No node that answers has the ledger with this wallet's final payments, so the wallet does not pay.",
-            "Start the nodes that have that ledger, or restore it from its backup: ./rensa restore FOLDER. The wallet"
-                    + " then goes on by itself. To give up these payments instead, call the wallet's"
-                    + " POST /ledger/adopt with {\"payAgain\":false}."),
+            "Start the nodes that have that ledger, or restore it from its backup: ./rensa restore FOLDER, or as in"
+                    + " docs/backup.md. The wallet then goes on by itself. To give up these payments instead, call"
+                    + " the wallet's POST /ledger/adopt with {\"payAgain\":false}."),
     HISTORY_MISSING(
             "The wallet cannot tell whether some transfers were paid, because no node has the blocks that it missed.",
             "Add a node with all blocks to rensa.wallet.nodes. The node's command `import FOLDER` makes one from the"

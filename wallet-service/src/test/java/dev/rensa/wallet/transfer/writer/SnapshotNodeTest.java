@@ -185,7 +185,6 @@ public class SnapshotNodeTest {
     /** A reset is known by another first block, which also must be followed where the blocks after it are not there. */
     @Test
     void shouldNoticeThatTheNetworkWasResetAfterBlocksWerePassedOver() {
-        full.setDown(true);
         reset(60);
         Transfer transfer = submitted("k");
 
@@ -199,6 +198,7 @@ public class SnapshotNodeTest {
         bench.round();
         chain.reset();
         chain.mine(blocks);
+        full.joinFromSnapshot();
         joined.joinFromSnapshot();
         bench.lookUntil(() -> bench.engine().tracker().height() == blocks);
     }
