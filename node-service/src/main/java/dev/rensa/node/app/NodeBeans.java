@@ -61,8 +61,12 @@ class NodeBeans {
         node.start();
     }
 
-    void stop(@Observes ShutdownEvent event) {
+    void stop(@Observes ShutdownEvent event, MeterRegistry registry) {
         node.stop();
+        // The registry is global. After a restart in the same JVM, its meters would still read this node.
+        registry.getMeters().stream()
+                .filter(meter -> meter.getId().getName().startsWith("rensa."))
+                .forEach(registry::remove);
     }
 
     @Produces
