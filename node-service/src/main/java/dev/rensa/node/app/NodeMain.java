@@ -2,6 +2,7 @@ package dev.rensa.node.app;
 
 import dev.rensa.node.app.settings.CannotStartException;
 import dev.rensa.node.app.settings.TemporaryFolder;
+import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.service.node.NameMemory;
 import dev.rensa.transport.ServiceRoute;
 import io.quarkus.runtime.Quarkus;
@@ -42,8 +43,10 @@ public final class NodeMain {
     private static void tell(Throwable failure) {
         Logger log = Logger.getLogger(NodeMain.class);
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CannotStartException || cause instanceof ConfigValidationException) {
-                log.error(cause.getMessage());
+            if (cause instanceof CannotStartException
+                    || cause instanceof ConfigValidationException
+                    || cause instanceof StorageException) {
+                log.error(StandstillLog.ofFailedStart(cause));
                 return;
             }
             if (cause instanceof QuarkusBindException taken) {

@@ -39,7 +39,7 @@ final class OpenedChain implements AutoCloseable {
             Consensus rules = consensus.isPresent() ? consensus.get() : new ProofOfWork(genesis);
             this.chain = Chain.open(genesis, storage, config.maxReorgDepth(), stateWork, rules);
         } catch (StorageException e) {
-            throw new CannotStartException("The chain cannot be opened (rensa.data-dir): " + e.getMessage());
+            throw new CannotStartException("The chain cannot be opened (rensa.data-dir): " + e.getMessage(), e);
         }
         QuorumStart.trust(config.trustedBlock(), consensus, chain, Instant.now());
     }

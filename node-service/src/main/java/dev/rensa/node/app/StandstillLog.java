@@ -1,5 +1,7 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.store.DiskErrors;
+import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -25,6 +27,14 @@ final class StandstillLog {
                     () -> infos.accept("The standstill (" + loggedCode.orElseThrow() + ") has ended"));
             loggedCode = code;
         }
+    }
+
+    /** The line for a failed start. It has a code if the disk is the cause. */
+    static String ofFailedStart(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        return DiskErrors.isUnwritable(failure)
+                ? line(StandstillView.of(StandstillCode.CANNOT_WRITE, message))
+                : message;
     }
 
     static String line(StandstillView standstill) {

@@ -2,6 +2,8 @@ package dev.rensa.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.app.settings.CannotStartException;
+import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.rocksdb.RocksDBException;
 
 class StandstillReportingTest {
 
@@ -32,6 +35,19 @@ class StandstillReportingTest {
                         "Standstill (validators-missing): Start them.",
                         "Standstill (first-start): Confirm it. Command: rensa validators resume",
                         "The standstill (first-start) has ended");
+    }
+
+    @Test
+    void shouldGiveAFailedStartACodeOnlyIfTheDiskTakesNoWrite() {
+        assertThat(failedStart(new RocksDBException("While appending to file: No space left on device")))
+                .isEqualTo("Standstill (cannot-write): It cannot be opened.");
+        assertThat(failedStart(new IOException("Read-only file system"))).contains("cannot-write");
+        assertThat(failedStart(new IOException("Not a directory"))).isEqualTo("It cannot be opened.");
+    }
+
+    private static String failedStart(Exception cause) {
+        return StandstillLog.ofFailedStart(
+                new CannotStartException("It cannot be opened.", new StorageException("it failed", cause)));
     }
 
     @Test

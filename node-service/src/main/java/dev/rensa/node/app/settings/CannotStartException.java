@@ -8,4 +8,8 @@ public final class CannotStartException extends RuntimeException {
     public CannotStartException(String sentence) {
         super(sentence);
     }
+
+    public CannotStartException(String sentence, Throwable cause) {
+        super(sentence, cause);
+    }
 }

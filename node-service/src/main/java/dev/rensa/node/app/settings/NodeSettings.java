@@ -158,7 +158,7 @@ public final class NodeSettings {
             return NodeIdentity.loadOrCreate(dataDirectory);
         } catch (IOException e) {
             throw new CannotStartException(
-                    "The data directory " + dataDirectory + " (rensa.data-dir) cannot be used: " + e);
+                    "The data directory " + dataDirectory + " (rensa.data-dir) cannot be used: " + e, e);
         }
     }
 
