@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,11 +32,35 @@ class ValidatorCommandsTest {
         asks(one, "votes-lost", false).after(RESUME, _ -> reports(one, 6, "null"));
         asks(two, "votes-lost", false);
 
-        CliRun run = run("resume --yes");
+        CliRun run = run("resume --yes --force");
 
         assertThat(run.status()).as(run.err()).isZero();
         assertThat(run.err()).contains("Risk: It may split.");
         assertThat(one.sent).hasSize(1);
+        assertThat(two.sent).isEmpty();
+    }
+
+    @Test
+    void shouldAdviseARestoreIfAQuorumHasLostItsVotes() {
+        asks(one, "votes-lost", false).after(RESUME, _ -> reports(one, 6, "null"));
+        asks(two, "votes-lost", false);
+
+        CliRun run = run("resume --yes");
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.err()).contains("restore that backup");
+        assertThat(one.sent).isEmpty();
+    }
+
+    @Test
+    void shouldWaitForABlockBeforeItConfirmsAValidatorThatAsksLater() {
+        AtomicInteger looks = new AtomicInteger();
+        asks(one, "votes-lost", false).after(RESUME, _ -> {
+            asks(two, "votes-lost", false);
+            one.after("GET /validators", _ -> reports(one, looks.incrementAndGet() > 6 ? 6 : 5, "null"));
+        });
+
+        assertThat(run("resume --yes").status()).isZero();
         assertThat(two.sent).isEmpty();
     }
 

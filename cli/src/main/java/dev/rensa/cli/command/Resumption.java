@@ -147,18 +147,18 @@ final class Resumption {
                 .forEach(terminal::note);
         if (!force) {
             questions.forEach(question -> requireUndisputed(question, reports));
+            requireSurvivingVotes(questions);
         }
         terminal.confirm(
-                "Confirm this on " + questions.stream().map(Question::name).collect(Collectors.joining(", ")) + "?");
+                "Confirm this on " + questions.stream().map(Question::name).collect(Collectors.joining(", ")) + "?",
+                "This was not confirmed.");
         questions.forEach(question -> asked.add(question.subject()));
         for (Question question : questions) {
             if (goesOn.getAsBoolean()) {
                 return;
             }
             // Each such validator counts as faulty, so the next one is confirmed only if this one is not enough.
-            if (send(question)
-                    && question.standstill().hasCode(StandstillCode.VOTES_LOST)
-                    && !question.equals(questions.getLast())) {
+            if (send(question) && question.standstill().hasCode(StandstillCode.VOTES_LOST)) {
                 await(BLOCK_TIME, goesOn);
             }
         }
@@ -181,6 +181,21 @@ final class Resumption {
                     "disputed",
                     question.name() + " was not confirmed, because " + objector.orElse("another validator")
                             + " reports a later state of the ledger. Add --force only if you know that this is wrong.");
+        }
+    }
+
+    /** A quorum can have made a block final that no other node has received. */
+    private static void requireSurvivingVotes(List<Question> questions) {
+        List<Question> lost = questions.stream()
+                .filter(question -> question.standstill().hasCode(StandstillCode.VOTES_LOST))
+                .toList();
+        if (lost.stream().anyMatch(it -> lost.size() >= it.report().view().number("quorum"))) {
+            throw new CommandFailure(
+                    ExitStatus.REFUSED,
+                    "quorum-lost",
+                    "A quorum of validators has lost its votes, so final blocks may be lost too. Back up the node with"
+                            + " the most blocks, and restore that backup. Add --force only if you know that no later"
+                            + " block was final.");
         }
     }
 

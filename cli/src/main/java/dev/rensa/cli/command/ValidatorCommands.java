@@ -47,7 +47,7 @@ public final class ValidatorCommands {
             },
             footer = {"validators resume", "validators resume --node-url http://127.0.0.1:8080"})
     static void resume(
-            @Option(names = "--force", description = "insist, although a node reports a later ledger") boolean force,
+            @Option(names = "--force", description = "insist, although later blocks may have existed") boolean force,
             @Mixin NodeSession session) {
         new Resumption(session, force).run();
     }
