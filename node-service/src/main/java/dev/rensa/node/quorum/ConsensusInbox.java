@@ -140,7 +140,10 @@ final class ConsensusInbox {
     }
 
     void sendPosition(PeerLink link, boolean isAnswer) {
-        if (!validator.isSilent()) {
+        // Other empty validators would take an answer from block 0 as a reason to begin a second ledger.
+        boolean isMisleading =
+                isAnswer && validator.permit().hasLostLedger(chain.head().height());
+        if (!validator.isSilent() && !isMisleading) {
             link.send(validator.position(isAnswer).toMessage());
         }
     }

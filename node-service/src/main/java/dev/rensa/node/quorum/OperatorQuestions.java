@@ -33,7 +33,6 @@ final class OperatorQuestions {
     private final QuorumPeers peers;
     private final TimeRules times;
     private final long startMillis;
-    private boolean hasSeenLedger;
     private long confirmedHeight = -1;
 
     OperatorQuestions(
@@ -51,12 +50,6 @@ final class OperatorQuestions {
         this.peers = peers;
         this.times = times;
         this.startMillis = startMillis;
-    }
-
-    /** This node once had blocks of this network, so it never takes block 0 for the beginning. */
-    void markLedgerSeen() {
-        hasSeenLedger = true;
-        validator.permit().expectNewNetwork(false);
     }
 
     /** A block follows a confirmation at once, so the operator need not wait for a heartbeat. */
@@ -99,8 +92,11 @@ final class OperatorQuestions {
     /** Empty unless this validator waits for lack of its votes, and a quorum reports no later position. */
     Optional<StandstillView> aboutVotes() {
         Validators validators = consensus.state().validators();
-        List<PublicKey> unheard = others(key ->
-                !peers.isConnected(key) || validator.permit().answerOf(key).isEmpty());
+        long height = chain.head().height();
+        boolean isLost = validator.permit().hasLostLedger(height) || (height == 0 && chain.trustedHeight() > 0);
+        // Validators that have lost the ledger do not answer each other.
+        List<PublicKey> unheard = others(key -> !peers.isConnected(key)
+                || (!isLost && validator.permit().answerOf(key).isEmpty()));
         List<PublicKey> ahead = others(
                 key -> validator.permit().answerOf(key).filter(this::isAhead).isPresent());
         if (!validator.isWaitingForOthers()
@@ -110,8 +106,7 @@ final class OperatorQuestions {
             return Optional.empty();
         }
         String doubts = doubts(unheard, ahead);
-        long height = chain.head().height();
-        if (height == 0 && (hasSeenLedger || chain.trustedHeight() > 0)) {
+        if (isLost) {
             // A node that has a restored chain is ahead until the others have downloaded it.
             return ahead.isEmpty() ? Optional.of(lostLedger(doubts)) : Optional.empty();
         }
@@ -152,14 +147,14 @@ final class OperatorQuestions {
                         .orElse("")
                 + StallDetector.names(ahead)
                         .map(names ->
-                                " Ahead by their own word, without proof: " + names + ". Ask their operators first.")
+                                " These claim to be ahead, without proof: " + names + ". Ask their operators first.")
                         .orElse("");
     }
 
     private static StandstillView lostLedger(String doubts) {
         return new StandstillView(
                 StandstillCode.LEDGER_LOST.code(),
-                "This network has made blocks, but this validator and those that it reaches have none. They begin no"
+                "This network has made blocks, but this validator has none, and no other reports any. It begins no"
                         + " second ledger. Restore the ledger from the folder of its backup." + doubts,
                 StandstillView.RESTORE,
                 null);

@@ -167,7 +167,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     /** Records that this node once had blocks of this network. It overrides {@link #expectNewNetwork}. */
     public void markLedgerSeen() {
-        questions.markLedgerSeen();
+        validator.permit().markLedgerSeen();
     }
 
     /** Starts participating in the consensus. Call it once. */

@@ -32,6 +32,7 @@ final class VotingPermit {
 
     private boolean isNetworkNew;
     private boolean hasNetworkRun;
+    private boolean hasSeenLedger;
     private long quorumSinceMillis = Long.MAX_VALUE;
     private boolean hasLostVotes;
     private boolean isGranted;
@@ -49,6 +50,17 @@ final class VotingPermit {
     void expectNewNetwork(boolean isNew) {
         isNetworkNew = isNew;
         hasNetworkRun = !isNew;
+    }
+
+    /** This node once had blocks of this network, so it never takes block 0 for the beginning. */
+    void markLedgerSeen() {
+        hasSeenLedger = true;
+        expectNewNetwork(false);
+    }
+
+    /** Whether this node once had blocks, has none now, and was not told to vote anyway. */
+    boolean hasLostLedger(long height) {
+        return hasSeenLedger && height == 0 && !isGranted && !hasAllVotes();
     }
 
     boolean hasNetworkRun() {

@@ -86,6 +86,15 @@ final class PointsTraffic {
         }
     }
 
+    /** Defines another asset, and issues points whose last day is so many days away. */
+    void issueFor(int days, SimulatedNode node) {
+        AssetDefinition bonus = new AssetDefinition(ISSUER.publicKey(), "BONUS", "Bonus", 0, 0, 0, Set.of());
+        Day lastDay = new Day(FIRST_DAY.number() + days);
+        AssetOperation issue =
+                new AssetOperation.Issue(bonus.id(), HOLDERS.getFirst().publicKey(), lastDay, 100, "");
+        submit(node, ISSUER, Amount.ofCoins(1), List.of(new AssetOperation.Define(bonus, ""), issue));
+    }
+
     private AssetOperation payment() {
         long amount = random.nextLong(1, 30);
         return random.nextBoolean()

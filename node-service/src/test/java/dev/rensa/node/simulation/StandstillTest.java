@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What idle validators report when they wait for a person, and what a confirmation does. */
@@ -71,6 +72,19 @@ class StandstillTest {
 
         assertThat(lost.command()).isEqualTo("restore FOLDER");
         assertThat(lost.confirmation()).isNull();
+    }
+
+    @Test
+    void shouldBeginNoSecondLedgerIfOnlyOneValidatorHasSeenTheFirst() {
+        world.withoutFirstStartMarks();
+        start(1);
+        node(0).quorum().orElseThrow().markLedgerSeen();
+
+        world.addNodes(3).runFor(90_000);
+
+        assertThat(world.nodes()).allMatch(node -> node.height() == 0);
+        await(node(0), StandstillCode.LEDGER_LOST);
+        assertThat(await(node(1), StandstillCode.FIRST_START).message()).contains(name(node(0)));
     }
 
     @ParameterizedTest
@@ -162,6 +176,22 @@ class StandstillTest {
         setClocks(3);
 
         world.awaitFinalBlocks(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"28,true", "56,true", "60,false"})
+    void shouldAskForTheDateIfPointsExpireSoonAfterTheStep(int validDays, boolean asks) {
+        world.inProduction(Optional.empty());
+        start(4).runFor(3_000);
+        new PointsTraffic(world, new Random(1)).issueFor(validDays, node(0));
+        world.awaitFinalBlocks(2);
+        world.runFor(1_000);
+
+        setClocks(27);
+        world.runFor(30_000);
+
+        assertThat(node(0).standstill().map(StandstillView::code))
+                .isEqualTo(asks ? Optional.of("date-unconfirmed") : Optional.empty());
     }
 
     private void startWithPoints() {

@@ -27,6 +27,9 @@ public record StepLimit(boolean isEnforced, Optional<LocalDate> confirmed) {
     /** If no point expires, a wrong step only holds ledger time until the real time has reached it. */
     private static final Duration MAX_STEP_WITHOUT_EXPIRY = Duration.ofDays(31);
 
+    /** Wrong clocks keep running after the step. The operator gets so long to notice them before a point expires. */
+    private static final Duration TIME_TO_NOTICE = Duration.ofDays(31);
+
     /**
      * Whether a block with this time may follow the parent.
      *
@@ -42,7 +45,8 @@ public record StepLimit(boolean isEnforced, Optional<LocalDate> confirmed) {
                 || !mayHavePoints
                 || overdueMillis <= MAX_STEP.toMillis()
                 || isConfirmed(timeMillis)
-                || (overdueMillis <= MAX_STEP_WITHOUT_EXPIRY.toMillis() && !expiresPoints.test(timeMillis));
+                || (overdueMillis <= MAX_STEP_WITHOUT_EXPIRY.toMillis()
+                        && !expiresPoints.test(timeMillis + TIME_TO_NOTICE.toMillis()));
     }
 
     /** A mistyped year must not permit all times before it. */
