@@ -24,7 +24,7 @@ class HouseRulesTest extends PackageRules {
                         Map.entry("output", Set.of()),
                         Map.entry("nativeimage", Set.of()),
                         Map.entry("secret", Set.of()),
-                        Map.entry("setting", Set.of("output")),
+                        Map.entry("setting", Set.of()),
                         Map.entry("page", Set.of()),
                         Map.entry("loop", Set.of())));
     }
