@@ -13,6 +13,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.state.StatePages;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +67,7 @@ final class StateFile {
         if (proof.checkpoint().height() != height || !proof.leadsTo(Optional.of(end))) {
             throw malformed("the state does not belong to block " + end.height());
         }
-        StatePages pages = new StatePages(proof, genesis);
+        StatePages pages = pagesOf(proof, genesis);
         out.write(HEAD);
         byte[] part = bytes.get();
         while (part.length > 0) {
@@ -81,6 +82,19 @@ final class StateFile {
         pages.finish();
         writePart(out, part);
         return true;
+    }
+
+    /**
+     * A reader for the state of a proof's checkpoint.
+     *
+     * @throws MalformedException if the proof ends before the header that commits to it
+     */
+    static StatePages pagesOf(BaseProof proof, Genesis genesis) {
+        int committing = (int) genesis.checkpointInterval();
+        if (proof.headers().size() <= committing) {
+            throw new MalformedException(RejectionReason.WRONG_STATE_ROOT, "no header commits to the state");
+        }
+        return new StatePages(proof.headers().get(committing).stateRoot());
     }
 
     private static void writePart(OutputStream out, byte[] part) throws IOException {
@@ -151,7 +165,7 @@ final class StateFile {
     private BucketRoots read(Consumer<List<StateEntry>> sink) throws IOException {
         try (InputStream in = BackupFolder.open(file)) {
             readProof(in);
-            StatePages pages = new StatePages(proof, genesis);
+            StatePages pages = pagesOf(proof, genesis);
             for (byte[] page = readPart(in); page.length > 0; page = readPart(in)) {
                 sink.accept(pages.read(page));
             }

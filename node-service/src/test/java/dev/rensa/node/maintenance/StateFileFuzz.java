@@ -41,7 +41,7 @@ public final class StateFileFuzz {
     private static void readPage(byte[] input) {
         try {
             ByteWriter copy = new ByteWriter(input.length);
-            new StatePages(TRUE, GENESIS).read(input).forEach(entry -> entry.write(copy));
+            StateFile.pagesOf(TRUE, GENESIS).read(input).forEach(entry -> entry.write(copy));
             if (!Arrays.equals(copy.toBytes(), input)) {
                 throw new AssertionError("an accepted page is written differently");
             }

@@ -5,7 +5,7 @@ import dev.rensa.node.chain.storage.Records;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.crypto.Hash;
-import dev.rensa.protocol.merkle.MerkleTree;
+import dev.rensa.protocol.state.BucketCollector;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.StateBucket;
@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The state entries of a storage. The key and the value of a row together are the canonical bytes of an entry. */
@@ -111,7 +110,7 @@ public final class StoredEntries {
                 roots.put(bucket, BucketRoots.EMPTY_BUCKET);
             }
             BucketCollector collector = new BucketCollector(roots::put);
-            reader.scan(Column.ACCOUNTS, Records.bucket(first), endOf(end), collector);
+            reader.scan(Column.ACCOUNTS, Records.bucket(first), endOf(end), (key, value) -> collector.add(leaf(key, value)));
             collector.finish();
             first = buckets.nextSetBit(end);
         }
@@ -133,44 +132,5 @@ public final class StoredEntries {
         System.arraycopy(key, 0, leaf, 0, key.length);
         System.arraycopy(value, 0, leaf, key.length, value.length);
         return leaf;
-    }
-
-    /** Reports the root of a bucket when the next one begins. The keys must ascend. */
-    public static final class BucketCollector implements StorageReader.Visitor {
-        private final BiConsumer<Integer, Hash> complete;
-        private final List<Hash> partRoots = new ArrayList<>();
-        private final List<byte[]> leaves = new ArrayList<>();
-        private int current = -1;
-
-        public BucketCollector(BiConsumer<Integer, Hash> complete) {
-            this.complete = complete;
-        }
-
-        @Override
-        public void visit(byte[] key, byte[] value) {
-            int bucket = bucketOf(key);
-            if (bucket != current) {
-                finish();
-                current = bucket;
-            }
-            if (leaves.size() == StateBucket.PART_ENTRIES) {
-                fold();
-            }
-            leaves.add(leaf(key, value));
-        }
-
-        private void fold() {
-            partRoots.add(MerkleTree.rootOfBytes(leaves));
-            leaves.clear();
-        }
-
-        /** Reports the last bucket. */
-        public void finish() {
-            if (!leaves.isEmpty()) {
-                fold();
-                complete.accept(current, MerkleTree.rootOfParts(partRoots));
-                partRoots.clear();
-            }
-        }
     }
 }

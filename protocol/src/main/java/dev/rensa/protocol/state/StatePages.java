@@ -1,13 +1,8 @@
-package dev.rensa.node.maintenance;
+package dev.rensa.protocol.state;
 
-import dev.rensa.node.chain.state.StoredEntries;
-import dev.rensa.node.quorum.finality.BaseProof;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.Hash;
-import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.state.BucketRoots;
-import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,21 +11,16 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads the pages of one state in their order, and compares them with its state root. For one use. */
-final class StatePages {
+public final class StatePages {
 
     private final Hash stateRoot;
     private final Map<Integer, Hash> buckets = new HashMap<>();
-    private final StoredEntries.BucketCollector collector = new StoredEntries.BucketCollector(buckets::put);
+    private final BucketCollector collector = new BucketCollector(buckets::put);
     private byte[] lastKey = new byte[0];
 
-    /**
-     * Takes a proof whose headers reach the one that commits to its checkpoint.
-     *
-     * @throws MalformedException if they do not
-     */
-    StatePages(BaseProof proof, Genesis genesis) {
-        require(proof.headers().size() > genesis.checkpointInterval(), "no header commits to the state");
-        this.stateRoot = proof.headers().get((int) genesis.checkpointInterval()).stateRoot();
+    /** Takes the root from the header that commits to the state. */
+    public StatePages(Hash stateRoot) {
+        this.stateRoot = stateRoot;
     }
 
     /**
@@ -38,14 +28,14 @@ final class StatePages {
      *
      * @throws MalformedException if its entries are not canonical, or do not ascend
      */
-    List<StateEntry> read(byte[] page) {
+    public List<StateEntry> read(byte[] page) {
         List<StateEntry> entries = new ArrayList<>();
         for (ByteReader reader = new ByteReader(page); reader.remaining() > 0; ) {
             int start = reader.position();
             StateEntry entry = StateEntry.read(reader);
             byte[] key = entry.stateKey().toBytes();
             require(Arrays.compareUnsigned(lastKey, key) < 0, "the entries of the state do not ascend");
-            collector.visit(key, Arrays.copyOfRange(page, start + key.length, reader.position()));
+            collector.add(Arrays.copyOfRange(page, start, reader.position()));
             lastKey = key;
             entries.add(entry);
         }
@@ -53,8 +43,8 @@ final class StatePages {
     }
 
     /** No bytes before the first entry. */
-    byte[] lastKey() {
-        return lastKey;
+    public byte[] lastKey() {
+        return lastKey.clone();
     }
 
     /**
@@ -62,7 +52,7 @@ final class StatePages {
      *
      * @throws MalformedException if they do not lead to the state root
      */
-    BucketRoots finish() {
+    public BucketRoots finish() {
         collector.finish();
         BucketRoots roots = BucketRoots.EMPTY.with(buckets);
         require(roots.stateRoot().equals(stateRoot), "the state does not match its state root");
