@@ -76,7 +76,7 @@ final class WalletHealth {
         public HealthCheckResponse call() {
             int usable = nodes.usable().size();
             // The operator must reach a wallet that refuses the nodes' ledger, to read why and to decide.
-            boolean isUp = usable > 0 || nodes.otherLedger().isPresent();
+            boolean isUp = usable > 0 || nodes.otherLedger().isPresent() || nodes.refusesGenesis();
             var response = HealthCheckResponse.named("nodes").status(isUp).withData("usable", usable);
             String reasons = nodes.reasons();
             return (reasons.isEmpty() ? response : response.withData("reasons", reasons)).build();

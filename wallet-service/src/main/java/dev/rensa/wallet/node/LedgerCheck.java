@@ -1,9 +1,10 @@
 package dev.rensa.wallet.node;
 
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodeUnavailableException;
 
-/** Tells the wallet's ledger from another one with the same genesis. Thread-safe. */
+/** Tells the wallet's ledger from other ones. Thread-safe. */
 public interface LedgerCheck {
 
     /** What the blocks of a node show. */
@@ -22,4 +23,13 @@ public interface LedgerCheck {
      * @throws DatabaseException if the stored blocks cannot be read
      */
     Verdict judge(Network network, Node node, long nodeHeight);
+
+    /**
+     * Whether the wallet may follow a genesis without its operator's word.
+     *
+     * @throws DatabaseException if the stored payments cannot be read
+     */
+    default boolean admits(BlockHash network) {
+        return true;
+    }
 }

@@ -50,6 +50,7 @@ public final class Nodes {
 
     private final Supplier<List<Node>> source;
     private final NodeRanking ranking;
+    private final boolean isPinned;
     private final Clock clock;
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
     private final TrackedBlocks trackedBlocks = new TrackedBlocks();
@@ -58,6 +59,9 @@ public final class Nodes {
 
     /** The nodes that failed that check at the last refresh, the best first. */
     private volatile List<Node> strangers = List.of();
+
+    /** Whether a node had a genesis at the last refresh that the wallet does not {@linkplain #admits admit}. */
+    private volatile boolean sawOtherGenesis;
 
     /** On a quorum network, the URL of the node that stays the best one while it keeps up. */
     private volatile @Nullable String preferred;
@@ -83,6 +87,7 @@ public final class Nodes {
     public Nodes(Supplier<List<Node>> source, NodesPolicy policy, Clock clock) {
         this.source = source;
         this.ranking = new NodeRanking(policy);
+        this.isPinned = policy.pinnedNetwork() != null;
         this.clock = clock;
     }
 
@@ -94,7 +99,8 @@ public final class Nodes {
     /** Checks all nodes concurrently; returns when the slowest has answered or timed out. */
     public synchronized void refresh() {
         List<Node> nodes = source.get();
-        List<NodeRanking.Probe> seen = inParallel(nodes, node -> new NodeRanking.Probe(node, probe(node)));
+        List<NodeRanking.Probe> seen =
+                inParallel(nodes, node -> new NodeRanking.Probe(node, checkGenesis(probe(node))));
         List<NodeRanking.Probe> answered = seen.stream()
                 .filter(probe -> probe.health().usable())
                 .sorted(Comparator.comparing(NodeRanking.Probe::health, NodeHealth.BEST_FIRST))
@@ -123,8 +129,35 @@ public final class Nodes {
         prefer(keepsUpFrom);
         strangers = ranked.stream()
                 .filter(probe -> !probe.health().usable() && probe.health().state() != NodeState.UNREACHABLE)
+                .filter(probe -> probe.health().state() != NodeState.OTHER_NETWORK)
                 .map(NodeRanking.Probe::node)
                 .toList();
+        sawOtherGenesis = seen.stream().anyMatch(probe -> probe.health().state() == NodeState.OTHER_NETWORK);
+    }
+
+    /** Whether the wallet may follow a genesis. With a pinned network, only the operator's choice counts. */
+    public boolean admits(BlockHash genesis) {
+        return isPinned || ledgerCheck.admits(genesis);
+    }
+
+    private NodeHealth checkGenesis(NodeHealth seen) {
+        if (!seen.usable() || ranking.refusal(seen.answer()) != null) {
+            return seen;
+        }
+        BlockHash genesis = BlockHash.fromHex(seen.answer().networkHash());
+        String reason = "it is on network " + genesis + ", but this wallet's payments are on another one";
+        try {
+            return admits(genesis) ? seen : seen.left(NodeState.OTHER_NETWORK, reason);
+        } catch (DatabaseException e) {
+            return network().map(Network::hash).equals(Optional.of(genesis))
+                    ? seen
+                    : seen.left(NodeState.UNREACHABLE, "its network cannot be checked without the database");
+        }
+    }
+
+    /** Whether no node is usable, and some have another genesis than the wallet's payments. */
+    public boolean refusesGenesis() {
+        return sawOtherGenesis && usable().isEmpty();
     }
 
     private NodeHealth checkLedger(Network chosen, NodeRanking.Probe probe) {

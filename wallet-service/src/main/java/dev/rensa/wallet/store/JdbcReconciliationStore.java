@@ -150,6 +150,17 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
+    public Optional<BlockHash> served() {
+        return database.first("SELECT hash FROM network WHERE served = 1", row -> BlockHash.fromHex(row.getString(1)));
+    }
+
+    @Override
+    public void setServed(Optional<BlockHash> network) {
+        String hash = network.map(BlockHash::toHex).orElse("");
+        database.write(sql -> sql.update("UPDATE network SET served = CASE WHEN hash = ? THEN 1 ELSE 0 END", hash));
+    }
+
+    @Override
     public boolean isDisputed(BlockHash network) {
         return database.number("SELECT 1 FROM network WHERE hash = ? AND disputed = 1", network.toHex()) == 1;
     }

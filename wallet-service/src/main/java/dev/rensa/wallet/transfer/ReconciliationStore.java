@@ -77,6 +77,11 @@ public interface ReconciliationStore {
     /** The highest block at or below a height that contains a final transfer or a received payment. */
     Optional<FollowedBlock> paymentBlockUpTo(BlockHash network, long height);
 
+    /** The network that the wallet has followed last; empty if that is a test network. */
+    Optional<BlockHash> served();
+
+    void setServed(Optional<BlockHash> network);
+
     /** Whether the nodes had another ledger, and none has shown a block of the wallet's since. */
     boolean isDisputed(BlockHash network);
 

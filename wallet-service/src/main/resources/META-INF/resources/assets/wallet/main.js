@@ -195,7 +195,7 @@ function showStatus() {
   for (const notice of document.querySelectorAll("[data-problem-code]")) {
     notice.hidden = notice.dataset.problemCode !== problem;
   }
-  document.getElementById("notice-nodes").hidden = ready || problem === "other-ledger";
+  document.getElementById("notice-nodes").hidden = ready || ["other-ledger", "other-network"].includes(problem);
   const tip = height();
   setText(
     document.getElementById("network"),

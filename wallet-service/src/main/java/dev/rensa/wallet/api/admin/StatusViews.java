@@ -76,7 +76,7 @@ public final class StatusViews {
     /**
      * Why the wallet waits for its operator.
      *
-     * @param code {@code other-ledger} or {@code history-missing}
+     * @param code {@code other-ledger}, {@code other-network} or {@code history-missing}
      * @param step what ends it
      */
     public record TrackingProblemView(String code, String detail, String step) {}

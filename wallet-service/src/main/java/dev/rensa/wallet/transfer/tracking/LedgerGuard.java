@@ -32,6 +32,15 @@ final class LedgerGuard implements LedgerCheck {
                         .isPresent();
     }
 
+    /** Idempotency keys count per network, so a repeated request would be paid again on another one. */
+    @Override
+    public boolean admits(BlockHash network) {
+        return store.served()
+                .filter(served -> !served.equals(network))
+                .flatMap(served -> store.paymentBlockUpTo(served, Long.MAX_VALUE))
+                .isEmpty();
+    }
+
     /** Searches by halves between the headers that the node has deleted and those that differ. */
     @Override
     public Verdict judge(Network network, Node node, long nodeHeight) {

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
@@ -130,6 +131,9 @@ public final class Tracker {
         if (nodes.otherLedger().isPresent()) {
             return Optional.of(TrackingProblem.OTHER_LEDGER);
         }
+        if (nodes.refusesGenesis()) {
+            return Optional.of(TrackingProblem.OTHER_NETWORK);
+        }
         return lacksHistory ? Optional.of(TrackingProblem.HISTORY_MISSING) : Optional.empty();
     }
 
@@ -227,9 +231,14 @@ public final class Tracker {
     }
 
     private void track(Network network, CanonicalChain chain) {
+        // A backup of another network may have been restored since the last health check.
+        if (!nodes.admits(network.hash())) {
+            return;
+        }
         Session parts = sessionOf(network);
         ChainFollower current = parts.follower();
         boolean onChain = current.follow(chain, nodes.allAnswer());
+        noteServed(network);
         height = current.height();
         if (onChain) {
             checkTransfers(network, chain, parts);
@@ -245,6 +254,13 @@ public final class Tracker {
         });
         if (onChain) {
             searchHistory(parts, chain);
+        }
+    }
+
+    private void noteServed(Network network) {
+        Optional<BlockHash> served = network.development() ? Optional.empty() : Optional.of(network.hash());
+        if (!reconciliationStore.served().equals(served)) {
+            reconciliationStore.setServed(served);
         }
     }
 

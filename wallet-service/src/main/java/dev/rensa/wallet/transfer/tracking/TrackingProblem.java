@@ -7,8 +7,13 @@ public enum TrackingProblem {
     OTHER_LEDGER(
             "No node that answers has the ledger with this wallet's final payments, so the wallet does not pay.",
             "Start the nodes that have that ledger, or restore it from its backup: ./rensa restore FOLDER, or as in"
-                    + " docs/backup.md. The wallet then goes on by itself. To give up these payments instead, call"
-                    + " the wallet's POST /ledger/adopt with {\"payAgain\":false}."),
+                    + " docs/backup.md. The wallet then goes on by itself. If it refuses the restored ledger, call its"
+                    + " POST /ledger/adopt with {\"payAgain\":true}. To give up these payments instead, call it with"
+                    + " {\"payAgain\":false}."),
+    OTHER_NETWORK(
+            "The nodes that answer have another genesis than this wallet's payments, so the wallet does not pay.",
+            "Start or restore the nodes of the wallet's network. To move to the new network instead, set"
+                    + " rensa.wallet.network-hash to its hash, and restart the wallet."),
     HISTORY_MISSING(
             "The wallet cannot tell whether some transfers were paid, because no node has the blocks that it missed.",
             "Add a node with all blocks to rensa.wallet.nodes. The node's command `import FOLDER` makes one from the"

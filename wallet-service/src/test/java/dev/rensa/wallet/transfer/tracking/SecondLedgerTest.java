@@ -18,9 +18,12 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.NodeState;
+import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -161,6 +164,57 @@ class SecondLedgerTest {
         late.forEach(this::paid);
 
         assertCustomerHas(507);
+    }
+
+    @Test
+    void shouldPayAgainAfterARestoreToBelowItsFirstPayment() {
+        chain.goBackTo(5);
+        chain.mine(20);
+        wallet.round();
+        late.forEach(this::paid);
+
+        assertCustomerHas(507);
+    }
+
+    @Test
+    void shouldMoveToAnotherGenesisOnlyWhenItIsPinned() {
+        FakeChain other = FakeChain.quorum();
+        other.mine(40);
+        FakeNode foreign = new FakeNode("foreign", other);
+        node.setDown(true);
+        restart(foreign, node);
+        assertThat(tracker().problem()).contains(TrackingProblem.OTHER_NETWORK);
+        assertThat(wallet.nodes().network()).isEmpty();
+
+        node.setDown(false);
+        wallet.round();
+        give(1);
+        assertThat(tracker().problem()).isEmpty();
+
+        wallet.close();
+        NodesPolicy pinned = new NodesPolicy(false, other.network());
+        wallet = new WalletBench(database, directory, other, List.of(foreign), it -> it, Clock.systemUTC(), pinned);
+        Transfer moved = wallet.pay(cafe, customer, 3, "moved").join().transfer();
+        wallet.runUntil(() -> wallet.isIn(moved, TransferState.FINAL));
+        restart(foreign);
+        assertThat(wallet.nodes().usable()).containsExactly(foreign);
+
+        restart(node);
+        assertThat(wallet.nodes().usable()).as("it leaves a test network").containsExactly(node);
+    }
+
+    @Test
+    void shouldRefuseAnotherGenesisAfterItsOwnRestore(@TempDir Path home) throws IOException {
+        String passphrase = "correct horse battery staple";
+        FakeChain other = FakeChain.quorum();
+        try (WalletBench next = new WalletBench(home, other, List.of(new FakeNode("foreign", other)))) {
+            next.restore(wallet.backup(passphrase), passphrase);
+            // A round can come before the next health check.
+            next.engine().tracker().round();
+            next.round();
+
+            assertThat(next.engine().tracker().problem()).contains(TrackingProblem.OTHER_NETWORK);
+        }
     }
 
     @Test
