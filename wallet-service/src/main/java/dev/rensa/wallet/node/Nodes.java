@@ -271,6 +271,15 @@ public final class Nodes {
         return Optional.of(new CanonicalChain(usable.getFirst(), others, hasEveryNode));
     }
 
+    /** The highest block that no usable node has; 0 if one has all blocks, or none is usable. */
+    public long missingUpTo() {
+        return health().stream()
+                .filter(NodeHealth::usable)
+                .mapToLong(each -> each.answer().snapshot().baseHeight())
+                .min()
+                .orElse(0);
+    }
+
     /** Whether no known node is unreachable or silent. */
     public boolean allAnswer() {
         return source.get().stream()

@@ -15,6 +15,12 @@ public record SearchProgress(
     /** The first block that can pay anything. */
     public static final long FIRST_HEIGHT = 1;
 
+    /** The last block that the search cannot read while no node has those up to a height; null if it needs none. */
+    public @Nullable Long lastUnreadable(long missingUpTo) {
+        long last = endHeight == null ? missingUpTo : Math.min(endHeight, missingUpTo);
+        return nextHeight <= last ? last : null;
+    }
+
     /** Whether all blocks were searched. */
     public boolean isOver() {
         return endHeight != null && nextHeight > endHeight;

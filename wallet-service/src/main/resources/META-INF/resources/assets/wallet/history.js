@@ -113,9 +113,10 @@ function isLater(sent, received) {
 }
 
 function showProgress(parts, { scan, incoming }, pending) {
-  const { running, nextHeight, endHeight } = scan;
+  const { running, nextHeight, endHeight, incompleteUpToHeight: gap } = scan;
   const searched = Math.max(0, nextHeight - 1).toLocaleString("en");
-  setOptional(parts.searching, running ? say("searching", searched, endHeight?.toLocaleString("en") ?? "…") : "");
+  const progress = running ? say("searching", searched, endHeight?.toLocaleString("en") ?? "…") : "";
+  setOptional(parts.searching, gap ? say("searchIncomplete", gap.toLocaleString("en")) : progress);
   const sum = pending.reduce((total, payment) => total + BigInt(payment.amount), 0n);
   setOptional(parts.incoming, sum ? say(incoming.complete ? "incoming" : "incomingAtLeast", sentence(sum, symbol())) : "");
 }

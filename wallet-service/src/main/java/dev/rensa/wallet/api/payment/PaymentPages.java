@@ -13,6 +13,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
@@ -32,6 +33,7 @@ public final class PaymentPages {
     private final TransferPresenter presenter;
     private final ReceivedPresenter received;
     private final BlockTimes times;
+    private final ReceivedStore searches;
 
     PaymentPages(
             PaymentLists lists,
@@ -39,7 +41,9 @@ public final class PaymentPages {
             Nodes nodes,
             TransferPresenter presenter,
             ReceivedPresenter received,
-            BlockTimes times) {
+            BlockTimes times,
+            ReceivedStore searches) {
+        this.searches = searches;
         this.times = times;
         this.lists = lists;
         this.assets = assets;
@@ -84,7 +88,10 @@ public final class PaymentPages {
                 query.limit());
         return new ReceivedViews.ReceivedPage(
                 page.stream().map(received::received).toList(),
-                page.size() < query.limit() ? null : page.getLast().id().toHex());
+                page.size() < query.limit() ? null : page.getLast().id().toHex(),
+                searches.search(nodes.requireNetwork().hash())
+                        .map(search -> search.lastUnreadable(nodes.missingUpTo()))
+                        .orElse(null));
     }
 
     /** A received payment of one of the wallets, or a problem. */

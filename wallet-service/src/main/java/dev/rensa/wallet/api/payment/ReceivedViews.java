@@ -70,19 +70,23 @@ public final class ReceivedViews {
      * @param running whether one is under way or about to begin
      * @param nextHeight the next block to search
      * @param endHeight the last one, once it has begun
+     * @param incompleteUpToHeight payments up to this block may be missing, because no node has their blocks
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SearchView(
             boolean running,
             @Nullable Long nextHeight,
-            @Nullable Long endHeight) {}
+            @Nullable Long endHeight,
+            @Nullable Long incompleteUpToHeight) {}
 
     /**
      * A page, highest block first.
      *
      * @param next give it as {@code before} to get the next page; absent on the last page
+     * @param incompleteUpToHeight payments up to this block may be missing, because no node has their blocks
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReceivedPage(
-            List<ReceivedView> received, @Nullable String next) {}
+            List<ReceivedView> received, @Nullable String next,
+            @Nullable Long incompleteUpToHeight) {}
 }

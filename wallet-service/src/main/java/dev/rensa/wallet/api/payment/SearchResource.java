@@ -58,7 +58,8 @@ public class SearchResource {
 
     private ReceivedViews.SearchView view(BlockHash network) {
         return store.search(network)
-                .map(search -> new ReceivedViews.SearchView(true, search.nextHeight(), search.endHeight()))
-                .orElseGet(() -> new ReceivedViews.SearchView(false, null, null));
+                .map(search -> new ReceivedViews.SearchView(
+                        true, search.nextHeight(), search.endHeight(), search.lastUnreadable(nodes.missingUpTo())))
+                .orElseGet(() -> new ReceivedViews.SearchView(false, null, null, null));
     }
 }

@@ -19,6 +19,8 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.received.SearchProgress;
+import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.io.IOException;
@@ -223,15 +225,20 @@ class SecondLedgerTest {
         wallet.lookUntil(() -> open.stream().allMatch(each -> wallet.isIn(each, TransferState.SUBMITTED)));
         chain.mine(3);
         deleteBlocks();
+        long lastDeleted = chain.height();
         chain.mine();
 
         wallet.lookUntil(() -> tracker().problem().equals(Optional.of(TrackingProblem.HISTORY_MISSING)));
         assertThat(open).extracting(each -> wallet.current(each).reasonCode()).containsOnly("history-missing");
         give(2);
+        SearchProgress search =
+                new JdbcReceivedStore(wallet.database()).search(chain.network()).orElseThrow();
+        assertThat(search.lastUnreadable(wallet.nodes().missingUpTo())).isEqualTo(lastDeleted);
 
         restart(node, new FakeNode("full", chain));
         wallet.runUntil(() -> open.stream().allMatch(each -> wallet.isIn(each, TransferState.FINAL)));
         assertCustomerHas(510);
+        assertThat(search.lastUnreadable(wallet.nodes().missingUpTo())).isNull();
     }
 
     private void assertRefusesTheNodes() {
