@@ -249,6 +249,38 @@ class BooksStoryTest {
     }
 
     @Test
+    void shouldOpenTheBooksAgainAfterARestoreToBelowTheirOpeningBalances() {
+        int interval = Math.toIntExact(chain.genesis().checkpointInterval());
+        OutsideIssuer issuer = new OutsideIssuer(chain);
+        chain.setMiner(OTHER);
+        issuer.issue(OTHER, 100, Day.NEVER);
+        chain.setMiner(PublicKey.ZERO);
+        catchUp();
+        node.joinFromSnapshot();
+        long saved = chain.mine().height();
+        chain.setMiner(OTHER);
+        issuer.issue(OTHER, 7, Day.NEVER);
+        chain.setMiner(PublicKey.ZERO);
+        chain.mine(4 * interval);
+        catchUp();
+        Account holder =
+                bench.wallets().watch("late", List.of(OTHER)).accounts().getFirst();
+        BookSubject points =
+                new BookSubject(holder.wallet(), null, new Assets(bench.nodes()).definition(issuer.asset()));
+        catchUp();
+        assertThat(books.balanceAfter(points, chain.height()).amount()).isEqualTo(107);
+        assertThatThrownBy(() -> books.balanceAfter(points, saved)).hasMessageContaining("begin at");
+
+        chain.restore(saved, Duration.ofMinutes(1));
+        catchUp();
+
+        assertThat(books.balanceAfter(points, chain.height()).amount()).isEqualTo(100);
+        assertThat(books.balanceAfter(subject(holder), chain.height()).amount())
+                .isPositive()
+                .isEqualTo(chain.balance(OTHER));
+    }
+
+    @Test
     void shouldNotSkipBlocksThatASilentNodeMayHave() throws IOException {
         FakeNode full = new FakeNode("http://full", chain);
         bench.close();

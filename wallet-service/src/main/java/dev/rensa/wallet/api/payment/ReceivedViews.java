@@ -87,6 +87,7 @@ public final class ReceivedViews {
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReceivedPage(
-            List<ReceivedView> received, @Nullable String next,
+            List<ReceivedView> received,
+            @Nullable String next,
             @Nullable Long incompleteUpToHeight) {}
 }
