@@ -1,10 +1,13 @@
 package dev.rensa.wallet.app;
 
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 /**
  * The arguments of a command.
@@ -38,40 +41,39 @@ record WalletCommand(boolean restores, Path place, Path passphraseFile, int keep
         if (!restores && !name.equals("backup")) {
             throw new IllegalArgumentException("There is no command '" + name + "'.");
         }
-        if (arguments.size() < 2
-                || arguments.get(1).isEmpty()
-                || arguments.get(1).startsWith("--")) {
-            throw new IllegalArgumentException("The folder must follow the command.");
+        ParseResult given;
+        try {
+            given = syntax(restores).parseArgs(arguments.stream().skip(1).toArray(String[]::new));
+        } catch (ParameterException e) {
+            throw new IllegalArgumentException(e.getMessage() + ".", e);
         }
-        Map<String, String> options = options(
-                arguments.subList(2, arguments.size()),
-                restores ? Set.of(PASSPHRASE_FILE) : Set.of(PASSPHRASE_FILE, KEEP));
-        String passphraseFile = options.get(PASSPHRASE_FILE);
-        if (passphraseFile == null) {
-            throw new IllegalArgumentException(PASSPHRASE_FILE + " is missing.");
+        String place = given.matchedPositionalValue(0, "");
+        if (place.isEmpty()) {
+            throw new IllegalArgumentException("The name of the folder is empty.");
         }
-        String keep = options.get(KEEP);
-        if (keep != null && !keep.matches("[1-9]\\d{0,8}")) {
+        int keep = given.matchedOptionValue(KEEP, Integer.MAX_VALUE);
+        if (keep < 1) {
             throw new IllegalArgumentException(KEEP + " must be a number from 1.");
         }
         return new WalletCommand(
-                restores,
-                Path.of(arguments.get(1)),
-                Path.of(passphraseFile),
-                keep == null ? Integer.MAX_VALUE : Integer.parseInt(keep));
+                restores, Path.of(place), Path.of(given.matchedOptionValue(PASSPHRASE_FILE, "")), keep);
     }
 
-    private static Map<String, String> options(List<String> words, Set<String> known) {
-        Map<String, String> options = new HashMap<>();
-        for (int i = 0; i < words.size(); i += 2) {
-            String option = words.get(i);
-            if (!known.contains(option)) {
-                throw new IllegalArgumentException("This command has no option '" + option + "'.");
-            }
-            if (i + 1 == words.size() || options.put(option, words.get(i + 1)) != null) {
-                throw new IllegalArgumentException(option + " needs one value.");
-            }
+    private static CommandLine syntax(boolean restores) {
+        CommandSpec command = CommandSpec.create()
+                .addPositional(PositionalParamSpec.builder()
+                        .index("0")
+                        .paramLabel("FOLDER")
+                        .required(true)
+                        .build())
+                .addOption(OptionSpec.builder(PASSPHRASE_FILE)
+                        .type(String.class)
+                        .paramLabel("FILE")
+                        .required(true)
+                        .build());
+        if (!restores) {
+            command.addOption(OptionSpec.builder(KEEP).type(int.class).paramLabel("N").build());
         }
-        return options;
+        return new CommandLine(command).setExpandAtFiles(false);
     }
 }

@@ -15,18 +15,18 @@ class WalletCommandTest {
     void shouldKeepAllBackupsUnlessToldOtherwise() {
         assertThat(parse("backup b --passphrase-file p"))
                 .isEqualTo(new WalletCommand(false, Path.of("b"), Path.of("p"), Integer.MAX_VALUE));
-        assertThat(parse("backup b --keep 3 --passphrase-file p").keep()).isEqualTo(3);
+        assertThat(parse("backup --keep=3 b --passphrase-file p").keep()).isEqualTo(3);
     }
 
     @ParameterizedTest
     @CsvSource({
         "bakup b --passphrase-file p, no command",
-        "backup --passphrase-file p, folder",
-        "backup b, is missing",
-        "backup b --passphrase-file, one value",
+        "backup --passphrase-file p, FOLDER",
+        "backup b, Missing required option",
+        "backup b --passphrase-file, Missing required parameter",
         "backup b --passphrase-file p --keep 0, from 1",
-        "backup b --passphrase-file p --keep 9 --keep 1, one value",
-        "restore b --passphrase-file p --keep 1, no option"
+        "backup b --passphrase-file p --keep 9 --keep 1, only once",
+        "restore b --passphrase-file p --keep 1, Unknown option"
     })
     void shouldRefuseWrongArguments(String line, String cause) {
         assertThatIllegalArgumentException().isThrownBy(() -> parse(line)).withMessageContaining(cause);
