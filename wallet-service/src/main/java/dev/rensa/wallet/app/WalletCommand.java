@@ -72,7 +72,8 @@ record WalletCommand(boolean restores, Path place, Path passphraseFile, int keep
                         .required(true)
                         .build());
         if (!restores) {
-            command.addOption(OptionSpec.builder(KEEP).type(int.class).paramLabel("N").build());
+            command.addOption(
+                    OptionSpec.builder(KEEP).type(int.class).paramLabel("N").build());
         }
         return new CommandLine(command).setExpandAtFiles(false);
     }

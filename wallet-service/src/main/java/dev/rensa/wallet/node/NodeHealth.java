@@ -79,7 +79,10 @@ public record NodeHealth(
     }
 
     private boolean isReporting() {
-        return status != null && state != NodeState.UNREACHABLE && state != NodeState.OTHER_NETWORK && state != NodeState.OTHER_LEDGER;
+        return status != null
+                && state != NodeState.UNREACHABLE
+                && state != NodeState.OTHER_NETWORK
+                && state != NodeState.OTHER_LEDGER;
     }
 
     /** Whether it is synced and has reached a height. */

@@ -110,7 +110,11 @@ public final class StoredEntries {
                 roots.put(bucket, BucketRoots.EMPTY_BUCKET);
             }
             BucketCollector collector = new BucketCollector(roots::put);
-            reader.scan(Column.ACCOUNTS, Records.bucket(first), endOf(end), (key, value) -> collector.add(leaf(key, value)));
+            reader.scan(
+                    Column.ACCOUNTS,
+                    Records.bucket(first),
+                    endOf(end),
+                    (key, value) -> collector.add(leaf(key, value)));
             collector.finish();
             first = buckets.nextSetBit(end);
         }
