@@ -39,6 +39,9 @@ public final class ChainIndexer {
     private final AtomicBoolean rebuildWanted = new AtomicBoolean();
     private volatile IndexProgress progress = IndexProgress.beforeTheFirstNode();
 
+    /** Whether an operator has asked for a rebuild during the present gap. An earlier request deletes no history. */
+    private volatile boolean mayDeleteHistory;
+
     /** Set while a node with a better chain than the index answers, but lacks the blocks that the index needs next. */
     private @Nullable Obstacle obstacle;
 
@@ -60,6 +63,7 @@ public final class ChainIndexer {
 
     /** Requests a rebuild, which starts in the next step that reaches a node. Thread-safe. */
     public void rebuild() {
+        mayDeleteHistory = true;
         rebuildWanted.set(true);
     }
 
@@ -91,6 +95,10 @@ public final class ChainIndexer {
         } catch (DatabaseException e) {
             report(State.FAILED, progress.height(), progress.targetHeight(), String.valueOf(e.getMessage()));
             throw e;
+        } finally {
+            if (!progress.lacksHistory()) {
+                mayDeleteHistory = false;
+            }
         }
     }
 
@@ -128,9 +136,10 @@ public final class ChainIndexer {
             checkpoint.postpone();
             return false;
         }
-        if (cursor.isEmpty() || !checkpoint.attempt(cursor.get(), rebuildWanted.get())) {
+        if (cursor.isEmpty() || !checkpoint.attempt(cursor.get(), mayDeleteHistory)) {
             return false;
         }
+        mayDeleteHistory = false;
         rebuildWanted.set(false);
         return true;
     }
@@ -165,7 +174,7 @@ public final class ChainIndexer {
             return false;
         }
         if (mayComplete(report)) {
-            rebuild();
+            rebuildWanted.set(true);
         }
         Optional<IndexCursor> found = cursorFor(report, client);
         if (found.isEmpty()) {
@@ -226,7 +235,7 @@ public final class ChainIndexer {
             throw new NodeUnavailableException(
                     "node " + report.status().name() + " ends below the oldest block of the index");
         }
-        rebuild();
+        rebuildWanted.set(true);
         if (!mayRebuild(report)) {
             throw new BelowBaseException("the index cannot be rebuilt: " + lackOf(report));
         }

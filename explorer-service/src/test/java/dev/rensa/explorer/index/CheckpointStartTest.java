@@ -120,6 +120,22 @@ class CheckpointStartTest {
     }
 
     @Test
+    void shouldNotDeleteTheHistoryForARebuildThatWasRequestedBeforeTheGap() {
+        TestChain later = node.chain();
+        List.of(node, other).forEach(each -> each.joinedAt(1).have(later.upTo(2)));
+        indexer.rebuild();
+        run();
+
+        List.of(node, other).forEach(each -> each.joinedAt(50).have(later));
+        run();
+        assertStuck();
+
+        indexer.rebuild();
+        run();
+        assertPresentFigures();
+    }
+
+    @Test
     void shouldRefuseAStateThatTheChainDoesNotCommitTo() {
         state.removeIf(Lot.class::isInstance);
 
