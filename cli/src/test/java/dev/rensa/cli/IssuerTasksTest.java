@@ -179,7 +179,17 @@ class IssuerTasksTest {
 
         assertThat(run("history 1"))
                 .containsSubsequence("LAST DAY", " freeze", "redeem", "2027-03-31 (5), never (2)")
-                .doesNotContain("unfreeze");
+                .doesNotContain("unfreeze", "may be missing");
+    }
+
+    @Test
+    void shouldSayThatAHistoryMayLackReceivedPayments() {
+        wallet.on("GET /wallets/w1/received", "{'received':[],'incompleteUpToHeight':70}")
+                .on("GET /wallets/w1/transfers", "{'transfers':[]}")
+                .on("GET /transfers?asset=all&counterparty=rns1p1", "{'transfers':[]}");
+
+        assertThat(run("history 1")).contains("up to block 70 may be missing");
+        assertThat(run("history 1 --json")).contains("\"incompleteUpToHeight\":70");
     }
 
     @Test

@@ -6,7 +6,9 @@ import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
+import dev.rensa.client.view.Page;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
 import dev.rensa.client.view.Received;
@@ -25,6 +27,8 @@ public final class HistoryCommand {
 
     private static final Set<PaymentState> OF_RECEIVED =
             Set.of(PaymentState.MINED, PaymentState.FINAL, PaymentState.ORPHANED);
+
+    private static final String INCOMPLETE = "incompleteUpToHeight";
 
     private HistoryCommand() {}
 
@@ -56,9 +60,8 @@ public final class HistoryCommand {
         List<Payment> sent = filters.state == PaymentState.ORPHANED
                 ? List.of()
                 : period.isGiven() ? byBlockTime(where, read) : read.apply(where);
-        List<Received> received = wallet != null && filters.permitReceived()
-                ? listing.take(wallet.received(where).all())
-                : List.of();
+        Page<Received> page = wallet != null && filters.permitReceived() ? wallet.received(where) : null;
+        List<Received> received = page == null ? List.of() : listing.take(page.all());
         List<HistoryLine> payments = HistoryLine.merge(
                 sent.stream().map(HistoryLine::of).toList(),
                 received.stream().map(HistoryLine::of).toList());
@@ -74,7 +77,14 @@ public final class HistoryCommand {
         if (!session.terminal().wantsJson()) {
             lines.forEach(line -> line.addTo(table, zone, withIds, session));
         }
-        listing.show("payments", lines.stream().map(HistoryLine::json).toList(), table, session.terminal());
+        Object gap = page == null ? null : page.json().find(INCOMPLETE).orElse(null);
+        List<JsonObject> items = lines.stream().map(HistoryLine::json).toList();
+        listing.show(JsonObject.EMPTY.with(INCOMPLETE, gap), "payments", items, table, session.terminal());
+        if (gap != null) {
+            String warning = "Received payments up to block " + gap + " may be missing, because the nodes lack old"
+                    + " blocks. Add a node with all blocks to rensa.wallet.nodes.";
+            session.terminal().say(warning);
+        }
     }
 
     /**
