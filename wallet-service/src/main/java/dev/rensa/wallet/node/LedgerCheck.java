@@ -10,9 +10,11 @@ public interface LedgerCheck {
     /** What the blocks of a node show. */
     enum Verdict {
         ACCEPTED,
+        /** The node has deleted all heights that the wallet knows. It is used unless another node speaks against it. */
+        PRESUMED,
         /** The node has no block that the wallet can compare. It may still be catching up. */
         UNPROVEN,
-        /** The node contradicts the wallet's blocks, and shares none. */
+        /** The node contradicts the wallet's blocks or nonces, and shares no block. */
         OTHER
     }
 

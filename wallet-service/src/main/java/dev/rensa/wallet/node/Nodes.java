@@ -108,9 +108,7 @@ public final class Nodes {
         chooseNetwork(answered);
         Network chosen = network;
         // This comes before the ranking, because another ledger may have more work.
-        List<NodeRanking.Probe> checked = chosen == null
-                ? seen
-                : inParallel(seen, probe -> new NodeRanking.Probe(probe.node(), checkLedger(chosen, probe)));
+        List<NodeRanking.Probe> checked = chosen == null ? seen : checkLedgers(chosen, seen);
         List<NodeRanking.Probe> ranked = checked.stream()
                 .sorted(Comparator.comparing(NodeRanking.Probe::health, NodeHealth.BEST_FIRST))
                 .toList();
@@ -160,14 +158,24 @@ public final class Nodes {
         return sawOtherGenesis && usable().isEmpty();
     }
 
-    private NodeHealth checkLedger(Network chosen, NodeRanking.Probe probe) {
+    private List<NodeRanking.Probe> checkLedgers(Network chosen, List<NodeRanking.Probe> seen) {
+        LedgerWitnesses witnesses = new LedgerWitnesses();
+        List<NodeRanking.Probe> alone =
+                inParallel(seen, probe -> new NodeRanking.Probe(probe.node(), checkLedger(chosen, probe, witnesses)));
+        return inParallel(alone, probe -> new NodeRanking.Probe(probe.node(), witnesses.review(probe)));
+    }
+
+    private NodeHealth checkLedger(Network chosen, NodeRanking.Probe probe, LedgerWitnesses witnesses) {
         NodeHealth seen = probe.health();
         if (!seen.usable() || !seen.isOf(chosen.hash())) {
             return seen;
         }
         try {
-            return switch (ledgerCheck.judge(chosen, probe.node(), seen.answer().height())) {
-                case ACCEPTED -> seen;
+            long height = seen.answer().height();
+            LedgerCheck.Verdict verdict = ledgerCheck.judge(chosen, probe.node(), height);
+            witnesses.add(probe.node(), verdict);
+            return switch (verdict) {
+                case ACCEPTED, PRESUMED -> seen;
                 case UNPROVEN -> seen.left(NodeState.LAGGING, "it has no block of this wallet's ledger");
                 case OTHER -> seen.left(NodeState.OTHER_LEDGER, "it has another ledger than this wallet's payments");
             };

@@ -41,6 +41,15 @@ final class FollowedBlockRows {
                 bestWork.toString());
     }
 
+    /** Adds a block, unless its height has one. */
+    static void keep(Sql sql, BlockHash network, FollowedBlock block) throws SQLException {
+        sql.update(
+                Sql.insert("followed_block", "network, height, hash") + " ON CONFLICT DO NOTHING",
+                network.toHex(),
+                block.height(),
+                block.hash().toHex());
+    }
+
     static long tipHeight(long forkHeight, List<FollowedBlock> connected) {
         return connected.isEmpty() ? forkHeight : connected.getLast().height();
     }

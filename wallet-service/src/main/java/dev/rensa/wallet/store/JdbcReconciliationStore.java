@@ -256,6 +256,11 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
                 .max(Comparator.comparingLong(FollowedBlock::height)));
     }
 
+    @Override
+    public Map<PublicKey, Long> latestNonces(BlockHash network, long height) {
+        return sent.latestNonces(network, height);
+    }
+
     static DivergenceNotice readDivergence(ResultSet row) throws SQLException {
         return new DivergenceNotice(
                 row.getLong("seq"),

@@ -81,8 +81,17 @@ public final class JdbcTransferStore implements TransferStore {
             Income income,
             Findings findings,
             List<Transition> transitions) {
+        // After a deep restore, the new tip is a block that only a payment names.
+        Optional<FollowedBlock> paidTip = connected.isEmpty() && forkHeight > 0
+                ? new JdbcReconciliationStore(database)
+                        .paymentBlockUpTo(network, forkHeight)
+                        .filter(block -> block.height() == forkHeight)
+                : Optional.empty();
         database.fence().write(replica, sql -> {
             FollowedBlockRows.replace(sql, network, forkHeight, connected, bestWork);
+            if (paidTip.isPresent()) {
+                FollowedBlockRows.keep(sql, network, paidTip.get());
+            }
             TransitionWriter.write(sql, database.dialect(), transitions);
             new IncomeWriter(sql, database.dialect(), network, income).write(forkHeight, connected);
             if (forkHeight == CHAIN_RESET) {

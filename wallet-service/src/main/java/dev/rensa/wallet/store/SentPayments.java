@@ -28,6 +28,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,9 @@ final class SentPayments {
 
     /** Limits the rows that the search for assets reads. */
     private static final int MAX_TRANSFERS = 1_000;
+
+    /** Each sender of these transfers costs one request to a node. */
+    private static final int MAX_LATEST_NONCES = 8;
 
     private final Database database;
     private final Lookup<TransferEvent> events;
@@ -332,6 +336,22 @@ final class SentPayments {
                 segments(sql).highestUpTo(PaymentKind.TRANSFER, network.toHex(), height),
                 network,
                 height));
+    }
+
+    Map<PublicKey, Long> latestNonces(BlockHash network, long height) {
+        return database.inSnapshot(sql -> {
+            Map<PublicKey, Long> nonces = new HashMap<>();
+            sql.forEach(
+                    "SELECT sender, nonce FROM transfer WHERE state = 'final' AND chain = 0 AND network = ?"
+                            + " AND height <= ? ORDER BY height DESC LIMIT " + MAX_LATEST_NONCES,
+                    row -> nonces.merge(PublicKey.fromHex(row.getString(1)), row.getLong(2), Math::max),
+                    network.toHex(),
+                    height);
+            for (Row row : segments(sql).highestUpTo(PaymentKind.TRANSFER, network.toHex(), height)) {
+                nonces.merge(PublicKey.fromHex(row.text("sender")), row.number("nonce"), Math::max);
+            }
+            return nonces;
+        });
     }
 
     /** Reads only rows. Other classes may use it only for transfers that are not final. */

@@ -77,6 +77,9 @@ public interface ReconciliationStore {
     /** The highest block at or below a height that contains a final transfer or a received payment. */
     Optional<FollowedBlock> paymentBlockUpTo(BlockHash network, long height);
 
+    /** The senders of a few of the last final transfers up to a height, each with its highest nonce among them. */
+    Map<PublicKey, Long> latestNonces(BlockHash network, long height);
+
     /** The network that the wallet has followed last; empty if that is a test network. */
     Optional<BlockHash> served();
 

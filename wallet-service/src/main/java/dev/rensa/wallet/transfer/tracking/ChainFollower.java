@@ -267,9 +267,18 @@ final class ChainFollower {
     boolean adopt(CanonicalChain chain, StatusView status, boolean payAgain) {
         recorded.resume();
         BigInteger work = new BigInteger(status.work());
-        return payAgain
-                ? recorded.commit(forks.find(chain, status.height(), followed), List.of(), List.of(), work)
-                : recorded.reset(work);
+        if (!payAgain) {
+            return recorded.reset(work);
+        }
+        if (!recorded.commit(forks.find(chain, status.height(), followed), List.of(), List.of(), work)) {
+            return false;
+        }
+        // Payments at deleted heights stay final, so the nodes are refused until the wallet has one of their blocks.
+        // The first pass skips the deleted blocks, and the second reads some that the nodes will keep for longer.
+        for (int pass = 0; pass < 2 && height() > 0; pass++) {
+            follow(chain, status, true);
+        }
+        return true;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.tracking;
 
+import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.node.BelowBaseException;
 import dev.rensa.wallet.node.LedgerCheck;
@@ -11,8 +12,8 @@ import java.util.Optional;
 
 /**
  * Keeps a wallet with final payments on its ledger. Validators that have lost their volumes can begin a second ledger
- * with the same genesis. A restored ledger shares a block with the wallet, and a second one shares none. Each node is
- * judged alone, so one with another ledger excludes only itself. Thread-safe.
+ * with the same genesis. A restored ledger shares a block with the wallet, and a second one shares none.
+ * Thread-safe.
  */
 final class LedgerGuard implements LedgerCheck {
 
@@ -69,11 +70,23 @@ final class LedgerGuard implements LedgerCheck {
                 low = asked;
             }
         }
-        // A second ledger deletes its old headers too, and then contradicts nothing any more.
-        if (!protects(network) || (hasDeleted && !differs && !store.isDisputed(network.hash()))) {
+        if (!protects(network)) {
             return Verdict.ACCEPTED;
         }
+        // A second ledger deletes its old headers too, and then contradicts nothing any more.
+        if (hasDeleted && !differs && !store.isDisputed(network.hash()) && hasUsedNonces(network, node, nodeHeight)) {
+            return Verdict.PRESUMED;
+        }
         return differs || hasDeleted ? Verdict.OTHER : Verdict.UNPROVEN;
+    }
+
+    /** A node never deletes an account's nonce, so it still shows that a final transfer is missing. */
+    private boolean hasUsedNonces(Network network, Node node, long nodeHeight) {
+        return store.latestNonces(network.hash(), nodeHeight).entrySet().stream()
+                .allMatch(used -> {
+                    String sender = new Address(network.addressPrefix(), used.getKey()).toString();
+                    return node.account(sender).nextNonce() > used.getValue();
+                });
     }
 
     private long tipHeight(Network network) {

@@ -21,6 +21,7 @@ import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.store.JdbcReceivedStore;
+import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.io.IOException;
@@ -105,6 +106,71 @@ class SecondLedgerTest {
         restart(node);
 
         assertRefusesTheNodes();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseAnUnseenLedgerWithoutItsNoncesUntilItIsAdopted(boolean payAgain) {
+        beginSecondLedger(40);
+        deleteBlocks();
+        chain.mine(2);
+        restart(node);
+        assertRefusesTheNodes();
+
+        assertThat(tracker().adopt(payAgain)).isTrue();
+
+        assertThat(wallet.nodes().usable()).containsExactly(node);
+    }
+
+    @Test
+    void shouldAskOtherNodesAboutAnUnseenLedgerThatHasUsedItsNonces() {
+        FakeChain first = FakeChain.production();
+        first.fund(cafe.key(), Amount.ofCoins(100).mon());
+        List<Block> blocks = chain.blocks();
+        first.recall(blocks);
+        first.mine(50);
+        beginSecondLedger(1);
+        for (Block block : blocks) {
+            node.submit(block.transactions());
+            chain.mine();
+        }
+        assertThat(chain.nextNonce(cafe.key())).isEqualTo(first.nextNonce(cafe.key()));
+        deleteBlocks();
+
+        restart(node, new FakeNode("full", chain));
+        assertRefusesTheNodes();
+
+        new JdbcReconciliationStore(wallet.database()).setDisputed(chain.network(), false);
+        chain.addWork(10_000_000);
+        FakeNode own = new FakeNode("own", first);
+        restart(node, own);
+        assertThat(wallet.nodes().usable()).containsExactly(own);
+    }
+
+    @Test
+    void shouldGoOnAfterDeletedBlocksBesideANodeWithAnotherLedger() {
+        FakeChain other = FakeChain.production();
+        other.part();
+        other.mine(40);
+        chain.mine(3);
+        deleteBlocks();
+
+        restart(new FakeNode("other", other), node);
+
+        assertThat(wallet.nodes().usable()).containsExactly(node);
+    }
+
+    @Test
+    void shouldRefuseASecondLedgerRightAfterARestoreToBelowItsKeptBlocks() {
+        database.execute("DELETE FROM followed_block WHERE height > 1 AND height < " + chain.height());
+        restart(node);
+        chain.goBackTo(backup.getLast().height());
+        wallet.lookUntil(() -> tracker().height() == chain.height());
+
+        beginSecondLedger(40);
+        wallet.round();
+
+        assertThat(tracker().problem()).contains(TrackingProblem.OTHER_LEDGER);
     }
 
     @Test
