@@ -62,12 +62,13 @@ cli_build_network() {
 }
 
 cli_build_services() {
+    # Tests and images rebuild the files that the services would run on.
+    build_network_runs || build_wait_for_lock
     build_is_stale || return 0
     if build_network_runs; then
         say "The sources are newer than the running network. ./rensa down and ./rensa up build them."
         return
     fi
-    build_wait_for_lock
     if ! cli_is_usable || [ -n "$(find "$root/cli/src/main" -newer "$(build_artifact cli)")" ]; then
         cli_build
     fi

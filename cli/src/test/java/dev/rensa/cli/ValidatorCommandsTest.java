@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,18 @@ class ValidatorCommandsTest {
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).contains("restore that backup");
         assertThat(one.sent).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldCountTheLostVotesOfValidatorsThatAskOneAfterTheOther() {
+        asks(one, "votes-lost", false).after(RESUME, _ -> asks(two, "votes-lost", false));
+
+        CliRun run = run("resume --yes");
+
+        assertThat(run.status()).isEqualTo(6);
+        assertThat(run.err()).contains("restore that backup");
+        assertThat(two.sent).isEmpty();
     }
 
     @Test

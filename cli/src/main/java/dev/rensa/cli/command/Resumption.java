@@ -41,6 +41,7 @@ final class Resumption {
     /** Each node gets one answer per code, so that {@code --yes} never confirms a situation that has changed. */
     private final Set<String> asked = new HashSet<>();
 
+    private final Set<String> withoutVotes = new HashSet<>();
     private final Set<String> confirmed = new LinkedHashSet<>();
     private final List<CommandFailure> failures = new ArrayList<>();
 
@@ -180,16 +181,18 @@ final class Resumption {
                     ExitStatus.REFUSED,
                     "disputed",
                     question.name() + " was not confirmed, because " + objector.orElse("another validator")
-                            + " reports a later state of the ledger. Add --force only if you know that this is wrong.");
+                            + " may know a later state of the ledger. Add --force only if you know that this is wrong.");
         }
     }
 
     /** A quorum can have made a block final that no other node has received. */
-    private static void requireSurvivingVotes(List<Question> questions) {
+    private void requireSurvivingVotes(List<Question> questions) {
         List<Question> lost = questions.stream()
                 .filter(question -> question.standstill().hasCode(StandstillCode.VOTES_LOST))
                 .toList();
-        if (lost.stream().anyMatch(it -> lost.size() >= it.report().view().number("quorum"))) {
+        lost.forEach(question -> withoutVotes.add(question.subject()));
+        if (lost.stream()
+                .anyMatch(it -> withoutVotes.size() >= it.report().view().number("quorum"))) {
             throw new CommandFailure(
                     ExitStatus.REFUSED,
                     "quorum-lost",

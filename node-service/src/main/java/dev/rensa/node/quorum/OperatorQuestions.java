@@ -26,6 +26,9 @@ final class OperatorQuestions {
     private static final String SECOND_LEDGER = "It begins a ledger at block 0. If this network has ever made a block,"
             + " that is a second ledger without the earlier payments. Restore the backup instead in that case.";
 
+    private static final String SILENT_VALIDATOR =
+            " A connected validator that gives no answer may know of an earlier ledger. Read its status.";
+
     private final PublicKey self;
     private final Validator validator;
     private final Chain chain;
@@ -93,7 +96,7 @@ final class OperatorQuestions {
     Optional<StandstillView> aboutVotes() {
         Validators validators = consensus.state().validators();
         long height = chain.head().height();
-        boolean isLost = validator.permit().hasLostLedger(height) || (height == 0 && chain.trustedHeight() > 0);
+        boolean isLost = validator.permit().hasLostLedger(height, chain.trustedHeight());
         // Validators that have lost the ledger do not answer each other.
         List<PublicKey> unheard = others(key -> !peers.isConnected(key)
                 || (!isLost && validator.permit().answerOf(key).isEmpty()));
@@ -113,8 +116,13 @@ final class OperatorQuestions {
         if (height < chain.trustedHeight()) {
             return Optional.empty();
         }
+        if (height > 0) {
+            return Optional.of(aboutReturning(doubts, !ahead.isEmpty()));
+        }
         return Optional.of(
-                height == 0 ? aboutBeginning(doubts, !ahead.isEmpty()) : aboutReturning(doubts, !ahead.isEmpty()));
+                unheard.stream().anyMatch(peers::isConnected)
+                        ? aboutBeginning(doubts + SILENT_VALIDATOR, true)
+                        : aboutBeginning(doubts, !ahead.isEmpty()));
     }
 
     /** Whether a connected validator claims blocks that this node lacks. */
@@ -194,8 +202,8 @@ final class OperatorQuestions {
                         "It votes on the block after " + height + ", and may contradict a lost vote. The ledger can"
                                 + " split if a later block was final, or if a copy of this validator runs. Peers cannot"
                                 + " prove that no later block exists, and a malicious validator can cause this"
-                                + " standstill. Go on only if lost volumes and stopped validators explain it. If all"
-                                + " validators have lost their volumes, restore the backup instead.",
+                                + " standstill. Go on only if lost volumes and stopped validators explain it. If a"
+                                + " quorum has lost its volumes, restore the backup instead.",
                         isDisputed);
     }
 

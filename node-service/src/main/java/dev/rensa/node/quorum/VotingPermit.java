@@ -58,9 +58,9 @@ final class VotingPermit {
         expectNewNetwork(false);
     }
 
-    /** Whether this node once had blocks, has none now, and was not told to vote anyway. */
-    boolean hasLostLedger(long height) {
-        return hasSeenLedger && height == 0 && !isGranted && !hasAllVotes();
+    /** Whether this node has no blocks, but trusts a later one, or once had some and was not told to vote anyway. */
+    boolean hasLostLedger(long height, long trustedHeight) {
+        return height == 0 && (trustedHeight > 0 || (hasSeenLedger && !isGranted && !hasAllVotes()));
     }
 
     boolean hasNetworkRun() {

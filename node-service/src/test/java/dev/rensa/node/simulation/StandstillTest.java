@@ -8,6 +8,7 @@ import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.time.Duration;
@@ -74,17 +75,24 @@ class StandstillTest {
         assertThat(lost.confirmation()).isNull();
     }
 
-    @Test
-    void shouldBeginNoSecondLedgerIfOnlyOneValidatorHasSeenTheFirst() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldBeginNoSecondLedgerIfOnlyOneValidatorKnowsOfTheFirst(boolean byTrustedBlock) {
         world.withoutFirstStartMarks();
         start(1);
-        node(0).quorum().orElseThrow().markLedgerSeen();
+        if (byTrustedBlock) {
+            node(0).restartWith(new TrustedBlock(9, BlockHash.ZERO));
+        } else {
+            node(0).quorum().orElseThrow().markLedgerSeen();
+        }
 
         world.addNodes(3).runFor(90_000);
 
         assertThat(world.nodes()).allMatch(node -> node.height() == 0);
         await(node(0), StandstillCode.LEDGER_LOST);
-        assertThat(await(node(1), StandstillCode.FIRST_START).message()).contains(name(node(0)));
+        StandstillView question = await(node(1), StandstillCode.FIRST_START);
+        assertThat(question.message()).contains(name(node(0)));
+        assertThat(question.confirmation().disputed()).isTrue();
     }
 
     @ParameterizedTest
