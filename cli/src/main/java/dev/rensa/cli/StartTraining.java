@@ -1,6 +1,7 @@
 package dev.rensa.cli;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.rensa.cli.local.HealthProbe;
 import dev.rensa.cli.terminal.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,7 +9,10 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -46,17 +50,34 @@ public final class StartTraining {
         });
         wallet.start();
         try {
-            PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-            Map<String, String> environment = Map.of(
-                    "RENSA_WALLET_URL",
-                    "http://127.0.0.1:" + wallet.getAddress().getPort());
+            URI url = URI.create("http://127.0.0.1:" + wallet.getAddress().getPort());
+            Map<String, String> environment = Map.of("RENSA_WALLET_URL", url.toString());
             return Stream.of("balance a", "pay 1 --from a --to a", "history a --json", "--help")
-                    .allMatch(line -> new RensaCli(new Terminal(
-                                            InputStream.nullInputStream(), nowhere, nowhere, environment, false))
-                                    .run(List.of(line.split(" ")))
-                            == 0);
+                            .allMatch(line -> run(line, environment) == 0)
+                    && trainLauncher(url);
         } finally {
             wallet.stop(0);
         }
+    }
+
+    /** Uses a folder of its own. {@code up} refuses the ports before it looks at any. */
+    private static boolean trainLauncher(URI standIn) throws IOException {
+        Path home = Files.createTempDirectory("rensa-training").toAbsolutePath();
+        Map<String, String> environment = Map.of("RENSA_SCRIPT", "rensa", "RENSA_HOME", home.toString());
+        // This process is no node, so it is only inspected.
+        Files.writeString(
+                Files.createDirectory(home.resolve("run")).resolve("node-1.pid"),
+                Long.toString(ProcessHandle.current().pid()));
+        boolean isTrained = run("up --check --wallet-port 0", environment) == 1
+                && run("status", environment) == 1
+                && run("reset --yes", environment) == 0;
+        Files.delete(home);
+        return isTrained && HealthProbe.passes(standIn.resolve("/"));
+    }
+
+    private static int run(String line, Map<String, String> environment) {
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        return new RensaCli(new Terminal(InputStream.nullInputStream(), nowhere, nowhere, environment, false))
+                .run(List.of(line.split(" ")));
     }
 }

@@ -142,7 +142,7 @@ final class ConsensusInbox {
     void sendPosition(PeerLink link, boolean isAnswer) {
         // Other empty validators would take an answer from block 0 as a reason to begin a second ledger.
         boolean isMisleading =
-                isAnswer && validator.permit().hasLostLedger(chain.head().height(), chain.trustedHeight());
+                isAnswer && validator.permit().hasLostLedger(chain.head().height(), consensus.trustedHeight());
         if (!validator.isSilent() && !isMisleading) {
             link.send(validator.position(isAnswer).toMessage());
         }
