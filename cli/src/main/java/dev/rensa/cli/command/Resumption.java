@@ -156,7 +156,8 @@ final class Resumption {
         questions.forEach(question -> asked.add(question.subject()));
         for (Question question : questions) {
             if (goesOn.getAsBoolean()) {
-                return;
+                terminal.note(question.name() + " no longer needs a confirmation.");
+                continue;
             }
             // Each such validator counts as faulty, so the next one is confirmed only if this one is not enough.
             if (send(question) && question.standstill().hasCode(StandstillCode.VOTES_LOST)) {

@@ -163,6 +163,7 @@ public final class NetworkRestore {
                     + (allBlocks ? " The backup begins after them." : " --all restores every block of the backup."));
         }
         terminal.announce("./rensa up gives this setting to the nodes of " + home.folder() + ".");
+        terminal.announce("You need not copy it. It is kept in " + home.trustedBlockFile() + ".");
         return built.result();
     }
 
@@ -181,6 +182,7 @@ public final class NetworkRestore {
         if (built.status() != 0) {
             built.unshown().forEach(terminal::note);
             throw CommandFailure.refused(built.code(), "Nothing was restored, and all chains are unchanged.")
+                    .with("cause", built.unshown())
                     .listing(home.nodesWithChains().isEmpty() ? List.of() : List.of(IF_TOO_SHORT));
         }
         return built;
@@ -203,6 +205,7 @@ public final class NetworkRestore {
                                 failure.get().code(),
                                 "Nothing was restored, because " + node
                                         + " may have newer payments that could not be added to the backup.")
+                        .with("cause", failure.get().unshown())
                         .listing(List.of(
                                 "If the backup is damaged, in use or on a full disk, keep all chains, remove that cause and repeat.",
                                 "Only if the cause is the chain itself, which ./rensa node verify " + node

@@ -37,6 +37,8 @@ public final class ProcessTable {
         }
         if (ChainSwap.isUnfinished(home)) {
             remarks.add("A restore has not finished. ./rensa up completes it, and starts the network.");
+        } else if (!anyRuns && remarks.isEmpty()) {
+            remarks.add("Nothing is running. ./rensa up starts the network.");
         }
         if (!remarks.isEmpty()) {
             terminal.say("");

@@ -12,12 +12,21 @@ import dev.rensa.protocol.api.standstill.StandstillView;
 import java.io.PrintStream;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Prints where each node of the running network stands, and whether they agree. */
 public final class Status {
+
+    /** Two clocks that are each so far from this machine's can stop a ledger. */
+    private static final long WRONG_CLOCK_SECONDS = 30;
+
+    /** Nodes name a validator by so many digits of its key. */
+    private static final int KEY_DIGITS = 8;
+
     private Status() {}
 
     /** Prints one line a node, how the nodes found each other, and the verdict. */
@@ -26,7 +35,8 @@ public final class Status {
         List<StatusView> answers = new ArrayList<>();
         StandstillReport standstills = new StandstillReport();
         List<String> down = new ArrayList<>();
-        List<String> clocks = new ArrayList<>();
+        Map<String, Long> clocks = new LinkedHashMap<>();
+        List<String> keys = new ArrayList<>();
         List<String> discoveries = new ArrayList<>();
         for (int index = 0; index < nodes.size(); index++) {
             String name = NetworkSettings.nodeName(index);
@@ -34,7 +44,8 @@ public final class Status {
                 NodeClient node = new NodeClient(name, nodes.get(index));
                 StatusView status = node.status();
                 standstill(node, status).ifPresent(found -> standstills.add(name, found));
-                clocks.add("%s %+d s".formatted(name, (status.timeMillis() - System.currentTimeMillis()) / 1_000));
+                clocks.put(name, (status.timeMillis() - System.currentTimeMillis()) / 1_000);
+                keys.add(name + " is " + status.nodeKey().substring(0, KEY_DIGITS));
                 discoveries.addAll(PeerSources.sentences(name, node.peers().peers()));
                 answers.add(status);
                 out.printf("  %-10s %s%n", name, line(status));
@@ -51,9 +62,11 @@ public final class Status {
         }
         out.printf("%n  %s%n", verdict(answers));
         if (!standstills.lines().isEmpty()) {
+            terminal.say("");
             standstills.lines().forEach(line -> terminal.say("  " + line));
+            terminal.say("  Keys: " + String.join(", ", keys) + ".");
             if (!standstills.nodesWith(StandstillCode.CLOCKS_DISAGREE).isEmpty()) {
-                terminal.say("  Compared with this machine's clock: " + String.join(", ", clocks) + ".");
+                printClocks(clocks, terminal);
             }
             printSteps(standstills, down, terminal);
         } else if (down.size() == nodes.size()) {
@@ -82,12 +95,11 @@ public final class Status {
                 standstills
                         .nodesWith(
                                 StandstillCode.CERTIFICATE_EXPIRED,
-                                StandstillCode.CLOCKS_DISAGREE,
                                 StandstillCode.KEY_IN_USE,
                                 StandstillCode.RESTORE_MISSED,
                                 StandstillCode.TRUSTED_BLOCK_MISSING)
                         .stream()
-                        .map(name -> program + " kill " + name + " && " + program + " start " + name)
+                        .map(name -> restart(name, terminal))
                         .toList(),
                 terminal);
         boolean isResume = standstills.command().equals(Optional.of(StandstillView.RESUME));
@@ -106,6 +118,24 @@ public final class Status {
                         .map(command -> program + " " + command)
                         .toList(),
                 terminal);
+    }
+
+    /** The node that reports the standstill may have the right clock. */
+    private static void printClocks(Map<String, Long> secondsAhead, Terminal terminal) {
+        List<String> all = new ArrayList<>();
+        List<String> restarts = new ArrayList<>();
+        secondsAhead.forEach((name, seconds) -> {
+            all.add("%s %+d s".formatted(name, seconds));
+            if (Math.abs(seconds) >= WRONG_CLOCK_SECONDS) {
+                restarts.add(restart(name, terminal));
+            }
+        });
+        terminal.say("  Compared with this machine's clock: " + String.join(", ", all) + ".");
+        printStep("If this machine's clock is right, restart the nodes that differ from it:", restarts, terminal);
+    }
+
+    private static String restart(String name, Terminal terminal) {
+        return terminal.program() + " kill " + name + " && " + terminal.program() + " start " + name;
     }
 
     private static void printStep(String heading, List<String> commands, Terminal terminal) {

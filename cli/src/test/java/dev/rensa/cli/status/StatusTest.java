@@ -55,6 +55,14 @@ class StatusTest {
     }
 
     @Test
+    void shouldNameTheKeysAndRestartOnlyANodeWhoseClockDiffers() throws IOException {
+        String validators = "{\"standstill\": {\"code\": \"clocks-disagree\", \"message\": \"They differ.\"}}";
+
+        assertThat(status("", validators, 600_000)).contains("node-1 is fedcba98", "rensa kill node-1");
+        assertThat(status("", validators, 0)).doesNotContain("rensa kill");
+    }
+
+    @Test
     void shouldSayWhyTheWalletWaits() {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         JsonObject status = JsonObject.parse("""
@@ -72,8 +80,21 @@ class StatusTest {
     }
 
     private static String status(String peers, String validators) throws IOException {
+        return status(peers, validators, 0);
+    }
+
+    private static String status(String peers, String validators, long clockAheadMillis) throws IOException {
         HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        answer(node, "/status", "{\"tip\":\"0123456789abcdef\",\"role\":\"validator\",\"mining\":{\"running\":false}}");
+        node.createContext("/status", exchange -> {
+            try (exchange) {
+                String json = """
+                    {"tip":"0123456789abcdef","nodeKey":"fedcba9876543210","role":"validator","timeMillis":%d,
+                     "mining":{"running":false}}
+                    """.formatted(System.currentTimeMillis() + clockAheadMillis);
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(json.getBytes(StandardCharsets.UTF_8));
+            }
+        });
         answer(node, "/validators", validators);
         answer(node, "/peers", "{\"peers\":[" + peers + "]}");
         node.start();
