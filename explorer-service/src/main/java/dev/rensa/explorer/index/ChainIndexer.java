@@ -63,7 +63,7 @@ public final class ChainIndexer {
 
     /** Requests a rebuild, which starts in the next step that reaches a node. Thread-safe. */
     public void rebuild() {
-        mayDeleteHistory = true;
+        mayDeleteHistory = progress.lacksHistory();
         rebuildWanted.set(true);
     }
 

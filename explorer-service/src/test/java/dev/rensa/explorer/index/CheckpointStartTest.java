@@ -107,6 +107,8 @@ class CheckpointStartTest {
 
     @Test
     void shouldKeepAWholeHistoryUntilItIsOrderedToGoOnAndCompleteItLater() {
+        // The index has not yet found the gap, so this is no order.
+        indexer.rebuild();
         run();
         assertStuck();
 
@@ -138,6 +140,7 @@ class CheckpointStartTest {
     @Test
     void shouldRefuseAStateThatTheChainDoesNotCommitTo() {
         state.removeIf(Lot.class::isInstance);
+        run();
 
         indexer.rebuild();
         run();

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.admin;
 import static dev.rensa.wallet.api.common.WalletInputs.NAME_PATTERN;
 import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.common.WalletInputs;
@@ -120,6 +121,8 @@ public final class AdminBodies {
 
     /** The decision to follow another ledger. */
     public record NewLedger(
-            @NotNull @Schema(description = "Whether the final transfers that the ledger lacks are paid again on it")
+            @NotNull
+            @JsonDeserialize(using = ExactBoolean.class)
+            @Schema(description = "Whether the final transfers that the ledger lacks are paid again on it")
             Boolean payAgain) {}
 }

@@ -172,6 +172,12 @@ public final class Tracker {
             height = follower.height();
             reconciliationStore.setDisputed(network.hash(), false);
             nodes.refresh();
+            if (nodes.usable().isEmpty()) {
+                throw new NodeUnavailableException(
+                        follower.stopsAtGap()
+                                ? "held transfers may be in deleted blocks: add a node with all blocks"
+                                : nodes.reasons());
+            }
             return true;
         } finally {
             rounds.unlock();
