@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A service of a network that runs, whoever has started it.
+ * A running service of a network. Another user or an earlier release may have started it.
  *
  * @param wasMoved whether the network's folder had another path at its start
  */
