@@ -156,7 +156,7 @@ final class GenesisCommand implements Callable<Integer> {
         NetworkFolder folder = new NetworkFolder(directory, forTests);
         Optional<InstallationSecrets> secrets = isGiven("--validator-key") ? Optional.empty() : Optional.of(newKeys());
         List<PublicKey> keys =
-                secrets.map(InstallationSecrets::validators).orElseGet(() -> ValidatorKeyText.readAll(validatorKeys));
+                secrets.map(InstallationSecrets::validators).orElseGet(() -> Founders.keys(validatorKeys));
         Optional<Mnemonic> words =
                 isOwnerNew() ? Optional.of(Mnemonic.generate(random, OWNER_WORDS)) : Optional.empty();
         Genesis genesis = genesis(keys, words);

@@ -1,6 +1,7 @@
 package dev.rensa.node.setup;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.member.ValidatorKeyText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -3,6 +3,7 @@ package dev.rensa.node.peer.message;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.member.Endpoint;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -43,7 +44,7 @@ final class AddressCodec {
         if (!host.equals(host.toLowerCase(Locale.ROOT))) {
             throw new MalformedException(RejectionReason.NOT_CANONICAL, "a host is not in lower case");
         }
-        if (!host.isEmpty() && !PeerAddress.isHost(host)) {
+        if (!host.isEmpty() && !Endpoint.isHost(host)) {
             throw new MalformedException(
                     RejectionReason.MALFORMED, "a host is neither a name nor an IP address in its usual form");
         }

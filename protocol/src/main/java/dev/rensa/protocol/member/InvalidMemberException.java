@@ -1,0 +1,54 @@
+package dev.rensa.protocol.member;
+
+import java.util.Locale;
+import java.util.Objects;
+
+/** A key, a member line or a list of members is invalid. The message consists of whole sentences. */
+public final class InvalidMemberException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    /** What is wrong. */
+    public enum Reason {
+        MALFORMED_MEMBER,
+        DUPLICATE_NAME,
+        DUPLICATE_KEY,
+        TOO_MANY_MEMBERS
+    }
+
+    private final Reason reason;
+    private final int lineNumber;
+
+    InvalidMemberException(Reason reason, int lineNumber, String message) {
+        super(message);
+        this.reason = reason;
+        this.lineNumber = lineNumber;
+    }
+
+    static InvalidMemberException malformed(String message) {
+        return new InvalidMemberException(Reason.MALFORMED_MEMBER, 0, message);
+    }
+
+    InvalidMemberException inLine(int number) {
+        return new InvalidMemberException(reason, number, "Line " + number + ": " + getMessage());
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+
+    /** The reason for programs, such as {@code duplicate-name}. */
+    public String code() {
+        return reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The line of a list's text, from 1; 0 if no such text was read. */
+    public int lineNumber() {
+        return lineNumber;
+    }
+
+    @Override
+    public String getMessage() {
+        return Objects.requireNonNull(super.getMessage());
+    }
+}

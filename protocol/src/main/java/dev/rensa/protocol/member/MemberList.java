@@ -1,0 +1,90 @@
+package dev.rensa.protocol.member;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.member.InvalidMemberException.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The members that one node knows. Names and keys are unique; a violation throws {@link InvalidMemberException}.
+ *
+ * @param members in the order of their lines
+ */
+public record MemberList(List<MemberLine> members) {
+
+    /** Far more than a node has connections. It limits the list that a newcomer downloads. */
+    public static final int MAX_MEMBERS = 1_000;
+
+    public static final MemberList EMPTY = new MemberList(List.of());
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    public MemberList {
+        List<MemberLine> checked = new ArrayList<>();
+        members.forEach(member -> add(member, checked));
+        members = List.copyOf(checked);
+    }
+
+    /**
+     * Reads one member per line. Empty lines, and everything from a {@code #} on, are ignored.
+     *
+     * @throws InvalidMemberException with the number of the first wrong line
+     */
+    public static MemberList parse(String text) {
+        List<String> lines = text.replace(BYTE_ORDER_MARK, "").lines().toList();
+        List<MemberLine> members = new ArrayList<>();
+        for (int index = 0; index < lines.size(); index++) {
+            String content = lines.get(index).split("#", 2)[0];
+            try {
+                if (!content.isBlank()) {
+                    add(MemberLine.parse(content), members);
+                }
+            } catch (InvalidMemberException e) {
+                throw e.inLine(index + 1);
+            }
+        }
+        return new MemberList(members);
+    }
+
+    private static void add(MemberLine member, List<MemberLine> members) {
+        if (members.size() == MAX_MEMBERS) {
+            throw new InvalidMemberException(
+                    Reason.TOO_MANY_MEMBERS, 0, "A list has at most " + MAX_MEMBERS + " members.");
+        }
+        for (MemberLine other : members) {
+            if (other.name().equals(member.name())) {
+                throw new InvalidMemberException(
+                        Reason.DUPLICATE_NAME, 0, "The name " + member.name() + " is already in the list.");
+            }
+            if (other.key().equals(member.key())) {
+                throw new InvalidMemberException(
+                        Reason.DUPLICATE_KEY,
+                        0,
+                        "The key of " + member.name() + " is already in the list, as " + other.name() + ".");
+            }
+        }
+        members.add(member);
+    }
+
+    public Optional<MemberLine> byName(String name) {
+        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+    }
+
+    public Optional<MemberLine> byKey(PublicKey key) {
+        return members.stream().filter(member -> member.key().equals(key)).findFirst();
+    }
+
+    /** This list with one more member at its end. */
+    public MemberList with(MemberLine member) {
+        List<MemberLine> longer = new ArrayList<>(members);
+        longer.add(member);
+        return new MemberList(longer);
+    }
+
+    /** The text that {@link #parse} reads, without comments. */
+    public String toText() {
+        return members.stream().map(member -> member + "\n").collect(Collectors.joining());
+    }
+}
