@@ -17,6 +17,7 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
      * A connected node.
      *
      * @param nodeKey its identity: a public key in hexadecimal; addresses can change
+     * @param name what it calls itself, which proves nothing
      * @param address where the connection leads, host:port
      * @param direction {@code inbound} or {@code outbound}
      * @param work its cumulative work, a decimal number
@@ -24,6 +25,7 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
      * @param encrypted whether the link uses TLS; absent in the answers of releases before 0.4
      * @param foundBy the sources that have found it, named as in {@link CandidateView}; empty if it has connected to this
      *     node and no source has found it; absent in the answers of releases before 0.4
+     * @param member its name in this node's list of members; absent if it is not listed
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record PeerView(
@@ -40,7 +42,42 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
             long bytesOut,
             int score,
             @Nullable Boolean encrypted,
-            @Nullable List<String> foundBy) {
+            @Nullable List<String> foundBy,
+            @Nullable String member) {
+
+        /** A peer that no list of members names. */
+        public PeerView(
+                String nodeKey,
+                String name,
+                String address,
+                String direction,
+                long connectedSinceMillis,
+                long height,
+                String tip,
+                String work,
+                @Nullable Double latencyMillis,
+                long bytesIn,
+                long bytesOut,
+                int score,
+                @Nullable Boolean encrypted,
+                @Nullable List<String> foundBy) {
+            this(
+                    nodeKey,
+                    name,
+                    address,
+                    direction,
+                    connectedSinceMillis,
+                    height,
+                    tip,
+                    work,
+                    latencyMillis,
+                    bytesIn,
+                    bytesOut,
+                    score,
+                    encrypted,
+                    foundBy,
+                    null);
+        }
 
         /** A peer as releases before 0.4 describe it. */
         public PeerView(

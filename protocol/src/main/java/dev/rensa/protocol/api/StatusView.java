@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.api.MembersView.MembershipView;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param role {@code validator} or {@code follower}; null where blocks are mined
  * @param ledger null from a node that knows only rules 1
  * @param standstill why this node of a quorum network gets no final block; null if all is well
+ * @param membership whether the members admit this node; null if it has no list of members and nobody refuses it
  */
 public record StatusView(
         String nodeKey,
@@ -52,7 +54,72 @@ public record StatusView(
         @Nullable Long finalHeight,
         @Nullable String role,
         @Nullable LedgerView ledger,
-        @Nullable StandstillView standstill) {
+        @Nullable StandstillView standstill,
+        @Nullable MembershipView membership) {
+
+    /** The status of a node without a list of members. */
+    public StatusView(
+            String nodeKey,
+            String name,
+            String version,
+            String network,
+            String networkHash,
+            String networkId,
+            String addressPrefix,
+            String coinSymbol,
+            boolean development,
+            boolean lab,
+            long height,
+            String tip,
+            long tipTimestampMillis,
+            String work,
+            boolean ready,
+            SyncView sync,
+            SnapshotView snapshot,
+            int peers,
+            int mempoolTransactions,
+            long mempoolBytes,
+            MiningView mining,
+            long startedAtMillis,
+            long timeMillis,
+            @Nullable ClockView clock,
+            @Nullable String consensus,
+            @Nullable Long finalHeight,
+            @Nullable String role,
+            @Nullable LedgerView ledger,
+            @Nullable StandstillView standstill) {
+        this(
+                nodeKey,
+                name,
+                version,
+                network,
+                networkHash,
+                networkId,
+                addressPrefix,
+                coinSymbol,
+                development,
+                lab,
+                height,
+                tip,
+                tipTimestampMillis,
+                work,
+                ready,
+                sync,
+                snapshot,
+                peers,
+                mempoolTransactions,
+                mempoolBytes,
+                mining,
+                startedAtMillis,
+                timeMillis,
+                clock,
+                consensus,
+                finalHeight,
+                role,
+                ledger,
+                standstill,
+                null);
+    }
 
     /** Consensus by proof of work. */
     public static final String WORK = "work";

@@ -74,6 +74,10 @@ public record ValidatorsView(
      * @param missed how many of its slots as leader were skipped
      * @param voted for how many of the counted blocks its vote was part of the first quorum
      * @param ballot what it wants to change; absent if nothing
+     * @param name its name in this node's list of members; absent if it is not listed
+     * @param claimedName what it called itself at its last connection, which proves nothing; absent if it is listed
+     * @param presence {@code connected}, {@code active} (this follower has no link to it, and the newest blocks show
+     *     that it takes part), {@code absent} or {@code unknown}; older nodes leave it out
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ValidatorView(
@@ -83,7 +87,38 @@ public record ValidatorsView(
             long proposed,
             long missed,
             long voted,
-            @Nullable BallotView ballot) {}
+            @Nullable BallotView ballot,
+            @Nullable String name,
+            @Nullable String claimedName,
+            @Nullable String presence) {
+
+        public static final String CONNECTED = "connected";
+        public static final String ACTIVE = "active";
+        public static final String ABSENT = "absent";
+        public static final String UNKNOWN = "unknown";
+
+        /** A validator as older nodes describe it. */
+        public ValidatorView(
+                String nodeKey,
+                boolean self,
+                boolean connected,
+                long proposed,
+                long missed,
+                long voted,
+                @Nullable BallotView ballot) {
+            this(
+                    nodeKey,
+                    self,
+                    connected,
+                    proposed,
+                    missed,
+                    voted,
+                    ballot,
+                    null,
+                    null,
+                    null);
+        }
+    }
 
     /**
      * A vote for a change of the validators.
