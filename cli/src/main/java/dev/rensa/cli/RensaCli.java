@@ -6,6 +6,7 @@ import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.transport.ServiceRoute;
 import java.io.BufferedOutputStream;
 import java.io.Console;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -93,7 +96,8 @@ public final class RensaCli {
             case IOException failed ->
                 CommandFailure.refused(
                         "unusable-file",
-                        "A file cannot be used: " + failed + ". Remove the cause, and repeat the command.");
+                        (failed instanceof FileSystemException named ? named.getFile() : "A file") + " cannot be used: "
+                                + UserFiles.reason(failed) + ". Remove the cause, and repeat the command.");
             case Throwable other -> new Explainer(session).explain(other);
         };
     }
@@ -144,7 +148,9 @@ public final class RensaCli {
 
     private static CommandFailure misused(ParameterException wrong) {
         if (wrong.getCause() instanceof CommandFailure failure) {
-            return failure;
+            return failure.isUsage() && wrong.getArgSpec() instanceof OptionSpec option
+                    ? CommandFailure.usage(option.longestName() + ": " + failure.getMessage())
+                    : failure;
         }
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
         String what = String.valueOf(wrong.getMessage()).replaceFirst("^Error: ", "");

@@ -130,6 +130,7 @@ class RensaCliTest {
         issue 25.000 POINT --to hanako           | 2 | two ways. Write 25000 or 25.
         redeem 1.500 POINT --from cafe --at cafe | 2 | two ways. Write 1500 or 1.5.
         wallet create 花子 --label Other         | 1 | '花子' already names another wallet, hanako.
+        history cafe --limit x                   | 2 | --limit: 'x' is not a whole number
         pay 0 --from cafe --to hanako            | 2 | '0' is not an amount
         pay 0.000000001 --from cafe --to hanako  | 2 | at most 8 decimals
         pay 1 --from cafe --to hanko             | 2 | no wallet or contact 'hanko'. Did you mean hanako?

@@ -75,7 +75,7 @@ public final class NetworkRestore {
             }
         }
         if (wasRunning) {
-            new NetworkStart(afterwards, new UpOptions(), terminal).run();
+            new NetworkStart(afterwards, new UpOptions(), terminal).start();
         }
         terminal.result(result);
     }

@@ -25,8 +25,17 @@ public final class NetworkStart {
         this.genesis = new NetworkGenesis(home, options);
     }
 
-    /** Returns the network's settings when all its services are healthy. */
+    /** Starts the network, and tells a new user what to try. */
     public NetworkSettings run() throws IOException {
+        NetworkSettings network = start();
+        if (!options.onlyChecks) {
+            showNextSteps(network);
+        }
+        return network;
+    }
+
+    /** Returns the network's settings when all its services are healthy. */
+    NetworkSettings start() throws IOException {
         options.requireConsistent();
         // Another user's network is a better reason than that user's folder.
         processes.running();
@@ -47,7 +56,6 @@ public final class NetworkStart {
             wait.await(name, network.readiness(name));
             row(name, wait.hasStarted(name) ? "is healthy after " + wait.seconds() + " s" : "is already running");
         }
-        showNextSteps(network);
         return network;
     }
 

@@ -141,13 +141,18 @@ public final class UserFiles {
     }
 
     private static CommandFailure failure(Path file, String verb, IOException cause) {
-        String reason = switch (cause) {
+        return new CommandFailure(ExitStatus.USAGE, "file", file + " cannot be " + verb + ": " + reason(cause) + ".");
+    }
+
+    /** Why a file cannot be used, as a clause without the file's name. */
+    public static String reason(IOException cause) {
+        return switch (cause) {
             case NoSuchFileException _ -> "there is no such file or folder";
             case AccessDeniedException _ -> "you have no permission";
             case FileAlreadyExistsException _ -> "it exists already";
-            case FileSystemException other -> String.valueOf(other.getReason());
+            case FileSystemException other ->
+                Objects.requireNonNullElse(other.getReason(), other.getClass().getSimpleName());
             default -> String.valueOf(cause.getMessage());
         };
-        return new CommandFailure(ExitStatus.USAGE, "file", file + " cannot be " + verb + ": " + reason + ".");
     }
 }

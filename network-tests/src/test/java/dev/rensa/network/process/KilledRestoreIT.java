@@ -50,6 +50,8 @@ class KilledRestoreIT {
         String tip = node(1).status().tip();
         refuseADamagedBackupWhileTheNetworkRuns();
         done("down");
+        // A node that starts alone would wait for the peer that it remembers.
+        shell("rm -f \"$1\"/node-*/peers");
         shell("cp -R \"$1\" home-before && cp -R backup backup-before");
 
         int step = 1;
@@ -76,7 +78,9 @@ class KilledRestoreIT {
         assertThat(done("status")).containsPattern("node-1 .* is healthy");
         KilledCommand.runUntil(4, rensa, "restore", backup, "--yes");
         assertThat(done("status")).doesNotContain("is healthy");
-        assertThat(done("restore", backup, "--yes")).contains("wallet     is healthy");
+        assertThat(done("restore", backup, "--yes"))
+                .contains("wallet     is healthy")
+                .doesNotContain("./rensa demo");
         done("pay", "6", "--from", "after", "--to", "before");
         Await.until(
                 "the follower has the ledger",

@@ -10,6 +10,7 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.service.output.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,7 +153,7 @@ final class QuorumStart {
         try {
             return Files.deleteIfExists(mark);
         } catch (IOException e) {
-            throw new CannotStartException("The file " + mark + " cannot be deleted: " + e);
+            throw new CannotStartException("The file " + mark + " cannot be deleted: " + FileErrors.describe(e) + ".");
         }
     }
 }

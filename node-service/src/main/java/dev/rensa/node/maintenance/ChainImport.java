@@ -7,6 +7,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.output.FileErrors;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,7 +60,7 @@ public final class ChainImport {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
             run(in);
         } catch (IOException e) {
-            throw new MaintenanceException("The file " + file + " cannot be read: " + e);
+            throw new MaintenanceException("The file " + file + " cannot be read: " + FileErrors.describe(e) + ".");
         }
         progress.say("Imported " + taken + " blocks; " + passedOver + " were already stored. The chain ends in block "
                 + chain.head().height() + " (" + chain.head().hash() + ").");

@@ -164,6 +164,12 @@ class RestartTest {
     }
 
     @Test
+    void shouldSayThatTheGenesisFileIsMissing() {
+        assertThatThrownBy(() -> open(Map.of("rensa.genesis-file", "nowhere.json")))
+                .hasMessageEndingWith("cannot be read: nowhere.json does not exist.");
+    }
+
+    @Test
     void shouldRefuseTheLabInProduction() {
         assertThatThrownBy(() -> open(Map.of("rensa.production", "true", "rensa.lab.enabled", "true")))
                 .isInstanceOf(CannotStartException.class)

@@ -1,4 +1,4 @@
-/// Keeps the text of users and peers from posing as the output of a command or as a line of a log.
+/// Prepares text for the output of commands and for logs. Text of users and peers cannot pose as either.
 ///
 /// **Logs are filtered in one place.** Escaping at each call would be forgotten somewhere, and libraries log such text
 /// too.

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.protocol.text.Printable;
+import dev.rensa.service.output.FileErrors;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
@@ -9,9 +10,6 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.Serial;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -81,20 +79,11 @@ final class CommandStart {
         try {
             commands.get().run(given, System.out);
         } catch (IOException e) {
-            throw new End(describe(e));
+            throw new End(FileErrors.describe(e));
         } finally {
             Runtime.getRuntime().removeShutdownHook(abort);
         }
         throw new End(null);
-    }
-
-    private static String describe(IOException e) {
-        return switch (e) {
-            case NoSuchFileException missing -> missing.getFile() + " does not exist";
-            case AccessDeniedException denied -> "this user may not use " + denied.getFile();
-            case FileAlreadyExistsException taken -> taken.getFile() + " is a file, but a folder is needed";
-            default -> String.valueOf(e.getMessage());
-        };
     }
 
     /** Quarkus and its container wrap a failure in exceptions that have no message for the user. */

@@ -1,5 +1,6 @@
 package dev.rensa.node.app.settings;
 
+import dev.rensa.service.output.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -40,7 +41,8 @@ final class AdminKeyChoice {
             LOG.infof("There is no file %s (rensa.admin-key-file), so this node refuses administrative calls", file);
             return UUID.randomUUID().toString();
         } catch (IOException e) {
-            throw new CannotStartException("The file " + file + " (rensa.admin-key-file) cannot be read: " + e);
+            throw new CannotStartException(
+                    "The file " + file + " (rensa.admin-key-file) cannot be read: " + FileErrors.describe(e) + ".");
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
+import dev.rensa.service.output.FileErrors;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -53,7 +54,8 @@ public final class GenesisChoice {
             throw new CannotStartException(
                     "The genesis file " + file + " (rensa.genesis-file) is invalid: it is not UTF-8 text.");
         } catch (IOException e) {
-            throw new CannotStartException("The genesis file " + file + " (rensa.genesis-file) cannot be read: " + e);
+            throw new CannotStartException("The genesis file " + file + " (rensa.genesis-file) cannot be read: "
+                    + FileErrors.describe(e) + ".");
         } catch (InvalidGenesisException e) {
             throw new CannotStartException(
                     "The genesis file " + file + " (rensa.genesis-file) is invalid: " + e.getMessage() + ".");
