@@ -8,8 +8,10 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** The index itself: how far it is, and rebuilding it. */
@@ -36,8 +38,15 @@ public class IndexResource {
     @Path("rebuild")
     @APIResponseSchema(value = StatusInfo.IndexInfo.class, responseCode = "202")
     @Administrative
-    public Response rebuildIndex() {
-        indexer.rebuild();
+    public Response rebuildIndex(
+            @Parameter(description = "true begins at a checkpoint if no node has the next block")
+                    @QueryParam("deleteHistory")
+                    boolean deleteHistory) {
+        if (deleteHistory) {
+            indexer.rebuildEvenWithoutHistory();
+        } else {
+            indexer.rebuild();
+        }
         return Response.accepted(network.index()).build();
     }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChainIndexer {
 
     private static final String WAY_OUT =
-            ". Without such a node, POST /api/index/rebuild deletes the history and begins at the next checkpoint";
+            ". Without such a node, POST /api/index/rebuild?deleteHistory=true begins at the next checkpoint";
 
     private final NodeDirectory directory;
     private final IndexStore store;
@@ -39,7 +39,7 @@ public final class ChainIndexer {
     private final AtomicBoolean rebuildWanted = new AtomicBoolean();
     private volatile IndexProgress progress = IndexProgress.beforeTheFirstNode();
 
-    /** Whether an operator has asked for a rebuild during the present gap. An earlier request deletes no history. */
+    /** Whether an operator has given up the history. The order ends with the first step that finds no gap. */
     private volatile boolean mayDeleteHistory;
 
     /** Set while a node with a better chain than the index answers, but lacks the blocks that the index needs next. */
@@ -63,8 +63,13 @@ public final class ChainIndexer {
 
     /** Requests a rebuild, which starts in the next step that reaches a node. Thread-safe. */
     public void rebuild() {
-        mayDeleteHistory = progress.lacksHistory();
         rebuildWanted.set(true);
+    }
+
+    /** Like {@link #rebuild}, but begins at a checkpoint if no node has the next block. Thread-safe. */
+    public void rebuildEvenWithoutHistory() {
+        mayDeleteHistory = true;
+        rebuild();
     }
 
     /** Returns the progress. An index with a pending rebuild is not current. */

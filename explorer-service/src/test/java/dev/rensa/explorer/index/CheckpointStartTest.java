@@ -107,12 +107,12 @@ class CheckpointStartTest {
 
     @Test
     void shouldKeepAWholeHistoryUntilItIsOrderedToGoOnAndCompleteItLater() {
-        // The index has not yet found the gap, so this is no order.
+        run();
         indexer.rebuild();
         run();
         assertStuck();
 
-        indexer.rebuild();
+        indexer.rebuildEvenWithoutHistory();
         run();
         assertPresentFigures();
 
@@ -125,14 +125,14 @@ class CheckpointStartTest {
     void shouldNotDeleteTheHistoryForARebuildThatWasRequestedBeforeTheGap() {
         TestChain later = node.chain();
         List.of(node, other).forEach(each -> each.joinedAt(1).have(later.upTo(2)));
-        indexer.rebuild();
+        indexer.rebuildEvenWithoutHistory();
         run();
 
         List.of(node, other).forEach(each -> each.joinedAt(50).have(later));
         run();
         assertStuck();
 
-        indexer.rebuild();
+        indexer.rebuildEvenWithoutHistory();
         run();
         assertPresentFigures();
     }
@@ -142,7 +142,7 @@ class CheckpointStartTest {
         state.removeIf(Lot.class::isInstance);
         run();
 
-        indexer.rebuild();
+        indexer.rebuildEvenWithoutHistory();
         run();
 
         assertStuck();

@@ -41,10 +41,8 @@ public class LedgerResource {
     @APIResponse(responseCode = "200", description = "Whether the wallet has changed its ledger")
     @APIResponse(responseCode = "503", description = "no-node: a node does not answer; busy: another replica runs")
     public AdminViews.AdoptionView adoptLedger(@NotNull @Valid AdminBodies.NewLedger body) {
-        boolean adopted = tracker.adopt(body.payAgain());
-        if (adopted) {
-            audit.add(caller.actor(), "ledger-adopted", "payAgain: " + body.payAgain());
-        }
+        boolean adopted = tracker.adopt(
+                body.payAgain(), () -> audit.add(caller.actor(), "ledger-adopted", "payAgain: " + body.payAgain()));
         return new AdminViews.AdoptionView(adopted);
     }
 }

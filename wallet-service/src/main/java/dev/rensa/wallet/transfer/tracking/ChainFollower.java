@@ -264,18 +264,19 @@ final class ChainFollower {
     }
 
     /** Gives up the followed blocks for another ledger, see {@link Tracker#adopt}. False if nothing was changed. */
-    boolean adopt(CanonicalChain chain, StatusView status, boolean payAgain) {
+    boolean adopt(CanonicalChain chain, StatusView status, boolean payAgain, Runnable onGivenUp) {
         recorded.resume();
         BigInteger work = new BigInteger(status.work());
-        if (!payAgain) {
-            return recorded.reset(work);
-        }
-        if (!recorded.commit(forks.find(chain, status.height(), followed), List.of(), List.of(), work)) {
+        boolean isGivenUp = payAgain
+                ? recorded.commit(forks.find(chain, status.height(), followed), List.of(), List.of(), work)
+                : recorded.reset(work);
+        if (!isGivenUp) {
             return false;
         }
+        onGivenUp.run();
         // Payments at deleted heights stay final, so the nodes are refused until the wallet has one of their blocks.
         // The first pass skips the deleted blocks, and the second reads some that the nodes will keep for longer.
-        for (int pass = 0; pass < 2 && height() > 0; pass++) {
+        for (int pass = 0; payAgain && pass < 2 && height() > 0; pass++) {
             follow(chain, status, true);
         }
         return true;

@@ -141,9 +141,10 @@ public final class Tracker {
      * Follows the ledger that all nodes have in the place of the wallet's.
      *
      * @param payAgain whether the final transfers that it lacks are lost ones, and not those of a former chain
+     * @param onGivenUp runs as soon as the former ledger is given up, also if this call then fails
      * @return false if a node has the wallet's ledger; nothing changes then
      */
-    public boolean adopt(boolean payAgain) {
+    public boolean adopt(boolean payAgain, Runnable onGivenUp) {
         rounds.lock();
         try {
             nodes.refresh();
@@ -165,7 +166,7 @@ public final class Tracker {
                     state -> state.leases().holdsChain()
                             && !reconciliationStore.hasReplicaBesides(
                                     state.leases().replica()));
-            if (!isAlone || !follower.adopt(other, status, payAgain)) {
+            if (!isAlone || !follower.adopt(other, status, payAgain, onGivenUp)) {
                 throw new TransferRefusedException(
                         WalletProblem.BUSY, "stop the other replicas, wait for rensa.wallet.lease, and try again");
             }
@@ -174,9 +175,10 @@ public final class Tracker {
             nodes.refresh();
             if (nodes.usable().isEmpty()) {
                 throw new NodeUnavailableException(
-                        follower.stopsAtGap()
-                                ? "held transfers may be in deleted blocks: add a node with all blocks"
-                                : nodes.reasons());
+                        "the former ledger is given up, and the wallet waits for the new one: "
+                                + (follower.stopsAtGap()
+                                        ? "held transfers may be in deleted blocks: add a node with all blocks"
+                                        : nodes.reasons()));
             }
             return true;
         } finally {

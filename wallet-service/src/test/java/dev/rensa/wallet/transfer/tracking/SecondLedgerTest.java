@@ -117,7 +117,7 @@ class SecondLedgerTest {
         restart(node);
         assertRefusesTheNodes();
 
-        assertThat(tracker().adopt(payAgain)).isTrue();
+        assertThat(tracker().adopt(payAgain, () -> {})).isTrue();
 
         assertThat(wallet.nodes().usable()).containsExactly(node);
     }
@@ -193,7 +193,7 @@ class SecondLedgerTest {
         other.mine(40);
         restart(new FakeNode("liar", other), node);
 
-        assertThat(tracker().adopt(false)).isFalse();
+        assertThat(tracker().adopt(false, () -> {})).isFalse();
         give(1);
 
         assertThat(wallet.nodes().health().getFirst().state()).isEqualTo(NodeState.OTHER_LEDGER);
@@ -206,10 +206,10 @@ class SecondLedgerTest {
         restart(node, second);
         beginSecondLedger(3);
         second.setDown(true);
-        assertThatThrownBy(() -> tracker().adopt(false)).isInstanceOf(NodeUnavailableException.class);
+        assertThatThrownBy(() -> tracker().adopt(false, () -> {})).isInstanceOf(NodeUnavailableException.class);
         second.setDown(false);
 
-        assertThat(tracker().adopt(false)).isTrue();
+        assertThat(tracker().adopt(false, () -> {})).isTrue();
         wallet.lookUntil(() -> tracker().height() == 3);
         assertThat(late).allMatch(each -> wallet.current(each).isOfFormerChain());
         assertThat(wallet.lost()).isEmpty();
@@ -225,10 +225,19 @@ class SecondLedgerTest {
     }
 
     @Test
+    void shouldSayThatTheLedgerIsGivenUpIfTheNodeFailsDuringTheAdoption() {
+        beginSecondLedger(3);
+
+        assertThatThrownBy(() -> tracker().adopt(false, () -> node.setDown(true)))
+                .isInstanceOf(NodeUnavailableException.class)
+                .hasMessageContaining("the former ledger is given up");
+    }
+
+    @Test
     void shouldPayEverythingAgainOnAnAdoptedLedgerOnRequest() {
         beginSecondLedger(3);
 
-        assertThat(tracker().adopt(true)).isTrue();
+        assertThat(tracker().adopt(true, () -> {})).isTrue();
         late.forEach(this::paid);
 
         assertCustomerHas(507);
