@@ -17,6 +17,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.service.http.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +39,10 @@ public class ChainResource implements ChainApi {
 
     private final ChainView chain;
     private final BlockViews views;
+    private final ValidatorControl validators;
 
-    ChainResource(ChainView chain, BlockViews views) {
+    ChainResource(ChainView chain, BlockViews views, ValidatorControl validators) {
+        this.validators = validators;
         this.chain = chain;
         this.views = views;
     }
@@ -95,10 +98,27 @@ public class ChainResource implements ChainApi {
         return new HeadersPage(head.height(), head.hash().toHex(), first, headers);
     }
 
-    /** Header and body as they are stored: nothing is decoded. */
     @Override
     public byte[] rawChain(long from, int limit) {
         ByteWriter page = new ByteWriter(BlockHeader.BYTES * limit);
+        writeBlocks(from, limit, page);
+        return page.toBytes();
+    }
+
+    @Override
+    public byte[] certifiedChain(long from, int limit) {
+        ByteWriter blocks = new ByteWriter(BlockHeader.BYTES * limit);
+        Optional<Certificate> certificate = from > chain.head().height()
+                ? Optional.empty()
+                : validators.certificate(writeBlocks(from, limit, blocks));
+        ByteWriter page = new ByteWriter(1 + Certificate.MAX_BYTES + blocks.length());
+        page.writeFlag(certificate.isPresent());
+        certificate.ifPresent(it -> it.write(page));
+        return page.writeBytes(blocks.toBytes()).toBytes();
+    }
+
+    /** Writes headers and bodies as they are stored, and returns the hash of the last block. */
+    private BlockHash writeBlocks(long from, int limit, ByteWriter page) {
         Optional<BlockHash> next = chain.canonicalHash(from);
         BlockHash last = next.orElseThrow(() -> noBlockAt(from));
         for (int blocks = 0; blocks < limit && next.isPresent(); blocks++) {
@@ -119,7 +139,7 @@ public class ChainResource implements ChainApi {
             last = hash;
             next = chain.canonicalHash(from + blocks + 1);
         }
-        return page.toBytes();
+        return last;
     }
 
     @Override

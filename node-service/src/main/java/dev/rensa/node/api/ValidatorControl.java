@@ -6,6 +6,7 @@ import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.service.http.ProblemException;
@@ -35,6 +36,9 @@ public interface ValidatorControl {
 
     /** The certificates of one page of blocks, by ascending height. */
     List<Certificate> certificates(long from);
+
+    /** Empty if a later block's certificate proves this one, and where blocks are mined. */
+    Optional<Certificate> certificate(BlockHash block);
 
     /**
      * Proof that the transaction at a position of a canonical block is final; empty while the proof has not arrived.

@@ -7,6 +7,7 @@ import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -36,6 +37,11 @@ final class NoValidators implements ValidatorControl {
     @Override
     public ValidatorsView view() {
         throw refusal();
+    }
+
+    @Override
+    public Optional<Certificate> certificate(BlockHash block) {
+        return Optional.empty();
     }
 
     @Override

@@ -27,6 +27,7 @@ import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Validators;
@@ -183,6 +184,11 @@ final class RunningValidatorControl implements ValidatorControl {
                 vote.statement().kind().name().toLowerCase(Locale.ROOT),
                 vote.statement().block().toHex(),
                 HexFormat.of().formatHex(writer.toBytes()));
+    }
+
+    @Override
+    public Optional<Certificate> certificate(BlockHash block) {
+        return consensus.certificate(block);
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
-import dev.rensa.protocol.work.Asert;
 import dev.rensa.protocol.work.CompactTarget;
 import java.util.List;
 import java.util.Optional;
@@ -24,32 +23,9 @@ public final class ProofOfWork implements Consensus {
         this.genesis = genesis;
     }
 
-    /**
-     * {@inheritDoc}
-     *
-     * <p>ASERT's anchor is block 1 of the branch, its parent's time taken as one spacing before block 1's: the schedule
-     * starts with the first block that was mined, however long before that the genesis was written. Heights 0 and 1
-     * have the initial target.
-     */
     @Override
     public CompactTarget requiredTarget(BlockEntry parent, long anchorTimestampMillis) {
-        long parentHeight = parent.header().height();
-        if (parentHeight == 0) {
-            return genesis.initialTarget();
-        }
-        return switch (genesis.retargeting()) {
-            case NONE -> genesis.initialTarget();
-            case ASERT ->
-                Asert.nextTarget(
-                        genesis.initialTarget(),
-                        anchorTimestampMillis - genesis.spacingMillis(),
-                        1,
-                        parent.header().timestampMillis(),
-                        parentHeight,
-                        genesis.spacingMillis(),
-                        genesis.halfLifeMillis(),
-                        genesis.easiestTarget());
-        };
+        return genesis.retargeting().targetAfter(parent.header(), anchorTimestampMillis, genesis);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.rensa.node.maintenance;
 
-import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.rensa.node.maintenance;
 
-import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.rensa.node.maintenance;
 
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Seal;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;

@@ -1,8 +1,8 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.quorum.finality.EpochState;
-import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.rensa.node.setup;
 
-import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.receipt.ReceiptText;

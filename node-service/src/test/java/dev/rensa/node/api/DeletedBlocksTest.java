@@ -21,7 +21,7 @@ class DeletedBlocksTest {
         Block old = chain.canonicalHash(7).flatMap(chain::block).orElseThrow();
         ValidatorControl validators = (ValidatorControl) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ValidatorControl.class}, (_, _, _) -> true);
-        ChainResource blocks = new ChainResource(chain, new BlockViews(chain, validators));
+        ChainResource blocks = new ChainResource(chain, new BlockViews(chain, validators), validators);
         QuorumResource quorum = new QuorumResource(validators, chain);
 
         chain.history().giveUpBefore(Long.MAX_VALUE, 20);
@@ -33,6 +33,7 @@ class DeletedBlocksTest {
                 () -> blocks.chain(7L, 5),
                 () -> blocks.rawChain(7, 5),
                 () -> blocks.rawChain(20, 5),
+                () -> blocks.certifiedChain(20, 5),
                 () -> blocks.headers(19L, 5),
                 () -> quorum.certificates(7));
         assertProblems(

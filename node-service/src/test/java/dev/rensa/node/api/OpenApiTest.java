@@ -65,6 +65,7 @@ class OpenApiTest {
                 .containsExactlyInAnyOrder(
                         "/chain",
                         "/chain/raw",
+                        "/chain/certified",
                         "/headers",
                         "/mempool",
                         "/peers",

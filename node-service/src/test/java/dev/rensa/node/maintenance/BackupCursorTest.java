@@ -3,7 +3,7 @@ package dev.rensa.node.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

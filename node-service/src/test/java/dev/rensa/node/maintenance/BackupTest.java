@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.state.BackgroundWork;
-import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.block.Block;
@@ -13,6 +12,7 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

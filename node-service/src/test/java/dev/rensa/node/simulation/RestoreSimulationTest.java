@@ -2,7 +2,7 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -83,6 +83,14 @@ public record Certificate(VoteStatement statement, long signers, List<Signature>
         return votes;
     }
 
+    /** Whether a quorum of the validators of an epoch made this block final. */
+    public boolean finalizes(BlockHash block, Validators validators, long epoch, BlockHash networkHash) {
+        return statement.kind() == VoteKind.FINALIZE
+                && statement.block().equals(block)
+                && statement.epoch().equals(validators.epochId(epoch))
+                && isValid(validators, networkHash);
+    }
+
     /** Whether a quorum of these validators signed. */
     public boolean isValid(Validators validators, BlockHash networkHash) {
         if (signers >>> validators.size() != 0

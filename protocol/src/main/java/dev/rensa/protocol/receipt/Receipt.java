@@ -15,7 +15,6 @@ import dev.rensa.protocol.merkle.MerklePath;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Validators;
-import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -46,7 +46,27 @@ public record Receipt(
     private static final HexFormat HEX = HexFormat.of();
 
     /** A block that changed the validators, with a certificate from the previous validators. */
-    public record Change(BlockHeader header, Certificate certificate) {}
+    public record Change(BlockHeader header, Certificate certificate) {
+
+        /** Far more than fit into a message. */
+        private static final int MAX_CHANGES = 100_000;
+
+        /** Reads the list with which the proof of a checkpoint begins. */
+        public static List<Change> readAll(ByteReader reader) {
+            return reader.readList(
+                    MAX_CHANGES,
+                    BlockHeader.BYTES,
+                    r -> new Change(BlockHeader.readAnyVersion(r), Certificate.read(r)));
+        }
+
+        /** The validators after this block; empty if it changes none. This does not check the certificate. */
+        public Optional<Validators> applyTo(Validators before, Genesis genesis) {
+            PublicKey key = PublicKey.of(header.stateRoot().toBytes());
+            return Proposal.of(header).endsEpoch() && !genesis.isCheckpoint(header.height()) && before.canChangeBy(key)
+                    ? Optional.of(before.changedBy(key))
+                    : Optional.empty();
+        }
+    }
 
     public Receipt {
         headers = List.copyOf(headers);
@@ -169,13 +189,9 @@ public record Receipt(
         for (Change change : changes) {
             BlockHeader header = change.header();
             requireFinal(change.certificate(), header, validators, epoch, network);
-            PublicKey key = PublicKey.of(header.stateRoot().toBytes());
-            require(
-                    Proposal.of(header).endsEpoch()
-                            && !genesis.isCheckpoint(header.height())
-                            && validators.canChangeBy(key),
-                    "block " + header.height() + " did not change the validators");
-            validators = validators.changedBy(key);
+            validators = change.applyTo(validators, genesis)
+                    .orElseThrow(() ->
+                            new InvalidReceiptException("block " + header.height() + " did not change the validators"));
             epoch++;
         }
         requireFinal(certificate, headers.getLast(), validators, epoch, network);
@@ -241,10 +257,7 @@ public record Receipt(
             Certificate certificate, BlockHeader header, Validators validators, long epoch, BlockHash network)
             throws InvalidReceiptException {
         require(
-                certificate.statement().kind() == VoteKind.FINALIZE
-                        && certificate.statement().block().equals(header.hash())
-                        && certificate.statement().epoch().equals(validators.epochId(epoch))
-                        && certificate.isValid(validators, network),
+                certificate.finalizes(header.hash(), validators, epoch, network),
                 "no quorum of the validators made block " + header.height() + " final");
     }
 

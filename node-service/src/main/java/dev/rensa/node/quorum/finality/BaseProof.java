@@ -10,8 +10,8 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Seal;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import dev.rensa.protocol.quorum.Validators;
-import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  * a checkpoint"). Immutable.
  */
 public final class BaseProof {
-
-    /** Far more than fit into a message. */
-    private static final int MAX_CHANGES = 100_000;
 
     private final List<Receipt.Change> changes;
     private final SealedHeaders base;
@@ -67,10 +64,7 @@ public final class BaseProof {
     }
 
     private static BaseProof read(ByteReader reader) {
-        List<Receipt.Change> changes = reader.readList(
-                MAX_CHANGES,
-                BlockHeader.BYTES,
-                r -> new Receipt.Change(BlockHeader.readAnyVersion(r), Certificate.read(r)));
+        List<Receipt.Change> changes = Receipt.Change.readAll(reader);
         SealedHeaders base = SealedHeaders.read(reader);
         Optional<Certificate> certificate =
                 reader.readFlag() ? Optional.of(Certificate.read(reader)) : Optional.empty();
@@ -148,10 +142,7 @@ public final class BaseProof {
     private static void requireFinal(
             Certificate proof, BlockHeader header, Validators validators, long epoch, BlockHash network) {
         require(
-                proof.statement().kind() == VoteKind.FINALIZE
-                        && proof.statement().block().equals(header.hash())
-                        && proof.statement().epoch().equals(validators.epochId(epoch))
-                        && proof.isValid(validators, network),
+                proof.finalizes(header.hash(), validators, epoch, network),
                 "no quorum of the validators made block " + header.height() + " final");
     }
 

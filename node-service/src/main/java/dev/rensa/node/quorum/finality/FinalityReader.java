@@ -12,6 +12,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.receipt.Receipt;

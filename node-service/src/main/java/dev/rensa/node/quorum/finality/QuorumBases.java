@@ -11,6 +11,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Seal;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

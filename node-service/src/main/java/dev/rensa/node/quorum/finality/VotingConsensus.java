@@ -15,6 +15,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Seal;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.verdict.Rejection;

@@ -13,6 +13,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import dev.rensa.protocol.receipt.Receipt;
 import java.time.Instant;
 import java.util.List;

@@ -49,6 +49,20 @@ public interface ChainApi {
             @QueryParam("from") @Min(0) @FirstHeight @DefaultValue("0") long from,
             @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(1_000) @PageSize int limit);
 
+    /**
+     * A byte says whether the certificate of the last block follows (1) or not (0). Then come the blocks of
+     * {@link #rawChain}, and none above the tip.
+     */
+    @GET
+    @Path("chain/certified")
+    @Produces(NodeApi.PACKED)
+    @Operation(summary = "A page of packed blocks, with the certificate of the last one")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    byte[] certifiedChain(
+            @QueryParam("from") @Min(0) @FirstHeight @DefaultValue("0") long from,
+            @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(1_000) @PageSize int limit);
+
     @GET
     @Path("headers")
     @Operation(summary = "A page of the canonical chain's headers, without bodies")

@@ -1,8 +1,7 @@
-package dev.rensa.node.quorum.finality;
+package dev.rensa.protocol.quorum;
 
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.quorum.Proposal;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
