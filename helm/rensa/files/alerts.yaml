@@ -88,12 +88,42 @@ groups:
           summary: Validators of {{ $labels.namespace }} miss their slots
           description: Blocks take longer than they should, and fewer further failures are tolerated.
           runbook: docs/operations.md, RensaValidatorAbsent
-      - alert: RensaValidatorContradicts
-        expr: max by (namespace, rensa) (rensa_quorum_evidence_validators) > 0
+      - alert: RensaMemberAbsent
+        expr: max by (namespace, rensa, member) (rensa_validator_absent{member!=""}) == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The validator of {{ $labels.member }} is absent
+          description: It is down, or its link is broken. Fewer further failures are tolerated.
+          runbook: docs/operations.md, RensaMemberAbsent
+      - alert: RensaMemberListBroken
+        expr: max by (namespace, rensa, pod) (rensa_members_broken) == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: The list of members of {{ $labels.pod }} cannot be used
+          description: The last good list stays in force, so later changes have no effect.
+          runbook: docs/operations.md, RensaMemberListBroken
+      - alert: RensaNodeRefused
+        expr: max by (namespace, rensa, pod) (rensa_members_refused) == 1
+        for: 5m
         labels:
           severity: critical
         annotations:
-          summary: A validator of {{ $labels.namespace }} signed votes that exclude each other
+          summary: The members refuse {{ $labels.pod }}
+          description: It was voted out, or no member has added it. It gets no blocks.
+          runbook: docs/operations.md, RensaNodeRefused
+      - alert: RensaValidatorContradicts
+        # Older nodes name no validator, and no node names a former one.
+        expr: >-
+          max by (namespace, rensa, member, key) (rensa_validator_contradicts) == 1
+          or on (namespace, rensa) max by (namespace, rensa) (rensa_quorum_evidence_validators) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: A validator of {{ or $labels.member $labels.namespace }} signed votes that exclude each other
           description: Somebody else may control it, or its key is used twice. Too many such validators can split the ledger.
           runbook: docs/operations.md, RensaValidatorContradicts
       - alert: RensaNodeLagging

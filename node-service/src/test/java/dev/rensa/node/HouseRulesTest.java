@@ -29,6 +29,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("snapshot", Set.of("peer", "chain")),
             Map.entry("store", Set.of("chain")),
             Map.entry("quorum", Set.of("chain", "mempool", "mining", "peer", "gossip")),
+            Map.entry("member", Set.of("peer", "discovery", "quorum")),
             Map.entry("setup", Set.of("quorum")),
             Map.entry("maintenance", Set.of("chain", "store", "quorum")),
             Map.entry("core", Set.of("chain", "mempool", "peer", "gossip", "sync", "snapshot")),
@@ -48,6 +49,7 @@ class HouseRulesTest extends PackageRules {
                             "store",
                             "maintenance",
                             "quorum",
+                            "member",
                             "setup",
                             "core",
                             "api")));

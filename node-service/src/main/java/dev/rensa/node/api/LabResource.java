@@ -56,7 +56,7 @@ public class LabResource implements LabApi {
         if (body.nodeKeys() != null) {
             throw RequestChecks.malformed("the path already identifies the node: omit `nodeKeys`");
         }
-        return disturb(List.of(NodeKey.fromHex(nodeKey)), body);
+        return disturb(List.of(RequestChecks.nodeKey(nodeKey)), body);
     }
 
     @Override
@@ -66,7 +66,7 @@ public class LabResource implements LabApi {
             throw RequestChecks.malformed("`nodeKeys` is missing: list the nodes whose links should change");
         }
 
-        return disturb(body.nodeKeys().stream().map(NodeKey::fromHex).distinct().toList(), body);
+        return disturb(body.nodeKeys().stream().map(RequestChecks::nodeKey).distinct().toList(), body);
     }
 
     private CompletionStage<LabView> disturb(List<NodeKey> keys, LinkFaultRequest body) {
@@ -99,7 +99,7 @@ public class LabResource implements LabApi {
     @Override
     @Blocking
     public CompletionStage<LabView> healLink(String nodeKey) {
-        return lab.heal(NodeKey.fromHex(nodeKey)).thenApply(_ -> lab());
+        return lab.heal(RequestChecks.nodeKey(nodeKey)).thenApply(_ -> lab());
     }
 
     @Override

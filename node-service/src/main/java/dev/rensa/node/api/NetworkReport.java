@@ -3,9 +3,12 @@ package dev.rensa.node.api;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.node.sync.SyncProgress;
+import dev.rensa.protocol.api.MembersView;
+import dev.rensa.protocol.api.MembersView.MembershipView;
 import dev.rensa.protocol.api.PeersView.CandidateView;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import java.util.List;
+import java.util.Optional;
 
 /** The node's information about other nodes. Thread-safe. */
 public interface NetworkReport {
@@ -25,6 +28,11 @@ public interface NetworkReport {
     int connected();
 
     List<PeerView> peers();
+
+    MembersView members();
+
+    /** Whether the members admit this node; empty if it has no list and nobody refuses it. */
+    Optional<MembershipView> membership();
 
     /** Addresses that discovery found, each with why it is or is not a peer. */
     List<CandidateView> candidates();

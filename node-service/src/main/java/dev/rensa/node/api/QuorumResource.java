@@ -3,7 +3,6 @@ package dev.rensa.node.api;
 import dev.rensa.node.api.history.MissingBlocks;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.TransactionPosition;
-import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
@@ -36,12 +35,12 @@ public class QuorumResource implements QuorumApi {
 
     @Override
     public CompletionStage<ValidatorsView> addValidator(String nodeKey, boolean force) {
-        return validators.vote(NodeKey.fromHex(nodeKey), true, force).thenApply(_ -> validators.view());
+        return validators.vote(RequestChecks.nodeKey(nodeKey), true, force).thenApply(_ -> validators.view());
     }
 
     @Override
     public CompletionStage<ValidatorsView> removeValidator(String nodeKey, boolean force) {
-        return validators.vote(NodeKey.fromHex(nodeKey), false, force).thenApply(_ -> validators.view());
+        return validators.vote(RequestChecks.nodeKey(nodeKey), false, force).thenApply(_ -> validators.view());
     }
 
     @Override

@@ -1,9 +1,11 @@
 package dev.rensa.node.api;
 
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.member.InvalidMemberException;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import java.util.List;
@@ -36,6 +38,14 @@ final class RequestChecks {
                     "`addresses` has " + addresses.size() + " entries: give at most " + NodeParameters.MAX_ADDRESSES);
         }
         return addresses;
+    }
+
+    static NodeKey nodeKey(String text) {
+        try {
+            return NodeKey.parse(text);
+        } catch (InvalidMemberException e) {
+            throw malformed(e.getMessage());
+        }
     }
 
     static ProblemException malformed(String detail) {

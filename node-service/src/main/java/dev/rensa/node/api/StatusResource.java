@@ -8,6 +8,7 @@ import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.MempoolView;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.node.sync.SyncProgress;
+import dev.rensa.protocol.api.MembersView;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.PeersView.CandidateView;
 import dev.rensa.protocol.api.StatusView;
@@ -102,7 +103,13 @@ public class StatusResource implements StatusApi {
                 validators.isPresent() ? head.height() : null,
                 role(),
                 ledger(),
-                validators.standstill().orElse(null));
+                validators.standstill().orElse(null),
+                network.membership().orElse(null));
+    }
+
+    @Override
+    public MembersView members() {
+        return network.members();
     }
 
     StatusView.LedgerView ledger() {

@@ -8,6 +8,8 @@ import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.node.sync.PeerTip;
 import dev.rensa.node.sync.SyncProgress;
+import dev.rensa.protocol.api.MembersView;
+import dev.rensa.protocol.api.MembersView.MembershipView;
 import dev.rensa.protocol.api.PeersView.CandidateView;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.verdict.Rejection;
@@ -72,7 +74,17 @@ final class NetworkWatch implements NetworkReport {
         return node.peers.search.candidates().stream().map(this::view).toList();
     }
 
-    private static PeerView view(PeerStatus peer, @Nullable PeerTip tip, List<String> foundBy) {
+    @Override
+    public MembersView members() {
+        return node.memberReport().view(node.peers.settings.allowedKeys());
+    }
+
+    @Override
+    public Optional<MembershipView> membership() {
+        return node.membership();
+    }
+
+    private PeerView view(PeerStatus peer, @Nullable PeerTip tip, List<String> foundBy) {
         return new PeerView(
                 peer.info().key().toString(),
                 peer.info().name(),
@@ -87,7 +99,8 @@ final class NetworkWatch implements NetworkReport {
                 peer.bytesOut(),
                 peer.score(),
                 peer.encrypted(),
-                foundBy);
+                foundBy,
+                node.names.listed(peer.info().key().key()).orElse(null));
     }
 
     private CandidateView view(Candidate candidate) {

@@ -11,6 +11,7 @@ import dev.rensa.node.api.ValidatorControl;
 import dev.rensa.node.api.history.HistoryControl;
 import dev.rensa.node.app.miner.NoMiner;
 import dev.rensa.node.app.report.NodeCounters;
+import dev.rensa.node.app.report.ValidatorGauges;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.app.settings.NodeSettings;
 import dev.rensa.node.app.settings.SettingsBounds;
@@ -39,6 +40,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 class NodeBeans {
 
     private final RunningNode node;
+    private final ValidatorGauges validatorGauges;
 
     NodeBeans(
             NodeConfig config,
@@ -52,6 +54,7 @@ class NodeBeans {
         SettingsBounds.check(config);
         this.node = new RunningNode(config, version, vertx, clock, stream, counters);
         new NodeGauges(registry, node).register(stream);
+        this.validatorGauges = new ValidatorGauges(registry);
         NodeConfig.Tls tls = config.peer().tls();
         ExpiryGauges.registerFiles(registry, "peer", tls.certificate(), tls.trust(), vertx);
     }
@@ -73,6 +76,12 @@ class NodeBeans {
     @Singleton
     RunningNode node() {
         return node;
+    }
+
+    @Produces
+    @Singleton
+    ValidatorGauges validatorGauges() {
+        return validatorGauges;
     }
 
     @Produces
@@ -117,6 +126,7 @@ class NodeBeans {
                         node.store.chain,
                         node.peers.transport,
                         node.writer,
+                        node.names,
                         node::standstill))
                 .orElseGet(NoValidators::new);
     }

@@ -4,6 +4,7 @@ import dev.rensa.node.api.EventStream;
 import dev.rensa.node.app.miner.MinerThread;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.core.NodeCore;
+import dev.rensa.node.member.MemberFile;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.peer.PeerTransport;
 import dev.rensa.node.peer.Traffic;
@@ -57,6 +58,18 @@ final class NodeGauges {
         registerClock();
         registerQuorum();
         registerRules();
+        registerMembers();
+    }
+
+    private void registerMembers() {
+        gauge(
+                "rensa.members.broken",
+                "1 while the file of members cannot be used, and the last good list is in force",
+                () -> node.memberFile.flatMap(MemberFile::problem).isPresent() ? 1 : 0);
+        gauge(
+                "rensa.members.refused",
+                "1 while this node has no peer, and is refused or voted out",
+                () -> node.exclusion().isPresent() ? 1 : 0);
     }
 
     private void registerRules() {

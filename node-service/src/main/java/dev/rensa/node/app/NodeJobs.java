@@ -2,9 +2,12 @@ package dev.rensa.node.app;
 
 import static io.quarkus.scheduler.Scheduled.ConcurrentExecution.SKIP;
 
+import dev.rensa.node.api.ValidatorControl;
 import dev.rensa.node.app.SchedulerFallback.Job;
+import dev.rensa.node.app.report.ValidatorGauges;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.core.NodeCore;
+import dev.rensa.node.member.Membership;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ApplicationNotRunning;
 import io.vertx.core.Vertx;
@@ -27,12 +30,24 @@ class NodeJobs {
     private final EnvironmentCheck environment;
     private final SyncLog syncLog;
     private final StandstillLog standstills;
+    private final ConditionLog exclusions;
+    private final ValidatorControl validators;
+    private final ValidatorGauges gauges;
 
-    NodeJobs(RunningNode node, NodeConfig config, Vertx vertx) {
+    NodeJobs(RunningNode node, NodeConfig config, Vertx vertx, ValidatorControl validators, ValidatorGauges gauges) {
+        this.validators = validators;
+        this.gauges = gauges;
         this.node = node;
         this.environment = new EnvironmentCheck(node, config.dataDir());
         Logger log = Logger.getLogger(StandstillLog.class);
         this.standstills = new StandstillLog(log::warn, log::info);
+        Logger members = Logger.getLogger(Membership.class);
+        this.exclusions = new ConditionLog(
+                () -> node.exclusion().map(why -> new ConditionLog.Condition(why, why)),
+                1,
+                "This node is no longer refused",
+                members::warn,
+                members::info);
         NodeCore core = node.logic.core;
         this.syncLog = new SyncLog(
                 core::progress,
@@ -84,6 +99,10 @@ class NodeJobs {
         environment.run();
         standstills.check(node.standstill());
         node.logic.ledgerMark.ifPresent(LedgerMark::update);
+        exclusions.check();
+        if (validators.isPresent()) {
+            gauges.update(validators.view());
+        }
     }
 
     @Scheduled(

@@ -9,6 +9,7 @@ import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.lab.Lab;
+import dev.rensa.node.member.Membership;
 import dev.rensa.node.peer.HostLookups;
 import dev.rensa.node.peer.NodeIdentity;
 import dev.rensa.node.peer.PeerTransport;
@@ -37,6 +38,7 @@ final class PeerNetwork implements AutoCloseable {
     final Optional<Lab> lab;
     final PeerTransport transport;
     final PeerSearch search;
+    final PeerTransportConfig settings;
 
     PeerNetwork(
             NodeConfig config,
@@ -46,6 +48,7 @@ final class PeerNetwork implements AutoCloseable {
             PeerEvents logic,
             WriterThread writer,
             AddressBook book,
+            Membership members,
             Vertx vertx,
             InstantSource clock) {
         this.lab = config.lab().enabled()
@@ -53,11 +56,12 @@ final class PeerNetwork implements AutoCloseable {
                 : Optional.empty();
         ChainView chain = store.chain;
         LinkRule ofLab = lab.<LinkRule>map(it -> it::check).orElse(LinkRule.ALLOW_ALL);
+        LinkRule permitted = key -> members.judge(key).or(() -> ofLab.judge(key));
         LinkRule rule = store.consensus
                 .<LinkRule>map(votes -> new ValidatorLinks(
-                        identity.nodeKey(), () -> votes.state().validators(), ofLab))
-                .orElse(ofLab);
-        PeerTransportConfig settings = NodeSettings.transport(
+                        identity.nodeKey(), () -> votes.state().validators(), permitted))
+                .orElse(permitted);
+        this.settings = NodeSettings.transport(
                 config, chain.networkHash(), chain.genesis().maxBlockBytes(), facts);
         HostLookups names = new HostLookups();
         this.transport = new PeerTransport(
@@ -72,7 +76,7 @@ final class PeerNetwork implements AutoCloseable {
                 lab.<PeerEvents>map(it -> it).orElse(logic),
                 writer);
         this.search =
-                new PeerSearch(config, transport, book, settings.network(), clock, new SecureRandom(), vertx, names);
+                new PeerSearch(config, transport, book, settings.network(), clock, new SecureRandom(), vertx, names, members.sources());
         lab.ifPresent(it -> it.whenHealed(search::soon));
     }
 

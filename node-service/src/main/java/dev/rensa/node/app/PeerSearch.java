@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +93,8 @@ final class PeerSearch implements AutoCloseable {
             InstantSource clock,
             RandomGenerator random,
             Vertx vertx,
-            HostLookups names) {
+            HostLookups names,
+            List<CandidateSource> members) {
         OwnAddresses own = new OwnAddresses(config.peer().host(), transport::listenPort, clock);
         this.exchangeEnabled = config.discovery().exchangeEnabled();
         this.exchange = new ExchangeSource(clock, own);
@@ -101,7 +103,8 @@ final class PeerSearch implements AutoCloseable {
         this.intervalMillis = config.discovery().interval().toMillis();
         try {
             this.discovery = new Discovery(
-                    sources(config, transport, own, network, clock, vertx, names),
+                    Stream.concat(members.stream(), sources(config, transport, own, network, clock, vertx, names).stream())
+                            .toList(),
                     new TransportNetwork(transport),
                     book,
                     clock,
@@ -255,6 +258,12 @@ final class PeerSearch implements AutoCloseable {
         for (long millis : SOON_MILLIS) {
             var _ = schedule.schedule(this::run, millis, TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** The list of members or the validators have changed. */
+    void permissionsChanged() {
+        discovery.retryUnpermitted();
+        soon();
     }
 
     List<Candidate> candidates() {

@@ -14,18 +14,30 @@ import dev.rensa.node.app.thread.SubmissionQueue;
 import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.discovery.AddressBook;
+import dev.rensa.node.member.MemberFile;
+import dev.rensa.node.member.MemberNames;
+import dev.rensa.node.member.MemberReport;
+import dev.rensa.node.member.MemberRule;
+import dev.rensa.node.member.Membership;
+import dev.rensa.node.member.Roster;
 import dev.rensa.node.peer.NodeIdentity;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.sync.SyncProgress;
+import dev.rensa.protocol.api.MembersView.MembershipView;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.member.Endpoint;
+import dev.rensa.protocol.member.MemberLine;
+import dev.rensa.protocol.member.MemberList;
 import io.quarkus.runtime.Quarkus;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /** Opens the parts of a node in order, starts them, and stops them in reverse order. */
@@ -42,11 +54,14 @@ final class RunningNode {
     final WriterThread writer = new WriterThread(this::endProcess);
     final OpenedChain store;
     final NodeLogic logic;
+    final Optional<MemberFile> memberFile;
+    final MemberNames names;
     final PeerNetwork peers;
     final MinerThread miner;
     final SubmissionQueue submissions;
     final MempoolPersistence savedMempool;
 
+    private final Membership members;
     private final InstantSource clock;
     private final Optional<PeerCertificate> certificate;
     private volatile Optional<StandstillView> writeFailure = Optional.empty();
@@ -66,14 +81,23 @@ final class RunningNode {
         Genesis genesis = GenesisChoice.of(config);
         NodeIdentity identity = NodeSettings.identity(config);
         PublicKey minerAccount = NodeSettings.minerAccount(config, genesis, identity);
+        this.memberFile = NodeSettings.members(config);
+        Supplier<MemberList> list = () -> memberFile.map(MemberFile::list).orElse(MemberList.EMPTY);
         this.facts = new NodeFacts(
                 identity.nodeKey(),
-                config.name().orElse("node-" + identity.nodeKey().toString().substring(0, 8)),
+                list.get()
+                        .byKey(identity.nodeKey().key())
+                        .map(MemberLine::name)
+                        .or(config::name)
+                        .orElse(defaultName(identity.nodeKey())),
                 version,
                 clock.millis());
         this.store = new OpenedChain(config, genesis, writer);
         Chain chain = store.chain;
-        NodeEvents events = new NodeEvents(chain, stream, counters, clock);
+        Supplier<Roster> roster =
+                () -> store.consensus.map(votes -> Roster.of(votes.epochs())).orElse(Roster.NONE);
+        this.names = new MemberNames(list, roster, config.dataDir());
+        NodeEvents events = new NodeEvents(chain, stream, counters, names, clock);
         AddressBook book = AddressBook.open(config.dataDir(), clock);
         QuorumNode.Self self = new QuorumNode.Self(
                 identity.nodeKey().key(),
@@ -83,7 +107,16 @@ final class RunningNode {
                 QuorumStart.armedRules(config.armRules(), genesis),
                 config.lab().enabled());
         this.logic = new NodeLogic(config, store, writer, self, book, events, clock);
-        this.peers = new PeerNetwork(config, identity, facts, store, logic.peerEvents(), writer, book, vertx, clock);
+        this.members = new Membership(
+                self.key(),
+                memberFile,
+                roster,
+                names,
+                () -> new MemberRule.Heights(
+                        chain.head().height(),
+                        chain.bestHeader().height(),
+                        logic.core.progress().targetHeight() > chain.head().height() + 1));
+        this.peers = new PeerNetwork(config, identity, facts, store, logic.peerEvents(), writer, book, members, vertx, clock);
         this.clock = clock;
         this.certificate = PeerCertificate.of(config.peer().tls(), vertx);
         events.whenAddressesLearned(peers.search::learned);
@@ -96,6 +129,10 @@ final class RunningNode {
         writer.start();
     }
 
+    private static String defaultName(NodeKey key) {
+        return "node-" + key.toString().substring(0, 8);
+    }
+
     void start() {
         LOG.infof(
                 "Node %s of network %s (%s), height %d",
@@ -105,6 +142,7 @@ final class RunningNode {
                 store.chain.head().height());
         writer.execute(logic.core::start);
         logic.quorum.ifPresent(it -> writer.execute(it::start));
+        members.start(peers.transport::links, peers.search::permissionsChanged);
         peers.start();
         savedMempool.restore();
         if (logic.quorum.isEmpty()) {
@@ -125,6 +163,7 @@ final class RunningNode {
     private void closeParts() {
         long beganNanos = System.nanoTime();
         miner.close();
+        members.close();
         peers.close();
         Duration left = STOP.minusNanos(System.nanoTime() - beganNanos);
         writer.stop(savedMempool::saveLast, left.compareTo(LEAST_WRITER_STOP) > 0 ? left : LEAST_WRITER_STOP);
@@ -145,7 +184,27 @@ final class RunningNode {
     SyncProgress progress() {
         SyncProgress progress = logic.core.progress();
         boolean isAbandoned = logic.quorum.filter(it -> it.role().isAbandoned()).isPresent();
-        return peers.search.awaitsFirstPeer() || isAbandoned ? progress.notReady() : progress;
+        return peers.search.awaitsFirstPeer() || isAbandoned || exclusion().isPresent()
+                ? progress.notReady()
+                : progress;
+    }
+
+    MemberReport memberReport() {
+        int port = peers.transport.listenPort();
+        return members.report(
+                MemberLine.isName(facts.name()) ? facts.name() : defaultName(facts.nodeKey()),
+                peers.settings.advertisedHost().filter(_ -> port > 0).map(host -> new Endpoint(host, port)),
+                peers.transport.links());
+    }
+
+    Optional<MembershipView> membership() {
+        return memberReport().membership(peers.search::candidates, memberFile.flatMap(MemberFile::problem));
+    }
+
+    /** Why the members do not admit this node. */
+    Optional<String> exclusion() {
+        // Submissions ask for the readiness, so the usual case must be cheap.
+        return peers.transport.links().isEmpty() ? membership().map(MembershipView::message) : Optional.empty();
     }
 
     /** Why this node of a quorum network gets no final block. Log, API and metrics all read it here. */
@@ -161,7 +220,25 @@ final class RunningNode {
                         .or(role::standstill))
                 .map(found -> certificate
                         .map(it -> it.explain(found, clock.instant()))
-                        .orElse(found));
+                        .orElse(found))
+                .map(this::amongMembers);
+    }
+
+    /** A validator that does not permit this node is not down. */
+    private StandstillView amongMembers(StandstillView found) {
+        if (found.hasCode(StandstillCode.VALIDATORS_MISSING)) {
+            Optional<String> exclusion = exclusion();
+            if (exclusion.isPresent()) {
+                return StandstillView.of(StandstillCode.VALIDATORS_MISSING, exclusion.get());
+            }
+            boolean isFollower = logic.quorum.filter(it -> it.role().isValidator()).isEmpty();
+            if (isFollower && memberFile.isPresent() && !peers.transport.links().isEmpty()) {
+                return StandstillView.of(
+                        StandstillCode.FOLLOWER_WAITING,
+                        "This node is a reader, and gets no new block. The status of a validator says why.");
+            }
+        }
+        return new StandstillView(found.code(), names.addTo(found.message()), found.command(), found.confirmation());
     }
 
     private void endProcess(Throwable cause) {

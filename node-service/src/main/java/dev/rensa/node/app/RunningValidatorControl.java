@@ -4,8 +4,10 @@ import dev.rensa.node.api.ValidatorControl;
 import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.member.MemberNames;
 import dev.rensa.node.peer.PeerStatus;
 import dev.rensa.node.peer.PeerTransport;
+import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.quorum.ConsensusRole;
 import dev.rensa.node.quorum.Evidence;
@@ -39,6 +41,7 @@ import dev.rensa.service.http.ProblemException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -58,6 +61,7 @@ final class RunningValidatorControl implements ValidatorControl {
     private final ChainView chain;
     private final PeerTransport transport;
     private final WriterThread writer;
+    private final MemberNames names;
     private final FinalityReader reader;
     private final Supplier<Optional<StandstillView>> standstill;
 
@@ -68,6 +72,7 @@ final class RunningValidatorControl implements ValidatorControl {
             ChainView chain,
             PeerTransport transport,
             WriterThread writer,
+            MemberNames names,
             Supplier<Optional<StandstillView>> standstill) {
         this.standstill = standstill;
         this.self = self.key();
@@ -76,6 +81,7 @@ final class RunningValidatorControl implements ValidatorControl {
         this.chain = chain;
         this.transport = transport;
         this.writer = writer;
+        this.names = names;
         this.reader = new FinalityReader(chain, consensus);
     }
 
@@ -115,6 +121,8 @@ final class RunningValidatorControl implements ValidatorControl {
                 .map(info -> info.key().key())
                 .collect(Collectors.toSet());
         Optional<StandstillView> problem = standstill();
+        // Old blocks say nothing about the present.
+        Map<PublicKey, Boolean> signs = problem.isPresent() || connected.isEmpty() ? Map.of() : newest.lastSigns();
         return new ValidatorsView(
                 state.epoch(),
                 validators.epochId(state.epoch()).toHex(),
@@ -125,7 +133,7 @@ final class RunningValidatorControl implements ValidatorControl {
                 newest.blocks(),
                 problem.map(StandstillView::text).orElse(null),
                 validators.keys().stream()
-                        .map(key -> view(key, state, newest.of(key), connected.contains(key)))
+                        .map(key -> view(key, state, newest.of(key), presence(key, connected, signs)))
                         .toList(),
                 quorum.evidence().stream().map(RunningValidatorControl::view).toList(),
                 view(quorum.rules().status()),
@@ -146,21 +154,41 @@ final class RunningValidatorControl implements ValidatorControl {
                 rules.armed().stream().map(PublicKey::toHex).toList(),
                 rules.tooOld().stream()
                         .map(peer ->
-                                new OldNodeView(peer.key().toString(), peer.name(), peer.agent(), peer.knownRules()))
+                                new OldNodeView(peer.key().toString(), nameOf(peer), peer.agent(), peer.knownRules()))
                         .toList(),
-                rules.waiting().orElse(null));
+                rules.waiting().map(names::addTo).orElse(null));
+    }
+
+    private String nameOf(PeerInfo peer) {
+        return names.listed(peer.key().key()).orElseGet(() -> names.hasList() ? names.describe(peer) : peer.name());
     }
 
     private ValidatorView view(
-            PublicKey key, EpochState state, FinalityReader.Participation participation, boolean isConnected) {
+            PublicKey key, EpochState state, FinalityReader.Participation participation, String presence) {
         return new ValidatorView(
                 key.toHex(),
                 key.equals(self),
-                isConnected || key.equals(self),
+                presence.equals(ValidatorView.CONNECTED),
                 participation.proposed(),
                 participation.missed(),
                 participation.voted(),
-                ballot(state, key));
+                ballot(state, key),
+                names.listed(key).orElse(null),
+                names.claimed(key).orElse(null),
+                presence);
+    }
+
+    /** Validators need links to each other. A follower may be permitted by only one, so it judges by the blocks. */
+    private String presence(PublicKey key, Set<PublicKey> connected, Map<PublicKey, Boolean> signs) {
+        if (key.equals(self) || connected.contains(key)) {
+            return ValidatorView.CONNECTED;
+        }
+        if (isValidator()) {
+            return ValidatorView.ABSENT;
+        }
+        return Optional.ofNullable(signs.get(key))
+                .map(tookPart -> tookPart ? ValidatorView.ACTIVE : ValidatorView.ABSENT)
+                .orElse(ValidatorView.UNKNOWN);
     }
 
     private static @Nullable BallotView ballot(EpochState state, PublicKey validator) {

@@ -41,6 +41,7 @@ class SyncReadiness implements HealthCheck {
         progress.belowTrustedBlock(node.store.chain.trustedHeight())
                 .ifPresent(why -> answer.withData("trustedBlock", why));
         node.logic.core.historyProblem().ifPresent(why -> answer.withData("history", why));
+        node.exclusion().ifPresent(why -> answer.withData("membership", why));
         clock.offsetMillis().ifPresent(offset -> answer.withData("clockOffsetMillis", offset));
         clock.problem().ifPresent(problem -> answer.withData("clock", problem));
         RulesStatus.needed(node.store.chain).ifPresent(rules -> answer.withData("neededRules", rules));

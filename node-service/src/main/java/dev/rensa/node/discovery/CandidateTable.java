@@ -258,9 +258,22 @@ final class CandidateTable {
                         : entry.refused(why, key, 0, nowMillis);
             // A healed link should reconnect immediately.
             case CUT_BY_LAB -> entry.refused(why, key, 0, nowMillis);
+            // Only a list of members refuses after the proof, and it can change at any time.
+            case NODE_KEY_NOT_ALLOWED ->
+                key.isPresent() && !UNSURE.contains(entry.source())
+                        ? entry.refused(why, key, 0, nowMillis)
+                        : backingOff(entry, why, key, nowMillis);
             case SELF_CONNECTION -> entry.refused(why, key, 0, nowMillis + SELF_PAUSE_MILLIS);
             default -> backingOff(entry, why, key, nowMillis);
         };
+    }
+
+    /** Ends the backoff of the addresses at which one side did not permit the other. */
+    synchronized void retryUnpermitted(long nowMillis) {
+        entries.replaceAll((_, entry) -> entry.rejection()
+                .filter(why -> why.reason() == RejectionReason.NODE_KEY_NOT_ALLOWED && !entry.dialing())
+                .map(why -> entry.refused(why, entry.nodeKey(), 0, nowMillis))
+                .orElse(entry));
     }
 
     /** Jitter keeps nodes that were refused together from retrying together. */

@@ -191,6 +191,11 @@ public final class Discovery {
                         ending);
     }
 
+    /** Lets the next run dial the addresses at which one side did not permit the other. */
+    public void retryUnpermitted() {
+        table.retryUnpermitted(clock.millis());
+    }
+
     /** Whether a run is in progress that does not admit another one yet. */
     public boolean isRunning() {
         return running.get() != null;

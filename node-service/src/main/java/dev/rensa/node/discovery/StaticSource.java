@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 /** Addresses from the configuration. Names among them are resolved when dialled. */
 public final class StaticSource implements CandidateSource {
 
+    public static final String NAME = "static";
+
     private final List<PeerAddress> addresses;
 
     public StaticSource(List<PeerAddress> addresses) {
@@ -17,7 +19,7 @@ public final class StaticSource implements CandidateSource {
 
     @Override
     public String name() {
-        return "static";
+        return NAME;
     }
 
     @Override

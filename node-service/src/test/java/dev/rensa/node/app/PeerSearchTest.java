@@ -110,6 +110,7 @@ class PeerSearchTest {
                 clock,
                 new Random(1),
                 vertx,
-                names);
+                names,
+                List.of());
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LinkFaultRequest(
         @Size(min = 1, max = MAX_LINKS) @Schema(pattern = TextFormats.HASH) @Nullable
-        List<@NotNull @Pattern(regexp = TextFormats.HASH, message = TextFormats.HASH_EXPECTED) String> nodeKeys,
+        List<@NotNull @Pattern(regexp = TextFormats.NODE_KEY, message = TextFormats.NODE_KEY_EXPECTED) String> nodeKeys,
 
         @Nullable Boolean cut,
         @Min(0) @Max(MAX_DELAY_MILLIS) @Nullable Integer delayMillis,

@@ -97,8 +97,8 @@ public final class NodeParameters {
     /** The key of a node. */
     @Retention(RetentionPolicy.RUNTIME)
     @Constraint(validatedBy = {})
-    @Pattern(regexp = TextFormats.HASH, message = TextFormats.HASH_EXPECTED)
-    @Schema(description = "A node's key, 64 hexadecimal digits: `nodeKey` of its status", examples = SOME_ID)
+    @Pattern(regexp = TextFormats.NODE_KEY, message = TextFormats.NODE_KEY_EXPECTED)
+    @Schema(description = "A node's key: `nodeKey` of its status, or the form `validator1p…`", examples = SOME_ID)
     public @interface HexKey {
         String message() default "";
 

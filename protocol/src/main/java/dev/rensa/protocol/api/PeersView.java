@@ -114,8 +114,8 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
     /**
      * An address that discovery found.
      *
-     * @param source {@code probe}, {@code dns}, {@code static}, {@code multicast}, {@code exchange} or
-     *     {@code remembered}
+     * @param source {@code probe}, {@code dns}, {@code static}, {@code members}, {@code multicast},
+     *     {@code exchange} or {@code remembered}
      * @param state {@code connected}, {@code connecting} or {@code refused}
      * @param code reason code why it is not a peer
      * @param nextAttemptMillis earliest time of the next attempt; absent if it may be dialled any time

@@ -7,6 +7,12 @@ public final class TextFormats {
 
     public static final String HASH_EXPECTED = "must have 64 hexadecimal digits";
 
+    /** A node's key in either form. A pattern cannot verify the checksum. */
+    public static final String NODE_KEY =
+            "^([0-9a-fA-F]{64}|validator1[ac-hj-np-z02-9]{59}|VALIDATOR1[AC-HJ-NP-Z02-9]{59})$";
+
+    public static final String NODE_KEY_EXPECTED = HASH_EXPECTED + ", or be a key that begins with validator1p";
+
     /** An address of any network, in lower or upper case. A pattern cannot verify the checksum. */
     public static final String ADDRESS = "^([a-z]{1,16}1[ac-hj-np-z02-9]{59}|[A-Z]{1,16}1[AC-HJ-NP-Z02-9]{59})$";
 

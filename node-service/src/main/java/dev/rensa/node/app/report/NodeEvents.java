@@ -6,6 +6,7 @@ import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.core.NodeListener;
+import dev.rensa.node.member.MemberNames;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.NodeKey;
@@ -43,11 +44,13 @@ public final class NodeEvents implements NodeListener {
     private final ChainView chain;
     private final EventStream stream;
     private final NodeCounters counters;
+    private final MemberNames names;
     private final InstantSource clock;
     private volatile BiConsumer<PeerInfo, List<PeerAddress>> addressBook = (from, addresses) -> {};
     private volatile Optional<Pacemaker> pacemaker = Optional.empty();
 
-    public NodeEvents(ChainView chain, EventStream stream, NodeCounters counters, InstantSource clock) {
+    public NodeEvents(ChainView chain, EventStream stream, NodeCounters counters, MemberNames names, InstantSource clock) {
+        this.names = names;
         this.chain = chain;
         this.stream = stream;
         this.counters = counters;
@@ -67,7 +70,7 @@ public final class NodeEvents implements NodeListener {
 
     /** The reporter for the events of quorum consensus. */
     public ValidatorReporter validatorReporter() {
-        return new ValidatorReporter(stream, counters.quorum(), clock);
+        return new ValidatorReporter(stream, counters.quorum(), names, clock);
     }
 
     @Override
@@ -113,13 +116,13 @@ public final class NodeEvents implements NodeListener {
     public void peerConnected(PeerLink link) {
         publish(link.info(), "connected", null);
         infos.info(() ->
-                "Connected to " + describe(link.info()) + " at " + link.info().remoteAddress());
+                "Connected to " + names.describe(link.info()) + " at " + link.info().remoteAddress());
     }
 
     @Override
     public void peerDisconnected(PeerLink link, Rejection rejection) {
         publish(link.info(), "disconnected", rejection.reason().code());
-        infos.info(() -> "Disconnected from " + describe(link.info()) + ": " + rejection);
+        infos.info(() -> "Disconnected from " + names.describe(link.info()) + ": " + rejection);
     }
 
     @Override
@@ -239,10 +242,6 @@ public final class NodeEvents implements NodeListener {
 
     private String address(PublicKey key) {
         return new Address(chain.genesis().addressPrefix(), key).toString();
-    }
-
-    private static String describe(PeerInfo peer) {
-        return peer.name() + " (" + peer.key().toString().substring(0, 12) + ")";
     }
 
     private static List<String> hashes(List<Block> blocks) {

@@ -2,6 +2,7 @@ package dev.rensa.node.app.report;
 
 import dev.rensa.node.api.EventStream;
 import dev.rensa.node.api.EventType;
+import dev.rensa.node.member.MemberNames;
 import dev.rensa.node.quorum.ValidatorEvents;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -16,9 +17,11 @@ final class ValidatorReporter implements ValidatorEvents {
 
     private final EventStream stream;
     private final QuorumCounters counters;
+    private final MemberNames names;
     private final InstantSource clock;
 
-    ValidatorReporter(EventStream stream, QuorumCounters counters, InstantSource clock) {
+    ValidatorReporter(EventStream stream, QuorumCounters counters, MemberNames names, InstantSource clock) {
+        this.names = names;
         this.stream = stream;
         this.counters = counters;
         this.clock = clock;
@@ -27,7 +30,7 @@ final class ValidatorReporter implements ValidatorEvents {
     @Override
     public void slotMissed(long slot, PublicKey leader) {
         counters.slotMissed();
-        LOG.debugf("Slot %d was skipped; its leader was %s", slot, leader);
+        LOG.debugf("Slot %d was skipped; its leader was %s", slot, names.describe(leader));
         publish(leader, slot, "missed");
     }
 
@@ -41,7 +44,7 @@ final class ValidatorReporter implements ValidatorEvents {
         LOG.errorf(
                 "Validator %s contradicted itself in slot %d: it voted to %s %s and to %s %s. Its "
                         + "machine may be compromised, or its key is used twice. Remove it from the validators.",
-                one.validator(),
+                names.describe(one.validator()),
                 one.statement().slot(),
                 one.statement().kind(),
                 one.statement().block(),

@@ -29,6 +29,12 @@ public interface NodeConfig {
      */
     Optional<String> name();
 
+    /**
+     * The list of members, which is reloaded while the node runs. Only its members and the present validators may
+     * connect, and only with TLS. Its name for this node overrides {@link #name}.
+     */
+    Optional<Path> membersFile();
+
     /** The network's genesis document, or a folder with its parts; the development network if unset. */
     Optional<Path> genesisFile();
 
@@ -125,7 +131,7 @@ public interface NodeConfig {
         @WithDefault("8")
         int maxPerAddress();
 
-        /** Node keys, 64 hexadecimal digits each; if set, every other node is refused. */
+        /** Node keys, each in either form; if set, every other node is refused. */
         Optional<List<String>> allowedKeys();
 
         /** Any text; if set, the node connects only to nodes of the same genesis that have the same text here. */

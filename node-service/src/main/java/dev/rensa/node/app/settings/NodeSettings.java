@@ -2,6 +2,7 @@ package dev.rensa.node.app.settings;
 
 import dev.rensa.node.api.ApiSettings;
 import dev.rensa.node.api.NodeFacts;
+import dev.rensa.node.member.MemberFile;
 import dev.rensa.node.mempool.MempoolLimits;
 import dev.rensa.node.peer.NodeIdentity;
 import dev.rensa.node.peer.PeerGroup;
@@ -17,6 +18,7 @@ import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.member.InvalidMemberException;
 import dev.rensa.protocol.quorum.Seal;
 import dev.rensa.service.http.event.EventLimits;
 import java.io.IOException;
@@ -105,7 +107,7 @@ public final class NodeSettings {
                     allowedKeys(peer),
                     maxBlockBytes,
                     tls(peer),
-                    peer.tls().required(),
+                    peer.tls().required() || config.membersFile().isPresent(),
                     PeerLimits.DEFAULT.withPeers(
                             peer.max(), Math.min(peer.max(), peer.maxOutbound()), peer.maxPerAddress()));
         } catch (IllegalArgumentException e) {
@@ -119,12 +121,12 @@ public final class NodeSettings {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static NodeKey nodeKey(String hex) {
+    private static NodeKey nodeKey(String text) {
         try {
-            return new NodeKey(PublicKey.fromHex(hex.strip()));
-        } catch (IllegalArgumentException e) {
+            return NodeKey.parse(text.strip());
+        } catch (InvalidMemberException e) {
             throw new IllegalArgumentException(
-                    "\"" + hex + "\" in rensa.peer.allowed-keys is not a node key of 64 hexadecimal digits", e);
+                    "\"" + text + "\" in rensa.peer.allowed-keys is not a node key. " + e.getMessage(), e);
         }
     }
 
@@ -160,6 +162,17 @@ public final class NodeSettings {
             throw new CannotStartException(
                     "The data directory " + dataDirectory + " (rensa.data-dir) cannot be used: " + e, e);
         }
+    }
+
+    /** The list of members, if one is set. */
+    public static Optional<MemberFile> members(NodeConfig config) {
+        return config.membersFile().map(file -> {
+            try {
+                return new MemberFile(file, Files.createDirectories(config.dataDir()));
+            } catch (IOException e) {
+                throw new CannotStartException(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     private static NodeIdentity readKey(Path file) {

@@ -111,8 +111,10 @@ public final class FinalityReader {
      * Participation in the newest blocks.
      *
      * @param blocks that were counted
+     * @param lastSigns whether a validator proposed or voted in the newest block that names it, or missed its turn
      */
-    public record Attendances(int blocks, Map<PublicKey, Participation> byValidator) {
+    public record Attendances(
+            int blocks, Map<PublicKey, Participation> byValidator, Map<PublicKey, Boolean> lastSigns) {
 
         public Participation of(PublicKey validator) {
             return byValidator.getOrDefault(validator, Participation.NONE);
@@ -122,6 +124,7 @@ public final class FinalityReader {
     /** Counts the newest blocks of the present epoch. */
     public Attendances newest(int most) {
         Map<PublicKey, Participation> counts = new HashMap<>();
+        Map<PublicKey, Boolean> lastSigns = new HashMap<>();
         int blocks = 0;
         List<Epochs.End> ends = consensus.epochs().ends();
         long begin = ends.isEmpty() ? 1 : ends.getLast().height() + 1;
@@ -135,9 +138,12 @@ public final class FinalityReader {
             counts.merge(decision.proposer(), new Participation(1, 0, 0), Participation::plus);
             decision.missed().forEach(key -> counts.merge(key, new Participation(0, 1, 0), Participation::plus));
             decision.voters().forEach(key -> counts.merge(key, new Participation(0, 0, 1), Participation::plus));
+            lastSigns.putIfAbsent(decision.proposer(), true);
+            decision.voters().forEach(key -> lastSigns.putIfAbsent(key, true));
+            decision.missed().forEach(key -> lastSigns.putIfAbsent(key, false));
             blocks++;
         }
-        return new Attendances(blocks, Map.copyOf(counts));
+        return new Attendances(blocks, Map.copyOf(counts), Map.copyOf(lastSigns));
     }
 
     /** The validator that the last change has added, unless one of the newest blocks shows that it takes part. */

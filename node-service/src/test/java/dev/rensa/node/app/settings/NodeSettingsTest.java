@@ -10,6 +10,7 @@ import dev.rensa.node.peer.PeerTransportConfig;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.tls.PeerTls;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.member.ValidatorKeyText;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class NodeSettingsTest {
 
     @Test
     void shouldAllowTheKeysOfTheList() {
-        assertThat(transport(Map.of("rensa.peer.allowed-keys", ANNE + ", " + BILL))
+        assertThat(transport(Map.of("rensa.peer.allowed-keys", ANNE + ", " + ValidatorKeyText.of(BILL.key())))
                         .allowedKeys())
                 .containsExactlyInAnyOrder(ANNE, BILL);
     }

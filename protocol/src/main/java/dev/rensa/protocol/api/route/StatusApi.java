@@ -1,5 +1,6 @@
 package dev.rensa.protocol.api.route;
 
+import dev.rensa.protocol.api.MembersView;
 import dev.rensa.protocol.api.NodeParameters.PageSize;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.StatusView;
@@ -35,6 +36,11 @@ public interface StatusApi {
                     @Schema(description = "Number of entries to skip", examples = "0")
                     int offset,
             @QueryParam("limit") @DefaultValue("1000") @Min(1) @Max(1_000) @PageSize int limit);
+
+    @GET
+    @Path("members")
+    @Operation(summary = "The listed members, the present and former validators, and who may connect")
+    MembersView members();
 
     @GET
     @Path("genesis")
