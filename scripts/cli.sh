@@ -22,7 +22,7 @@ cli_run() {
 cli_start() {
     local variable
     case $1 in
-        up | start | demo | down | kill | logs | reset | genesis | validator-key | backup | restore | node)
+        up | start | demo | down | kill | logs | reset | genesis | validator-key | backup | restore | node | units)
             # These options are meant for the services. The command line passes them on.
             for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
                 [ -z "${!variable:-}" ] || export "RENSA_SERVICE_$variable=${!variable}"

@@ -12,6 +12,7 @@ test_tools_install() {
     command -v npm >/dev/null || missing="$missing nodejs npm"
     python3 -m pip --version >/dev/null 2>&1 || missing="$missing python3-pip"
     [ "$(uname -s)" != Linux ] || PATH=$PATH:/usr/sbin command -v ip >/dev/null || missing="$missing iproute2"
+    [ "$(uname -s)" != Linux ] || command -v systemd-analyze >/dev/null || missing="$missing systemd"
     case " $* " in
         *" -Dcontainers=true "*) (images_program) >/dev/null 2>&1 || missing="$missing podman runc netavark aardvark-dns iptables" ;;
     esac

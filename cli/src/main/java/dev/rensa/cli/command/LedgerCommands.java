@@ -1,8 +1,9 @@
 package dev.rensa.cli.command;
 
 import dev.rensa.cli.local.NetworkHome;
-import dev.rensa.cli.local.NetworkRestore;
 import dev.rensa.cli.local.NodeProgram;
+import dev.rensa.cli.local.restore.AgreedRestore;
+import dev.rensa.cli.local.restore.NetworkRestore;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
 import java.io.IOException;
@@ -94,7 +95,13 @@ public final class LedgerCommands {
             },
             footer = "restore ledger-backup")
     static void restore(
-            @Parameters(paramLabel = "FOLDER", description = "the backup") Path folder,
+            @Parameters(paramLabel = "FOLDER", arity = "0..1", description = "the backup") @Nullable Path folder,
+            @Option(
+                            names = "--to",
+                            paramLabel = "VALUE",
+                            description = "take part in another member's restore, and check it against your backup")
+                    @Nullable
+                    String agreed,
             @Option(names = "--all", description = "keep every block (default, unless all nodes prune)") boolean all,
             @Option(
                             names = "--newest-state",
@@ -106,8 +113,16 @@ public final class LedgerCommands {
         if (all && newestState) {
             throw CommandFailure.usage("Give either --all or --newest-state.");
         }
-        new NetworkRestore(NetworkHome.of(terminal), folder, terminal)
-                .run(all || newestState ? Optional.of(all) : Optional.empty());
+        NetworkHome home = NetworkHome.of(terminal);
+        if (folder != null) {
+            NetworkRestore restore = new NetworkRestore(home, folder, terminal);
+            (agreed == null ? restore : restore.to(new AgreedRestore(agreed)))
+                    .run(all || newestState ? Optional.of(all) : Optional.empty());
+        } else if (agreed != null) {
+            new AgreedRestore(agreed).adopt(home, terminal);
+        } else {
+            throw CommandFailure.usage("Missing required parameter: 'FOLDER'. See `./rensa restore --help`.");
+        }
     }
 
     /** The command {@code verify} for the folder of a backup. */

@@ -2,12 +2,15 @@ package dev.rensa.cli.command;
 
 import dev.rensa.cli.demo.Demo;
 import dev.rensa.cli.local.ChildProgram;
+import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.local.HomeProcesses;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
-import dev.rensa.cli.local.NetworkStart;
 import dev.rensa.cli.local.ProcessName;
-import dev.rensa.cli.local.UpOptions;
+import dev.rensa.cli.local.join.Invitation;
+import dev.rensa.cli.local.unit.SystemdUnits;
+import dev.rensa.cli.local.up.NetworkStart;
+import dev.rensa.cli.local.up.UpOptions;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
@@ -15,6 +18,7 @@ import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -37,10 +41,59 @@ public final class NetworkCommands {
                 "Start nodes, a wallet and an explorer.",
                 "It builds first if the sources have changed. The options are remembered until reset."
             },
-            footer = {"up", "up --quorum 4", "up --quorum 1 --nodes 1"})
+            footer = {"up", "up --quorum 4", "up --quorum 1 --nodes 1", "up --listen 192.0.2.10"})
     static void up(@Mixin UpOptions options, @Mixin Terminal terminal) throws IOException {
-        NetworkSettings network = new NetworkStart(NetworkHome.of(terminal), options, terminal).run();
-        report(network.names(), network::url, terminal);
+        NetworkHome home = NetworkHome.of(terminal);
+        NetworkSettings network = new NetworkStart(home, options, terminal).run();
+        if (terminal.wantsJson()) {
+            terminal.result(fields(network.names(), network::url)
+                    .with("join", Invitation.line(home).orElse(null))
+                    .with("till", network.servedUrl(ProcessName.WALLET).map(url -> url + "/till").orElse(null)));
+        }
+    }
+
+    @Command(
+            name = "units",
+            description = "Print systemd units for the services of ./rensa up. See docs/local-network.md.",
+            footer = {"units", "units --directory units"})
+    static void units(
+            @Option(names = "--directory", paramLabel = "FOLDER", description = "write them into this folder instead")
+                    @Nullable
+                    Path directory,
+            @Option(
+                            names = "--prefix",
+                            paramLabel = "NAME",
+                            defaultValue = "rensa",
+                            description = "the start of their names (default: rensa)")
+                    String prefix,
+            @Option(names = "--prepare", paramLabel = "NAME", description = "what a unit runs before its service starts")
+                    @Nullable
+                    String starting,
+            @Mixin Terminal terminal)
+            throws IOException {
+        NetworkHome home = NetworkHome.of(terminal);
+        SystemdUnits units = new SystemdUnits(home, prefix, terminal);
+        if (starting != null) {
+            units.prepare(home.settings().named(starting));
+            return;
+        }
+        JsonObject result = JsonObject.EMPTY;
+        for (var unit : units.files().entrySet()) {
+            result = result.with(unit.getKey(), unit.getValue());
+            if (directory == null) {
+                ("# " + unit.getKey() + "\n" + unit.getValue() + "\n").lines().forEach(terminal::say);
+            } else {
+                DurableFiles.write(directory.toAbsolutePath().resolve(unit.getKey()), unit.getValue());
+                terminal.say(directory.resolve(unit.getKey()).toString());
+            }
+        }
+        terminal.result(result);
+        if (!units.omittedVariables().isEmpty()) {
+            terminal.note("The units lack these variables: " + String.join(", ", units.omittedVariables())
+                    + ". Put settings into " + home.folder() + "/NAME/config/application.properties.");
+        }
+        terminal.note("Put the files into /etc/systemd/system. Then run ./rensa down, and as root: systemctl enable --now "
+                + prefix + ".target");
     }
 
     @Command(
@@ -144,6 +197,13 @@ public final class NetworkCommands {
         if (!processes.anyRuns()) {
             throw CommandFailure.refused("no-network", "No network is running. Start one first: ./rensa up.");
         }
+        if (home.settings().links().isShared()) {
+            throw CommandFailure.refused(
+                    "shared-network",
+                    "The demo kills nodes and moves the clock, and other machines use this network. Start one for it"
+                            + " with another RENSA_HOME and --port-offset 100.");
+        }
+        processes.requireNoUnits();
         if (!Demo.play(processes, home.settings(), session.rensa(), terminal.out())) {
             throw CommandFailure.refused(
                     "demo", "./rensa status and ./rensa logs may say more; ./rensa up starts again what is down.");
@@ -156,10 +216,14 @@ public final class NetworkCommands {
 
     /** The result for programs has one field for each process. */
     private static void report(List<ProcessName> names, Function<ProcessName, Object> fact, Terminal terminal) {
+        terminal.result(fields(names, fact));
+    }
+
+    private static JsonObject fields(List<ProcessName> names, Function<ProcessName, Object> fact) {
         JsonObject result = JsonObject.EMPTY;
         for (ProcessName name : names) {
             result = result.with(name.toString(), fact.apply(name).toString());
         }
-        terminal.result(result);
+        return result;
     }
 }

@@ -16,15 +16,15 @@ import java.util.List;
  * @param target the node whose {@link #stage} holds the restored chain
  * @param aside the name that the former chains get
  */
-record ChainSwap(ProcessName target, String trustedBlock, String aside) {
+public record ChainSwap(ProcessName target, String trustedBlock, String aside) {
 
     /** The data directory in which the chain is built. It lies in the node's own, which may be another file system. */
-    static Path stage(NetworkHome home, ProcessName node) {
+    public static Path stage(NetworkHome home, ProcessName node) {
         return home.data(node).resolve("restore-stage");
     }
 
     /** The temporary files of the programs that a restore runs. */
-    static Path workplace(NetworkHome home) {
+    public static Path workplace(NetworkHome home) {
         return home.run().resolve("restore.tmp");
     }
 
@@ -37,7 +37,7 @@ record ChainSwap(ProcessName target, String trustedBlock, String aside) {
     }
 
     /** The caller holds the lock, and no node runs. */
-    void commit(NetworkHome home) throws IOException {
+    public void commit(NetworkHome home) throws IOException {
         JsonObject record = JsonObject.EMPTY
                 .with("node", target.number())
                 .with("trustedBlock", trustedBlock)
@@ -48,7 +48,7 @@ record ChainSwap(ProcessName target, String trustedBlock, String aside) {
     }
 
     /** Completes an interrupted restore if it has a record, and discards it otherwise. The caller holds the lock. */
-    static void recover(NetworkHome home, Terminal terminal) throws IOException {
+    public static void recover(NetworkHome home, Terminal terminal) throws IOException {
         endLeftPrograms(home);
         if (isUnfinished(home)) {
             JsonObject record = JsonObject.parse(Files.readString(recordFile(home)));
@@ -61,7 +61,7 @@ record ChainSwap(ProcessName target, String trustedBlock, String aside) {
     }
 
     /** Leaves a stage that the record names. */
-    static void discardStages(NetworkHome home) throws IOException {
+    public static void discardStages(NetworkHome home) throws IOException {
         if (!isUnfinished(home)) {
             for (ProcessName node : ProcessName.nodes(ProcessName.MAX_NODES)) {
                 DurableFiles.deleteTree(stage(home, node));

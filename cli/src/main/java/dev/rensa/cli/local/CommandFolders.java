@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The temporary folders of one command. A signal's thread may close them too. */
-final class CommandFolders implements AutoCloseable {
+public final class CommandFolders implements AutoCloseable {
 
     private final Terminal terminal;
     private final List<Path> folders = new ArrayList<>();
 
-    CommandFolders(Terminal terminal) {
+    public CommandFolders(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    synchronized Path createIn(Path parent) throws IOException {
+    public synchronized Path createIn(Path parent) throws IOException {
         folders.add(Files.createTempDirectory(parent, "rensa-command").toAbsolutePath());
         return folders.getLast();
     }

@@ -20,15 +20,15 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /** Small files and folders of a network. A write or a move happens whole or not at all, also in a power cut. */
-final class DurableFiles {
+public final class DurableFiles {
 
     private DurableFiles() {}
 
-    static void write(Path file, String text) throws IOException {
+    public static void write(Path file, String text) throws IOException {
         write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    static void write(Path file, byte[] content, FileAttribute<?>... attributes) throws IOException {
+    public static void write(Path file, byte[] content, FileAttribute<?>... attributes) throws IOException {
         Path unfinished = Files.createDirectories(file.getParent()).resolve(file.getFileName() + ".new");
         Files.deleteIfExists(unfinished);
         Files.write(Files.createFile(unfinished, attributes), content);
@@ -37,11 +37,11 @@ final class DurableFiles {
     }
 
     /** Writes a file that only its owner can read. */
-    static void writeSecret(Path file, byte[] content) throws IOException {
+    public static void writeSecret(Path file, byte[] content) throws IOException {
         write(file, content, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    static void move(Path from, Path to) throws IOException {
+    public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         sync(to.resolveSibling(""));
     }
@@ -52,7 +52,7 @@ final class DurableFiles {
     }
 
     /** Deletes a file or a folder if it exists. It follows no link. */
-    static void deleteTree(Path path) throws IOException {
+    public static void deleteTree(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             for (Path entry : list(path, "*")) {
                 deleteTree(entry);
@@ -62,7 +62,7 @@ final class DurableFiles {
     }
 
     /** The sorted entries whose names match a pattern; none if the folder does not exist. */
-    static List<Path> list(Path folder, String glob) throws IOException {
+    public static List<Path> list(Path folder, String glob) throws IOException {
         List<Path> entries = new ArrayList<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, glob)) {
             found.forEach(entries::add);
@@ -73,7 +73,7 @@ final class DurableFiles {
     }
 
     /** The text of a file without the white space around it; empty if the file is missing or blank. */
-    static Optional<String> readValue(Path file) throws IOException {
+    public static Optional<String> readValue(Path file) throws IOException {
         try {
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
             return text.isEmpty() ? Optional.empty() : Optional.of(text);

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /** The peer group that the nodes of one folder share. It keeps them apart from other networks on this machine. */
-final class FolderGroup {
+public final class FolderGroup {
 
     private static final int RANDOM_BYTES = 16;
     private static final int CRC_POLYNOMIAL = 0x04c11db7;
@@ -15,7 +15,7 @@ final class FolderGroup {
     private FolderGroup() {}
 
     /** Only while nothing runs, because nodes without a group would not connect to one that has it. */
-    static void createIfMissing(NetworkHome home) throws IOException {
+    public static void createIfMissing(NetworkHome home) throws IOException {
         if (read(home).isEmpty()) {
             byte[] random = new byte[RANDOM_BYTES];
             new SecureRandom().nextBytes(random);
@@ -23,14 +23,27 @@ final class FolderGroup {
         }
     }
 
+    /** The group of node-1. A setting of the user comes first, as it does at the start. */
+    public static Optional<String> inUse(NetworkHome home, OutsideLinks links) throws IOException {
+        Optional<UserSettings.Given> given =
+                home.userSettings(ProcessName.FIRST_NODE).find(LaunchSettings.GROUP);
+        return given.isPresent()
+                ? given.map(UserSettings.Given::value).filter(group -> !group.isEmpty())
+                : proposed(home, links);
+    }
+
+    static Optional<String> proposed(NetworkHome home, OutsideLinks links) throws IOException {
+        return links.has(LinkEntry.GROUP) ? links.find(LinkEntry.GROUP).filter(group -> !group.isEmpty()) : read(home);
+    }
+
     /** The path is a part of the group, because a folder may be copied. */
-    static Optional<String> read(NetworkHome home) throws IOException {
+    public static Optional<String> read(NetworkHome home) throws IOException {
         return DurableFiles.readValue(home.peerGroupFile())
                 .map(random -> random + "-" + checksum(home.folder().toString()));
     }
 
     /** The checksum of POSIX's {@code cksum}. Nodes that an earlier release has started have it in their group. */
-    static long checksum(String text) {
+    public static long checksum(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         int crc = 0;
         for (byte each : bytes) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /** Waits for services that start. It has no time limit, because a busy machine may need minutes. */
-final class HealthWait {
+public final class HealthWait {
 
     private static final Duration REMINDER = Duration.ofSeconds(20);
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -27,36 +27,40 @@ final class HealthWait {
     private final Map<ProcessName, Process> started = new LinkedHashMap<>();
     private final List<RunningProcess> found = new ArrayList<>();
 
-    HealthWait(NetworkHome home, Terminal terminal, InstantSource clock) {
+    public HealthWait(NetworkHome home, Terminal terminal, InstantSource clock) {
         this.home = home;
         this.terminal = terminal;
         this.clock = clock;
         this.began = clock.instant();
     }
 
-    void watch(ProcessName name, Process process) {
+    public void watch(ProcessName name, Process process) {
         started.put(name, process);
     }
 
-    void watch(RunningProcess process) {
+    public void watch(RunningProcess process) {
         found.add(process);
     }
 
-    boolean hasStarted(ProcessName name) {
+    public boolean hasStarted(ProcessName name) {
         return started.containsKey(name);
     }
 
-    long seconds() {
+    public long seconds() {
         return Duration.between(began, clock.instant()).toSeconds();
     }
 
     /** Returns when this service is healthy. Fails as soon as any watched one has ended. */
-    void await(ProcessName name, URI probe) {
+    public void await(ProcessName name, URI probe) {
         Instant told = clock.instant();
         while (!HealthProbe.passes(probe)) {
             requireAllAlive();
             if (clock.instant().isAfter(told.plus(REMINDER))) {
                 told = clock.instant();
+                NetworkSettings network = home.settings();
+                if (network.links().has(LinkEntry.NETWORK)) {
+                    FirstNode.requireProspect(network);
+                }
                 String logged = LogTail.of(home.log(name))
                         .lastLine()
                         .map(line -> line.substring(0, Math.min(line.length(), SHOWN_CHARACTERS)))

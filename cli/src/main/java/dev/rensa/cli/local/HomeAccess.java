@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks that this user may use the folder of a network, and lets one command at a time change it. */
-final class HomeAccess {
+public final class HomeAccess {
 
     private HomeAccess() {}
 
@@ -36,7 +36,7 @@ final class HomeAccess {
     }
 
     /** Waits for the lock. It ends when the result is closed, or with this process. */
-    static FileChannel lock(NetworkHome home, Terminal terminal) throws IOException {
+    public static FileChannel lock(NetworkHome home, Terminal terminal) throws IOException {
         requireWritable(home);
         Path file = Files.createDirectories(home.run()).resolve("lock");
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

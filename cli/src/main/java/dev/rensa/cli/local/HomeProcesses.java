@@ -2,6 +2,7 @@ package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.protocol.member.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -38,7 +40,7 @@ public final class HomeProcesses {
         return !running().isEmpty();
     }
 
-    List<RunningProcess> running() throws IOException {
+    public List<RunningProcess> running() throws IOException {
         List<RunningProcess> running = new ArrayList<>();
         for (ProcessName name : ProcessName.all(ProcessName.MAX_NODES)) {
             RunningProcess.find(home, name).ifPresent(running::add);
@@ -66,15 +68,22 @@ public final class HomeProcesses {
     }
 
     /** Refuses taken ports and settings that cannot be used. The advice is a sentence about a taken port. */
-    void requireStartable(List<ProcessName> names, NetworkSettings network, String advice) throws IOException {
+    public void requireStartable(List<ProcessName> names, NetworkSettings network, String advice) throws IOException {
         if (running().stream().anyMatch(RunningProcess::wasMoved)) {
             throw CommandFailure.refused(
                     "folder-moved",
                     "The folder " + home.folder() + " was moved while its network ran. Stop it first: ./rensa down.");
         }
+        if (!names.isEmpty()) {
+            requireNoUnits();
+        }
+        requireFreePorts(names, network, advice);
+    }
+
+    private void requireFreePorts(List<ProcessName> names, NetworkSettings network, String advice) throws IOException {
         boolean isAnyTaken = false;
         for (ProcessName name : names) {
-            LaunchSettings.ofService(name, home, network);
+            requireFreeOutside(name, network);
             for (int port : network.ports(name)) {
                 if (HealthProbe.isTaken(port)) {
                     isAnyTaken = true;
@@ -87,10 +96,53 @@ public final class HomeProcesses {
         }
     }
 
-    /** The caller holds the lock. What an interrupted command has left half done is completed first. */
-    void launch(List<ProcessName> names, NetworkSettings network, HealthWait wait) throws IOException {
-        NetworkGenesis.handOutKeys(home);
+    /** Refuses a taken port at the address that other machines use. */
+    public void requireFreeOutside(ProcessName name, NetworkSettings network) throws IOException {
+        String setting = name.isNode() ? LaunchSettings.PEER_HOST : LaunchSettings.SERVE_HOST;
+        String host = LaunchSettings.ofService(name, home, network).toMap().getOrDefault(setting, NetworkSettings.HOST);
+        int port = name.isNode() ? network.peerPort(name) : network.httpPort(name);
+        if (!host.equals(NetworkSettings.HOST) && MachineAddresses.isTaken(host, port)) {
+            throw CommandFailure.refused(
+                    "port-taken",
+                    name + " cannot listen at " + new Endpoint(host, port)
+                            + ". Another program has this port, or only root may use it.");
+        }
+    }
+
+    /** systemd would start a stopped service again, and would not watch one that this command starts. */
+    public void requireNoUnits() throws IOException {
+        Optional<String> target = running().stream()
+                .flatMap(each -> each.unit().map(unit -> unit.replaceFirst("-" + each.name() + "$", "")).stream())
+                .findFirst();
+        if (target.isPresent()) {
+            throw CommandFailure.refused(
+                    "run-by-systemd",
+                    "systemd runs this network, so nothing was changed. Use systemctl stop, start or restart with "
+                            + target.get() + ".target.");
+        }
+    }
+
+    /** Does what precedes a start, and returns the command line for systemd. The caller holds the lock. */
+    public List<String> prepareForUnit(ProcessName name) throws IOException {
+        if (RunningProcess.find(home, name).isPresent()) {
+            throw CommandFailure.refused("already-running", name + " is already running. Stop it: ./rensa down.");
+        }
+        requireFreePorts(List.of(name), home.settings(), "Stop that program first.");
+        completeFolder();
+        prepareFiles(name);
+        return command(name, home.settings());
+    }
+
+    /** Completes what an interrupted command has left half done. */
+    private void completeFolder() throws IOException {
+        home.requireInstalled();
+        ValidatorSecrets.handOutKeys(home);
         ChainSwap.recover(home, terminal);
+    }
+
+    /** The caller holds the lock. */
+    public void launch(List<ProcessName> names, NetworkSettings network, HealthWait wait) throws IOException {
+        completeFolder();
         Map<ProcessName, List<String>> commands = new LinkedHashMap<>();
         for (ProcessName name : names) {
             commands.put(name, command(name, network));
@@ -101,7 +153,7 @@ public final class HomeProcesses {
         Files.deleteIfExists(home.restartMark());
     }
 
-    List<String> command(ProcessName name, NetworkSettings network) throws IOException {
+    public List<String> command(ProcessName name, NetworkSettings network) throws IOException {
         Map<String, String> settings =
                 LaunchSettings.ofService(name, home, network).toMap();
         ServiceCommand command = new ServiceCommand(name.kind(), settings, home.environment());
@@ -113,13 +165,18 @@ public final class HomeProcesses {
         };
     }
 
-    private Process spawn(ProcessName name, List<String> command) throws IOException {
+    private void prepareFiles(ProcessName name) throws IOException {
         forget(name);
         Files.createDirectories(home.temporary(name));
         Path log = home.log(name);
         if (Files.exists(log)) {
             Files.move(log, Path.of(log + ".previous"), StandardCopyOption.REPLACE_EXISTING);
         }
+    }
+
+    private Process spawn(ProcessName name, List<String> command) throws IOException {
+        prepareFiles(name);
+        Path log = home.log(name);
         List<String> detached =
                 Stream.concat(DETACHED.stream(), command.stream()).toList();
         Process process = ServiceEnvironment.apply(home.environment(), ServiceCommand.logging(detached, log))
@@ -143,6 +200,7 @@ public final class HomeProcesses {
                     .orElseThrow(() -> CommandFailure.refused("not-running", name + " is not running.")));
         }
         victims.forEach(RunningProcess::requireOurs);
+        requireNoUnits();
         for (RunningProcess victim : victims) {
             SystemProcesses.kill(victim.handle());
             forgetEnded(victim.name());
@@ -157,7 +215,8 @@ public final class HomeProcesses {
         return running.stream().map(RunningProcess::name).toList();
     }
 
-    void stop(List<RunningProcess> processes, Consumer<String> report) throws IOException {
+    public void stop(List<RunningProcess> processes, Consumer<String> report) throws IOException {
+        requireNoUnits();
         processes.forEach(process -> process.handle().destroy());
         for (RunningProcess process : processes) {
             if (SystemProcesses.awaitEnd(process.handle())) {
@@ -173,8 +232,13 @@ public final class HomeProcesses {
 
     /** Asks, stops all services, and deletes their data. */
     public void reset() throws IOException {
-        running();
+        requireNoUnits();
         HomeAccess.requireWritable(home);
+        if (Files.exists(home.ownKeyFile()) && home.hasGenesis()) {
+            terminal.note("This also deletes the node's key " + home.ownKeyFile() + " and the record of its votes.");
+            terminal.note("A validator without that record counts as faulty until it votes again, and can stop the"
+                    + " network. If it leaves for good, let the members vote it out first.");
+        }
         terminal.confirm(
                 "Stop the network and delete its chain, its wallets and its logs in " + home.folder() + "?",
                 "Nothing was deleted.");

@@ -1,11 +1,13 @@
 package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.protocol.member.Endpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -14,26 +16,42 @@ import java.util.stream.Collectors;
  * The settings that the launcher gives a process. They would override those of the user. So each one either gives way
  * to the user's value, or refuses it.
  */
-final class LaunchSettings {
+public final class LaunchSettings {
 
     static final String TEMPORARY_FOLDER = "java.io.tmpdir";
     static final String GENESIS_FILE = "rensa.genesis-file";
-    static final String TRUSTED_BLOCK = "rensa.trusted-block";
-    static final String LAB = "rensa.lab.enabled";
+    public static final String TRUSTED_BLOCK = "rensa.trusted-block";
+    public static final String LAB = "rensa.lab.enabled";
+    public static final String KEY_FILE = "rensa.key-file";
+    public static final String MEMBERS_FILE = "rensa.members-file";
+    static final String GROUP = "rensa.peer.group";
+    static final String PEER_HOST = "rensa.peer.host";
+    static final String SERVE_HOST = "rensa.serve.host";
+    static final String WALLET_KEY_FILE = "rensa.wallet.access.admin-key-file";
 
-    private static final String ONLY_LOOPBACK = "The services of ./rensa up listen only on this machine.";
+    private static final String ADVERTISED_HOST = "rensa.peer.advertised-host";
+    private static final String PEERS = "rensa.discovery.static";
+    private static final String CERTIFICATE = "quarkus.tls.serve.key-store.pem.0.cert";
+    private static final String CERTIFICATE_KEY = "quarkus.tls.serve.key-store.pem.0.key";
+
+    /** These decide who reaches a process. {@code up} restarts a process that runs with other values. */
+    private static final List<String> OF_LINKS =
+            List.of(PEER_HOST, ADVERTISED_HOST, PEERS, MEMBERS_FILE, SERVE_HOST, CERTIFICATE, CERTIFICATE_KEY);
+
+    private static final String ONLY_LOOPBACK = "This port is open only on this machine. ./rensa up --serve ADDRESS"
+            + " opens the wallet and the explorer to other devices.";
 
     private final String process;
     private final UserSettings user;
     private final Map<String, String> settings = new LinkedHashMap<>();
 
-    LaunchSettings(String process, UserSettings user) {
+    public LaunchSettings(String process, UserSettings user) {
         this.process = process;
         this.user = user;
     }
 
     /** The settings of a service of the network. */
-    static LaunchSettings ofService(ProcessName name, NetworkHome home, NetworkSettings network) throws IOException {
+    public static LaunchSettings ofService(ProcessName name, NetworkHome home, NetworkSettings network) throws IOException {
         LaunchSettings settings = onData(name, home, home.temporary(name))
                 .require("quarkus.http.host", NetworkSettings.HOST, ONLY_LOOPBACK)
                 .require(
@@ -42,13 +60,15 @@ final class LaunchSettings {
                         byOption("--" + name.kind().word() + "-port"))
                 .require("quarkus.management.host", NetworkSettings.HOST, ONLY_LOOPBACK)
                 .require("quarkus.management.port", network.managementPort(name), byOption("--management-port"));
+        settings.trust(name, home);
         String nodes = network.nodes().stream().map(URI::toString).collect(Collectors.joining(","));
         return switch (name.kind()) {
             case NODE -> settings.ofNode(name, home, network);
-            case WALLET ->
-                settings.propose("rensa.wallet.nodes", nodes).propose("rensa.wallet.explorer-url", network.explorer());
+            case WALLET -> settings.propose("rensa.wallet.nodes", nodes).ofWallet(home, network);
             case EXPLORER ->
-                settings.propose("rensa.explorer.nodes", nodes).propose("rensa.explorer.wallet-url", network.wallet());
+                settings.propose("rensa.explorer.nodes", nodes)
+                        .propose("rensa.explorer.wallet-url", forBrowsers(ProcessName.WALLET, network))
+                        .served(network.links(), "rensa.explorer.allowed-hosts");
         };
     }
 
@@ -63,18 +83,92 @@ final class LaunchSettings {
     }
 
     private LaunchSettings ofNode(ProcessName name, NetworkHome home, NetworkSettings network) throws IOException {
-        int lastPort = network.peerPort(ProcessName.node(ProcessName.MAX_NODES));
-        propose("rensa.name", name);
-        require("rensa.peer.host", NetworkSettings.HOST, ONLY_LOOPBACK);
+        int lastPort = Math.min(network.peerPort(ProcessName.node(ProcessName.MAX_NODES)), Endpoint.MAX_PORT);
+        ofIdentity(name, home, network.links());
+        ofPeers(name, home, network.links());
         require("rensa.peer.port", network.peerPort(name), byOption("--peer-port"));
         propose("rensa.discovery.probe.hosts", NetworkSettings.HOST);
         propose("rensa.discovery.probe.ports", network.firstPeerPort() + "-" + lastPort);
         require(LAB, network.hasLab(), byOption("--lab or --no-lab"));
-        FolderGroup.read(home)
-                .ifPresent(group -> propose("rensa.peer.group", group).propose("rensa.peer.admit-ungrouped", true));
-        String ofRestore = "After a restore, all nodes take the value from " + home.trustedBlockFile() + ".";
-        home.trustedBlock().ifPresent(block -> require(TRUSTED_BLOCK, block, ofRestore));
         return this;
+    }
+
+    private void trust(ProcessName name, NetworkHome home) throws IOException {
+        String setting = name.isNode() ? TRUSTED_BLOCK : "rensa." + name + ".trusted-block";
+        Optional<String> ofRestore = home.trustedBlock();
+        if (ofRestore.isPresent()) {
+            String advice = "After a restore, all services take the value from " + home.trustedBlockFile() + ".";
+            require(setting, ofRestore.get(), advice);
+        } else {
+            home.userSettings(ProcessName.FIRST_NODE)
+                    .find(TRUSTED_BLOCK)
+                    .filter(_ -> !name.isNode())
+                    .ifPresent(given -> propose(setting, given.value()));
+            DurableFiles.readValue(home.joinBlockFile()).ifPresent(block -> propose(setting, block));
+        }
+    }
+
+    private void ofIdentity(ProcessName node, NetworkHome home, OutsideLinks links) {
+        boolean isFirst = node.equals(ProcessName.FIRST_NODE);
+        Optional<String> own = links.find(LinkEntry.NAME).map(name -> isFirst ? name : name + "-" + node.number());
+        propose("rensa.name", own.orElse(node.toString()));
+        if (isFirst && own.isPresent()) {
+            require(KEY_FILE, home.ownKeyFile(), byOption("--validator"));
+        }
+    }
+
+    /** A node-1 that listens elsewhere than on loopback still finds the folder's other nodes by its own probes. */
+    private void ofPeers(ProcessName node, NetworkHome home, OutsideLinks links) throws IOException {
+        Optional<String> host = links.find(LinkEntry.LISTEN).filter(_ -> node.equals(ProcessName.FIRST_NODE));
+        Optional<String> bound = host.flatMap(it -> MachineAddresses.toListenAt(it, home.hasMembers()));
+        require(PEER_HOST, bound.orElse(NetworkSettings.HOST), byOption("--listen"));
+        bound.ifPresent(_ -> propose(ADVERTISED_HOST, host.orElseThrow()));
+        String further = user.find(PEERS).map(given -> "," + given.value()).orElse("");
+        links.find(LinkEntry.PEERS).ifPresent(peers -> set(PEERS, peers + further));
+        if (home.hasMembers()) {
+            require(MEMBERS_FILE, home.membersFile(), "./rensa members changes that list.");
+        }
+        if (links.has(LinkEntry.PEERS)) {
+            require(GROUP, links.find(LinkEntry.GROUP).orElse(""), "The join text names the group.");
+        }
+        FolderGroup.proposed(home, links)
+                .ifPresent(group -> propose(GROUP, group).propose("rensa.peer.admit-ungrouped", true));
+    }
+
+    private LaunchSettings ofWallet(NetworkHome home, NetworkSettings network) {
+        propose("rensa.wallet.explorer-url", forBrowsers(ProcessName.EXPLORER, network));
+        network.servedUrl(ProcessName.WALLET).ifPresent(url -> propose("rensa.wallet.public-url", url));
+        // The key stays after --no-serve, because a wallet with a till's key admits nobody without a key.
+        if (Files.exists(home.walletKeyFile()) && !user.hasWalletKey()) {
+            set(WALLET_KEY_FILE, home.walletKeyFile());
+        }
+        return served(network.links(), "rensa.wallet.access.allowed-hosts");
+    }
+
+    private LaunchSettings served(OutsideLinks links, String allowedHosts) {
+        links.find(LinkEntry.SERVE).ifPresent(host -> {
+            require(SERVE_HOST, host, byOption("--serve"));
+            if (MachineAddresses.literal(host).isEmpty()) {
+                propose(allowedHosts, host);
+            }
+        });
+        links.find(LinkEntry.CERTIFICATE).ifPresent(file -> require(CERTIFICATE, file, byOption("--certificate")));
+        links.find(LinkEntry.CERTIFICATE_KEY)
+                .ifPresent(file -> require(CERTIFICATE_KEY, file, byOption("--certificate-key")));
+        return this;
+    }
+
+    private static URI forBrowsers(ProcessName name, NetworkSettings network) {
+        return network.servedUrl(name).orElse(network.url(name));
+    }
+
+    /** Whether a process has the links to other machines that these settings would give it. */
+    public boolean hasLinksOf(RunningProcess running) {
+        String command = SystemProcesses.commandLine(running.handle());
+        return OF_LINKS.stream()
+                .allMatch(setting -> settings.containsKey(setting)
+                        ? command.contains(" -D" + setting + "=" + settings.get(setting) + " ")
+                        : !command.contains(" -D" + setting + "="));
     }
 
     /** Sets a value unless the user has given one. */
@@ -83,7 +177,7 @@ final class LaunchSettings {
     }
 
     /** Sets a value, and refuses another one of the user. The advice is a sentence. */
-    LaunchSettings require(String setting, Object value, String advice) {
+    public LaunchSettings require(String setting, Object value, String advice) {
         Optional<UserSettings.Given> other = user.find(setting).filter(given -> !means(given.value(), value));
         if (other.isPresent()) {
             throw CommandFailure.refused(
@@ -101,7 +195,7 @@ final class LaunchSettings {
         return this;
     }
 
-    Map<String, String> toMap() {
+    public Map<String, String> toMap() {
         return new LinkedHashMap<>(settings);
     }
 

@@ -2,6 +2,8 @@ package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -42,7 +44,7 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
                         "This needs the programs of the services. Run ./rensa in a checkout or in Rensa's archive."));
     }
 
-    NetworkHome withoutVariable(String name) {
+    public NetworkHome withoutVariable(String name) {
         Map<String, String> others = new HashMap<>(environment);
         others.remove(name);
         return new NetworkHome(folder, root, others);
@@ -56,31 +58,41 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
     /** The settings of the last {@code up}, or the defaults. */
     public NetworkSettings settings() {
         try {
-            return wasStarted() ? NetworkSettings.read(settingsFile()) : NetworkSettings.defaults(0);
+            NetworkSettings ports = wasStarted() ? NetworkSettings.read(settingsFile()) : NetworkSettings.defaults(0);
+            return ports.with(OutsideLinks.read(linksFile()));
         } catch (IOException e) {
             throw CommandFailure.refused("unusable-file", settingsFile() + " cannot be read: " + e + ".");
         }
     }
 
-    Path settingsFile() {
+    public void remember(NetworkSettings settings) throws IOException {
+        settings.links().write(linksFile());
+        settings.write(settingsFile());
+    }
+
+    private Path linksFile() {
+        return network().resolve("outside.properties");
+    }
+
+    public Path settingsFile() {
         return folder.resolve("network.properties");
     }
 
-    UserSettings userSettings(ProcessName name) throws IOException {
+    public UserSettings userSettings(ProcessName name) throws IOException {
         return new UserSettings(environment, data(name));
     }
 
     /** The data directory of a process, which is also its working directory. */
-    Path data(ProcessName name) {
+    public Path data(ProcessName name) {
         return folder.resolve(name.toString());
     }
 
-    Path chain(ProcessName node) {
+    public Path chain(ProcessName node) {
         return data(node).resolve("chain");
     }
 
     /** Includes nodes that only an earlier {@code up} had. */
-    List<ProcessName> nodesWithChains() {
+    public List<ProcessName> nodesWithChains() {
         return ProcessName.nodes(ProcessName.MAX_NODES).stream()
                 .filter(node -> Files.isDirectory(chain(node)))
                 .toList();
@@ -94,11 +106,11 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         return logs().resolve(name + ".log");
     }
 
-    Path run() {
+    public Path run() {
         return folder.resolve("run");
     }
 
-    Path pidFile(ProcessName name) {
+    public Path pidFile(ProcessName name) {
         return run().resolve(name + ".pid");
     }
 
@@ -108,7 +120,7 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
     }
 
     /** Says that a restore has stopped the network, so that a repeated one starts it too. */
-    Path restartMark() {
+    public Path restartMark() {
         return run().resolve("stopped-for-restore");
     }
 
@@ -116,7 +128,7 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         return folder.resolve("peer-group");
     }
 
-    Path network() {
+    public Path network() {
         return folder.resolve("network");
     }
 
@@ -129,17 +141,63 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         return Files.exists(genesis());
     }
 
-    Path trustedBlockFile() {
+    /** Without its files, a node would silently run another network, or under a new key. */
+    public void requireInstalled() {
+        OutsideLinks links = settings().links();
+        Optional<String> hash = links.find(LinkEntry.NETWORK);
+        if (hash.isPresent() && !hasGenesis() && !DevelopmentGenesis.is(BlockHash.fromHex(hash.get()))) {
+            throw CommandFailure.refused(
+                    "start-unfinished", genesis() + " is missing. Repeat ./rensa up with --join or --genesis.");
+        }
+        if (links.has(LinkEntry.NAME) && !Files.exists(ownKeyFile())) {
+            throw CommandFailure.refused(
+                    "no-key", ownKeyFile() + " is missing. Give the node its key: ./rensa up --validator FOLDER.");
+        }
+        if (links.has(LinkEntry.CLOSED) && !hasMembers()) {
+            throw CommandFailure.refused(
+                    "no-members",
+                    membersFile() + " is missing, so the node would admit everybody. Copy another member's list there.");
+        }
+    }
+
+    public Path membersFile() {
+        return network().resolve("members.txt");
+    }
+
+    /** With a list of members, the network is closed. */
+    public boolean hasMembers() {
+        return Files.exists(membersFile());
+    }
+
+    /** The key of a node that has joined or founded a network. It outlasts the loss of the node's data directory. */
+    public Path ownKeyFile() {
+        return network().resolve("node.key");
+    }
+
+    /** The administrator's key that {@code up --serve} has created. */
+    public Path walletKeyFile() {
+        return data(ProcessName.WALLET).resolve("admin.key");
+    }
+
+    /**
+     * The final block of a join, until the node has reached it. Later it would only hinder: peers may delete it, and a
+     * restore may end below it.
+     */
+    public Path joinBlockFile() {
+        return network().resolve("join-block");
+    }
+
+    public Path trustedBlockFile() {
         return network().resolve("trusted-block");
     }
 
     /** The value of {@code rensa.trusted-block} that the last restore has left. */
-    Optional<String> trustedBlock() throws IOException {
+    public Optional<String> trustedBlock() throws IOException {
         return DurableFiles.readValue(trustedBlockFile());
     }
 
     /** The folder may lie in any repository, and may hold the user's own files too. So only a network's are named. */
-    void hideFromGit(Terminal terminal) {
+    public void hideFromGit(Terminal terminal) {
         Path file = folder.resolve(".gitignore");
         try {
             // Git does not read a link.

@@ -1,11 +1,13 @@
 package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.protocol.member.Endpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,15 +20,26 @@ public record NetworkSettings(
         int firstPeerPort,
         int firstManagementPort,
         int walletPort,
-        int explorerPort) {
+        int explorerPort,
+        OutsideLinks links) {
 
-    static final String HOST = "127.0.0.1";
+    public static final String HOST = "127.0.0.1";
 
     private static final int MAX_PORT = 65_535;
     private static final List<String> KEYS =
             List.of("nodes", "lab", "node-port", "peer-port", "management-port", "wallet-port", "explorer-port");
 
-    static NetworkSettings defaults(int offset) {
+    /** A network that only this machine reaches. */
+    public NetworkSettings(int nodes, boolean lab, int node, int peer, int management, int wallet, int explorer) {
+        this(nodes, lab, node, peer, management, wallet, explorer, OutsideLinks.NONE);
+    }
+
+    public NetworkSettings with(OutsideLinks other) {
+        return new NetworkSettings(
+                nodeCount, hasLab, firstNodePort, firstPeerPort, firstManagementPort, walletPort, explorerPort, other);
+    }
+
+    public static NetworkSettings defaults(int offset) {
         return new NetworkSettings(3, false, 8081 + offset, 7401 + offset, 9001 + offset, 8090 + offset, 8070 + offset);
     }
 
@@ -45,7 +58,7 @@ public record NetworkSettings(
         return new NetworkSettings(values[0], values[1] != 0, values[2], values[3], values[4], values[5], values[6]);
     }
 
-    void write(Path file) throws IOException {
+    public void write(Path file) throws IOException {
         int[] values = values();
         DurableFiles.write(
                 file,
@@ -106,11 +119,25 @@ public record NetworkSettings(
         return URI.create("http://" + HOST + ":" + httpPort(name));
     }
 
-    URI readiness(ProcessName name) {
+    /** The address of the wallet or the explorer for other devices, if they are served. */
+    public Optional<URI> servedUrl(ProcessName name) {
+        String scheme = links.has(LinkEntry.CERTIFICATE) ? "https://" : "http://";
+        return links.find(LinkEntry.SERVE).map(host -> URI.create(scheme + new Endpoint(host, httpPort(name))));
+    }
+
+    /** Where nodes on other machines reach node-1, if it listens. */
+    public Optional<Endpoint> peerAddress() {
+        int port = links.find(LinkEntry.LISTEN_PORT)
+                .map(text -> number("listen-port", text))
+                .orElse(firstPeerPort);
+        return links.find(LinkEntry.LISTEN).map(host -> new Endpoint(host, port));
+    }
+
+    public URI readiness(ProcessName name) {
         return URI.create("http://" + HOST + ":" + managementPort(name) + "/q/health/ready");
     }
 
-    int httpPort(ProcessName name) {
+    public int httpPort(ProcessName name) {
         return switch (name.kind()) {
             case NODE -> firstNodePort + name.number() - 1;
             case WALLET -> walletPort;
@@ -131,13 +158,13 @@ public record NetworkSettings(
         return firstPeerPort + node.number() - 1;
     }
 
-    List<Integer> ports(ProcessName name) {
+    public List<Integer> ports(ProcessName name) {
         return name.isNode()
                 ? List.of(httpPort(name), managementPort(name), peerPort(name))
                 : List.of(httpPort(name), managementPort(name));
     }
 
-    void requireDistinctPorts() {
+    public void requireDistinctPorts() {
         Set<Integer> seen = new HashSet<>();
         for (ProcessName name : names()) {
             for (int port : ports(name)) {

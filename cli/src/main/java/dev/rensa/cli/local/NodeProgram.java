@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 public final class NodeProgram {
 
     /** These commands write a result for programs. */
-    private static final Set<String> WITH_RESULT = Set.of("backup", "restore");
+    private static final Set<String> WITH_RESULT = Set.of("backup", "restore", "join");
 
     private final NetworkHome home;
     private final Terminal terminal;
     private final Map<String, Object> settings = new LinkedHashMap<>();
     private @Nullable ProcessName node;
+    private @Nullable Path directory;
     private Path workplace;
     private boolean isQuiet;
 
@@ -44,7 +45,7 @@ public final class NodeProgram {
      */
     public record Ending(int status, JsonObject result, List<String> unshown) {
 
-        String code() {
+        public String code() {
             return result.findText("code").orElse("failed");
         }
 
@@ -77,9 +78,15 @@ public final class NodeProgram {
     }
 
     /** Works on the data of a node. Temporary files go below the given folder. */
-    NodeProgram on(ProcessName name, Path temporaryFiles) {
+    public NodeProgram on(ProcessName name, Path temporaryFiles) {
         node = name;
         workplace = temporaryFiles;
+        return this;
+    }
+
+    /** Uses the user's settings of a node, such as its certificate for peers, but not its data. */
+    public NodeProgram withSettingsOf(ProcessName name) {
+        directory = Files.isDirectory(home.data(name)) ? home.data(name) : workplace;
         return this;
     }
 
@@ -88,13 +95,13 @@ public final class NodeProgram {
         return with(LaunchSettings.GENESIS_FILE, file);
     }
 
-    NodeProgram with(String setting, Object value) {
+    public NodeProgram with(String setting, Object value) {
         settings.put(setting, value);
         return this;
     }
 
     /** Keeps the output for the caller. */
-    NodeProgram quiet() {
+    public NodeProgram quiet() {
         isQuiet = true;
         return this;
     }
@@ -105,7 +112,7 @@ public final class NodeProgram {
         terminal.result(ending.result().with("details", ending.unshown()));
     }
 
-    Ending run(List<String> arguments) throws IOException {
+    public Ending run(List<String> arguments) throws IOException {
         try (CommandFolders folders = new CommandFolders(terminal)) {
             Path temporary = folders.createIn(workplace);
             Path result = temporary.resolve("result.json");
@@ -123,6 +130,8 @@ public final class NodeProgram {
                     isRead ? ServiceCommand.logging(command, output) : new ProcessBuilder(command).inheritIO();
             if (node != null) {
                 builder.directory(Files.createDirectories(home.data(node)).toFile());
+            } else if (directory != null) {
+                builder.directory(directory.toFile());
             }
             int status = ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), folders::close);
             return new Ending(

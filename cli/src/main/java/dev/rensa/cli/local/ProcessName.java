@@ -12,16 +12,19 @@ import java.util.stream.Stream;
 public record ProcessName(ServiceKind kind, int number) {
 
     /** Nodes look for each other on so many ports. */
-    static final int MAX_NODES = 9;
+    public static final int MAX_NODES = 9;
 
-    static final ProcessName WALLET = new ProcessName(ServiceKind.WALLET, 0);
-    static final ProcessName EXPLORER = new ProcessName(ServiceKind.EXPLORER, 0);
+    /** The only node that other machines can reach. */
+    public static final ProcessName FIRST_NODE = new ProcessName(ServiceKind.NODE, 1);
 
-    static ProcessName node(int number) {
+    public static final ProcessName WALLET = new ProcessName(ServiceKind.WALLET, 0);
+    public static final ProcessName EXPLORER = new ProcessName(ServiceKind.EXPLORER, 0);
+
+    public static ProcessName node(int number) {
         return new ProcessName(ServiceKind.NODE, number);
     }
 
-    static List<ProcessName> nodes(int count) {
+    public static List<ProcessName> nodes(int count) {
         return IntStream.rangeClosed(1, count).mapToObj(ProcessName::node).toList();
     }
 
@@ -30,7 +33,7 @@ public record ProcessName(ServiceKind kind, int number) {
         return Stream.concat(nodes(nodes).stream(), Stream.of(WALLET, EXPLORER)).toList();
     }
 
-    boolean isNode() {
+    public boolean isNode() {
         return kind == ServiceKind.NODE;
     }
 

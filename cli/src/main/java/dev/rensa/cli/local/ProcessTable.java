@@ -52,7 +52,9 @@ public final class ProcessTable {
         String health = HealthProbe.passes(network.readiness(process.name()))
                 ? "is healthy" + number
                 : "is not healthy" + number + ", see ./rensa logs " + process.name();
-        return health + process.otherUser().map(user -> ", started by " + user).orElse("");
+        return health
+                + process.unit().map(unit -> ", unit " + unit).orElse("")
+                + process.otherUser().map(user -> ", started by " + user).orElse("");
     }
 
     private static String down(ProcessName name, NetworkSettings network) {

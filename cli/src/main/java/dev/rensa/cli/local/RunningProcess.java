@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  *
  * @param wasMoved whether the network's folder had another path at its start
  */
-record RunningProcess(ProcessName name, ProcessHandle handle, boolean wasMoved) {
+public record RunningProcess(ProcessName name, ProcessHandle handle, boolean wasMoved) {
+
+    /** The command line of a service that systemd runs has this option, with the name of its unit. */
+    public static final String UNIT_OPTION = "-Dsystemd.unit=";
 
     /** The system reuses the numbers of processes, so the command line must name the service's data too. */
     static Optional<RunningProcess> find(NetworkHome home, ProcessName name) throws IOException {
@@ -56,6 +59,11 @@ record RunningProcess(ProcessName name, ProcessHandle handle, boolean wasMoved) 
         return DurableFiles.readValue(pidFile)
                 .filter(text -> text.matches("[1-9][0-9]{0,8}"))
                 .map(Long::valueOf);
+    }
+
+    Optional<String> unit() {
+        Matcher option = Pattern.compile(" " + UNIT_OPTION + "(\\S+)").matcher(SystemProcesses.commandLine(handle));
+        return option.find() ? Optional.of(option.group(1)) : Optional.empty();
     }
 
     /** Who has started it, if that was another user. */

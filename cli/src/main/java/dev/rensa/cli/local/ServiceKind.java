@@ -26,7 +26,7 @@ public enum ServiceKind {
         return word() + "-service";
     }
 
-    String dataSetting() {
+    public String dataSetting() {
         return this == NODE ? "rensa.data-dir" : "rensa." + word() + ".data-dir";
     }
 

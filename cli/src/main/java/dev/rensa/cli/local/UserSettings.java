@@ -13,10 +13,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The settings that the user gives a service, from the places where Quarkus will look for them. */
-final class UserSettings {
+public final class UserSettings {
 
     /** A value, and a phrase that names its place. */
-    record Given(String value, String place) {}
+    public record Given(String value, String place) {}
 
     /** The strongest source comes first. Names have the form of environment variables. */
     private final List<Map<String, Given>> sources = new ArrayList<>();
@@ -41,8 +41,15 @@ final class UserSettings {
         }
     }
 
-    Optional<Given> find(String setting) {
+    public Optional<Given> find(String setting) {
         return find(setting, list("quarkus.profile", "prod"));
+    }
+
+    /** Whether the user gives the wallet an administrator's key. */
+    public boolean hasWalletKey() {
+        return Stream.of("rensa.wallet.access.admin-key", LaunchSettings.WALLET_KEY_FILE)
+                .flatMap(setting -> find(setting).stream())
+                .anyMatch(given -> !given.value().isEmpty());
     }
 
     private Optional<Given> find(String setting, List<String> profiles) {

@@ -1,10 +1,12 @@
 package dev.rensa.cli.session;
 
+import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import java.io.IOException;
 import java.util.Optional;
 
 /** The network that {@code ./rensa up} has started, as the script hands it over. */
@@ -15,6 +17,16 @@ public final class ThisMachine {
     /** Its addresses; empty outside the checkout. */
     public static Optional<NetworkSettings> network(Terminal terminal) {
         return NetworkHome.find(terminal).filter(NetworkHome::wasStarted).map(NetworkHome::settings);
+    }
+
+    /** The administrator's key that {@code up --serve} has created, if this user may read it. */
+    static Optional<String> walletKey(Terminal terminal) {
+        Optional<NetworkHome> home = NetworkHome.find(terminal);
+        try {
+            return home.isPresent() ? DurableFiles.readValue(home.get().walletKeyFile()) : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /** Takes the option that names another network. */

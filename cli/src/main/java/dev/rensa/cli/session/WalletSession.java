@@ -74,7 +74,7 @@ public final class WalletSession {
         if (rensa == null) {
             try {
                 Rensa.Builder builder = route().client().retryTime(RETRY_TIME);
-                terminal.variable("RENSA_API_KEY").ifPresent(builder::apiKey);
+                apiKey().ifPresent(builder::apiKey);
                 rensa = builder.build();
             } catch (IllegalArgumentException e) {
                 throw CommandFailure.usage(
@@ -87,12 +87,18 @@ public final class WalletSession {
     /** The status after one short attempt; empty if the wallet is down, or refuses the caller. */
     public Optional<ServiceStatus> statusIfAnswering() {
         Rensa.Builder builder = route().client().retryTime(Duration.ZERO).timeout(Duration.ofSeconds(3));
-        terminal.variable("RENSA_API_KEY").ifPresent(builder::apiKey);
+        apiKey().ifPresent(builder::apiKey);
         try (Rensa once = builder.build()) {
             return Optional.of(once.status());
         } catch (RensaException e) {
             return Optional.empty();
         }
+    }
+
+    /** The key of {@code up --serve} goes only to the wallet of its own folder. */
+    private Optional<String> apiKey() {
+        return terminal.variable("RENSA_API_KEY")
+                .or(() -> isLocal() ? ThisMachine.walletKey(terminal) : Optional.empty());
     }
 
     /** Whether it is the wallet of {@code ./rensa up}. */

@@ -88,6 +88,11 @@ public final class Terminal {
         return "`" + program() + " " + arguments + "`";
     }
 
+    /** Whether a person sees the output in a terminal. */
+    public boolean isWatched() {
+        return watched;
+    }
+
     public boolean wantsJson() {
         return json;
     }

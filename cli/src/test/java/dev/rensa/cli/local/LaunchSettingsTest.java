@@ -3,6 +3,7 @@ package dev.rensa.cli.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.cli.local.restore.NetworkRestore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.rensa.cli.local;
 
+import dev.rensa.cli.local.up.UpOptions;
 import dev.rensa.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,14 +18,14 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** A network's folder and a terminal. Its services are shell scripts in the place of native programs. */
-final class TestHome {
+public final class TestHome {
 
-    final NetworkHome home;
-    final Terminal terminal;
+    public final NetworkHome home;
+    public final Terminal terminal;
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     /** Takes further variables as {@code NAME=value}. */
-    TestHome(Path folder, String... variables) throws IOException {
+    public TestHome(Path folder, String... variables) throws IOException {
         Map<String, String> environment = new HashMap<>(Map.of(
                 "PATH", System.getenv("PATH"),
                 "RENSA_PACKAGING", "native",
@@ -36,22 +37,22 @@ final class TestHome {
         home = NetworkHome.of(terminal);
     }
 
-    static UpOptions options(String line) {
+    public static UpOptions options(String line) {
         return CommandLine.populateCommand(
                 new UpOptions(), ServiceEnvironment.words(line).toArray(String[]::new));
     }
 
-    String output() {
+    public String output() {
         return output.toString(StandardCharsets.UTF_8);
     }
 
-    Path write(String name, String text) throws IOException {
+    public Path write(String name, String text) throws IOException {
         Path file = home.folder().resolve(name);
         Files.createDirectories(file.getParent());
         return Files.writeString(file, text);
     }
 
-    HomeProcesses processes() {
+    public HomeProcesses processes() {
         return new HomeProcesses(home, terminal);
     }
 

@@ -73,6 +73,10 @@ abstract sealed class MaintenanceArguments {
         @Option(names = "--newest-state")
         boolean newestState;
 
+        @Option(names = "--to")
+        @Nullable
+        String agreed;
+
         @Override
         Optional<String> conflict() {
             return all && newestState ? Optional.of("Give either --all or --newest-state.") : Optional.empty();

@@ -65,7 +65,8 @@ final class MaintenanceCommands {
           import FOLDER           quorum networks: give all blocks of a backup to a node without a chain
           restore FOLDER          quorum networks: restore a lost ledger into a node without a chain (docs/backup.md);
                                   with --all from the first block, with --newest-state from the newest saved state.
-                                  The default is --all, unless rensa.history.window is set
+                                  The default is --all, unless rensa.history.window is set. With --to VALUE it takes
+                                  part in the restore that has printed this value at another member
           help                    this text
 
         Without a data directory:
@@ -305,6 +306,7 @@ final class MaintenanceCommands {
         NodeConfig config = settings.get();
         boolean prunes = config.history().window().isPresent();
         return restorer(command.folder, Optional.of(GenesisChoice.of(config)))
+                .to(QuorumStart.trustedBlock(Optional.ofNullable(command.agreed), Instant.now()))
                 .inLab(config.lab().enabled())
                 .withAllBlocks(command.all || (!command.newestState && !prunes))
                 .restore(OpenedChain.directory(config));

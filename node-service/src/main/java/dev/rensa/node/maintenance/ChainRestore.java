@@ -35,6 +35,7 @@ public final class ChainRestore {
     private final ProgressBar progress;
     private boolean isInLab;
     private boolean wantsAllBlocks;
+    private Optional<TrustedBlock> agreed = Optional.empty();
 
     /**
      * A restored chain.
@@ -67,6 +68,12 @@ public final class ChainRestore {
     /** Accepts blocks that are dated ahead of the clock, because a lab may have moved the ledger's time. */
     public ChainRestore inLab(boolean hasLab) {
         isInLab = hasLab;
+        return this;
+    }
+
+    /** Lets a restore take the value of another member's. The node then fetches the blocks that this backup lacks. */
+    public ChainRestore to(Optional<TrustedBlock> value) {
+        agreed = value;
         return this;
     }
 
@@ -113,13 +120,17 @@ public final class ChainRestore {
             TrustedBlock restored;
             try (RocksStorage storage = RocksStorage.open(unfinished, false)) {
                 built = build(storage, wantsAllBlocks);
-                restored = restorePoint(built);
+                restored = agreed.isPresent() ? requireCovered(built, agreed.get()) : restorePoint(built);
                 built.consensus().trust(restored);
                 storage.persist();
             }
             BackupFolder.moveDurably(unfinished, chainDirectory);
             describe(built);
-            progress.say("The chain is restored. Payments that became final after that block are lost.");
+            progress.say(
+                    restored.height() > built.headers().last().height()
+                            ? "The node will fetch the blocks up to " + restored.height()
+                                    + ", and is ready only if they continue this backup. Later payments are lost."
+                            : "The chain is restored. Payments that became final after that block are lost.");
             progress.say("Start all nodes with the setting below, and give it to the command backup. When the backup"
                     + " has new blocks, replace it everywhere with HEIGHT:HASH of its last block.");
             progress.say("Save this first value, because verifiers of receipts need it (docs/backup.md):");
@@ -165,6 +176,27 @@ public final class ChainRestore {
                     + " the ledger clock, set rensa.lab.enabled.");
         }
         return restored;
+    }
+
+    /** Refuses a restore that would give up a block of this backup. */
+    private static TrustedBlock requireCovered(Built built, TrustedBlock value) {
+        BlockHeader last = built.headers().last();
+        if (last.height() > value.height()) {
+            throw new MaintenanceException(
+                    ResultCode.LOST_HISTORY,
+                    "This backup ends at block " + last.height() + ", and the other member's restore at block "
+                            + value.height() + ". The longest backup counts. Let all members stop their nodes, restore"
+                            + " without --to, and send them the new value.");
+        }
+        if (value.excludes(last.height(), last.hash())) {
+            throw new MaintenanceException(
+                    ResultCode.OTHER_HISTORY,
+                    "This backup has another block " + last.height() + " than the other member's restore.");
+        }
+        if (!TrustedBlock.isRestoreBetween(built.consensus().state().tipSlot(), value.slot())) {
+            throw new MaintenanceException("--to needs the whole value of a restore that is later than this backup.");
+        }
+        return value;
     }
 
     private record Built(Genesis genesis, ProvenHeaders headers, VotingConsensus consensus, long baseHeight) {}

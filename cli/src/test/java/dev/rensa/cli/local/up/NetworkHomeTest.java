@@ -1,8 +1,13 @@
-package dev.rensa.cli.local;
+package dev.rensa.cli.local.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.cli.local.FolderGroup;
+import dev.rensa.cli.local.NetworkSettings;
+import dev.rensa.cli.local.NodeProgram;
+import dev.rensa.cli.local.TestHome;
+import dev.rensa.cli.local.ValidatorSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,9 +71,9 @@ class NetworkHomeTest {
         UpOptions options = TestHome.options("--genesis '" + test.write("own/genesis.json", "{}") + "'");
         new NetworkGenesis(test.home, options).install(new NodeProgram(test.home, test.terminal));
 
-        NetworkGenesis.handOutKeys(test.home);
+        ValidatorSecrets.handOutKeys(test.home);
         Files.delete(folder.resolve("node-1/node.key"));
-        NetworkGenesis.handOutKeys(test.home);
+        ValidatorSecrets.handOutKeys(test.home);
 
         assertThat(folder.resolve("node-1")).isEmptyDirectory();
         assertThat(folder.resolve("node-2/node.key")).hasContent("bb");

@@ -1,5 +1,18 @@
-package dev.rensa.cli.local;
+package dev.rensa.cli.local.restore;
 
+import dev.rensa.cli.local.ChainSwap;
+import dev.rensa.cli.local.DurableFiles;
+import dev.rensa.cli.local.HomeAccess;
+import dev.rensa.cli.local.HomeProcesses;
+import dev.rensa.cli.local.LaunchSettings;
+import dev.rensa.cli.local.NetworkHome;
+import dev.rensa.cli.local.NetworkSettings;
+import dev.rensa.cli.local.NodeProgram;
+import dev.rensa.cli.local.ProcessName;
+import dev.rensa.cli.local.ServiceKind;
+import dev.rensa.cli.local.UserSettings;
+import dev.rensa.cli.local.up.NetworkStart;
+import dev.rensa.cli.local.up.UpOptions;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.json.JsonObject;
@@ -38,12 +51,19 @@ public final class NetworkRestore {
     private final Path backup;
     private final Terminal terminal;
     private final HomeProcesses processes;
+    private Optional<AgreedRestore> agreed = Optional.empty();
 
     public NetworkRestore(NetworkHome home, Path backup, Terminal terminal) {
         this.home = home;
         this.backup = backup.toAbsolutePath();
         this.terminal = terminal;
         this.processes = new HomeProcesses(home, terminal);
+    }
+
+    /** Takes part in the restore that another member has begun. */
+    public NetworkRestore to(AgreedRestore restore) {
+        agreed = Optional.of(restore);
+        return this;
     }
 
     /**
@@ -53,6 +73,11 @@ public final class NetworkRestore {
      */
     public void run(Optional<Boolean> allBlocks) throws IOException {
         requireBackup();
+        processes.requireNoUnits();
+        if (agreed.isEmpty() && home.settings().links().isShared()) {
+            terminal.note("All members must have stopped their nodes. Only the one with the longest backup restores"
+                    + " without --to.");
+        }
         if (processes.anyRuns() || !home.nodesWithChains().isEmpty()) {
             terminal.confirm(
                     "Stop the network, and replace its ledger by the backup? Later payments that no node has are lost.",
@@ -69,7 +94,9 @@ public final class NetworkRestore {
             requireStartable(afterwards, wasRunning);
             Optional<ProcessName> archive = archiveNode();
             try {
-                result = restore(archive.orElse(ProcessName.node(1)), allBlocks.orElse(archive.isPresent()));
+                result = agreed.isPresent() && agreed.get().isDone(home)
+                        ? agreed.get().report(terminal)
+                        : restore(archive.orElse(ProcessName.node(1)), allBlocks.orElse(archive.isPresent()));
             } finally {
                 ChainSwap.discardStages(home);
             }
@@ -164,6 +191,10 @@ public final class NetworkRestore {
         }
         terminal.announce("./rensa up gives this setting to the nodes of " + home.folder() + ".");
         terminal.announce("You need not copy it. It is kept in " + home.trustedBlockFile() + ".");
+        if (agreed.isEmpty() && home.settings().links().isShared()) {
+            terminal.announce("Send this line to all other members. Each runs it on its own backup:");
+            terminal.announce("./rensa restore ledger-backup --to " + built.result().text("trustedBlock"));
+        }
         return built.result();
     }
 
@@ -175,15 +206,18 @@ public final class NetworkRestore {
     private NodeProgram.Ending build(ProcessName target, boolean allBlocks) throws IOException {
         Path stage = ChainSwap.stage(home, target);
         DurableFiles.deleteTree(stage);
+        List<String> arguments =
+                new ArrayList<>(List.of("restore", backup.toString(), allBlocks ? "--all" : "--newest-state"));
+        agreed.ifPresent(restore -> arguments.add("--to=" + restore.value()));
         NodeProgram.Ending built = program(target)
                 .with(ServiceKind.NODE.dataSetting(), Files.createDirectories(stage))
                 .with(LaunchSettings.LAB, home.settings().hasLab())
-                .run(List.of("restore", backup.toString(), allBlocks ? "--all" : "--newest-state"));
+                .run(arguments);
         if (built.status() != 0) {
             built.unshown().forEach(terminal::note);
             throw CommandFailure.refused(built.code(), "Nothing was restored, and all chains are unchanged.")
                     .with("cause", built.unshown())
-                    .listing(home.nodesWithChains().isEmpty() ? List.of() : List.of(IF_TOO_SHORT));
+                    .listing(home.nodesWithChains().isEmpty() || agreed.isPresent() ? List.of() : List.of(IF_TOO_SHORT));
         }
         return built;
     }

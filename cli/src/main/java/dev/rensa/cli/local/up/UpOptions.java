@@ -1,11 +1,18 @@
-package dev.rensa.cli.local;
+package dev.rensa.cli.local.up;
 
+import dev.rensa.cli.local.LinkEntry;
+import dev.rensa.cli.local.NetworkHome;
+import dev.rensa.cli.local.NetworkSettings;
+import dev.rensa.cli.local.ProcessName;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.member.MemberLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code up}. Each one that is missing keeps the value of the last start. */
@@ -36,6 +43,31 @@ public final class UpOptions {
     @Option(names = "--genesis", paramLabel = "FILE", description = "a network of your own, from ./rensa genesis")
     @Nullable
     Path genesis;
+
+    @Option(
+            names = "--join",
+            paramLabel = "TEXT",
+            description = "join the network of another machine, with one node; --listen prints the text there")
+    @Nullable
+    String join;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "with --join: the name of your node (default: your user name and the start of its key)")
+    @Nullable
+    String name;
+
+    @Option(
+            names = "--validator",
+            paramLabel = "FOLDER",
+            description = "your key from ./rensa validator-key (default at the first start: ./validator); later it"
+                    + " replaces the node's key")
+    @Nullable
+    Path validator;
+
+    @Mixin
+    AddressOptions addresses = new AddressOptions();
 
     @Option(
             names = "--node-port",
@@ -93,6 +125,16 @@ public final class UpOptions {
         if (genesis != null && !(Files.isReadable(genesis) && Files.isRegularFile(genesis))) {
             throw CommandFailure.usage("The genesis document " + genesis + " cannot be read.");
         }
+        if (join != null && (quorum != null || genesis != null)) {
+            throw CommandFailure.usage("--join gets the network from its peer: leave --quorum and --genesis out.");
+        }
+        if (name != null && join == null) {
+            throw CommandFailure.usage("--name needs --join.");
+        }
+        if (name != null && !MemberLine.isName(name)) {
+            throw CommandFailure.usage("--name takes up to " + MemberLine.MAX_NAME_LENGTH
+                    + " lower-case letters, digits, dots and hyphens, such as hanako.");
+        }
         if (rules != null && quorum == null) {
             throw CommandFailure.usage("--rules needs --quorum.");
         }
@@ -110,6 +152,26 @@ public final class UpOptions {
                 Objects.requireNonNullElse(managementPort, ports.firstManagementPort()),
                 Objects.requireNonNullElse(walletPort, ports.walletPort()),
                 Objects.requireNonNullElse(explorerPort, ports.explorerPort()));
+    }
+
+    /** The same for a plan, which may concern other machines. */
+    NetworkSettings applyTo(NetworkHome home, int validators, StartPlan plan) {
+        NetworkSettings alone = applyTo(home, validators);
+        NetworkSettings last = home.settings();
+        // The others know the port of a member line, so --port-offset does not move it.
+        Optional<String> named = plan.links().find(LinkEntry.LISTEN_PORT);
+        boolean isKnown = home.wasStarted() && named.equals(last.links().find(LinkEntry.LISTEN_PORT));
+        int ownPort = named.map(port -> isKnown ? last.firstPeerPort() : Integer.parseInt(port))
+                .orElse(alone.firstPeerPort());
+        return new NetworkSettings(
+                nodes == null && plan.entersNetwork() ? 1 : alone.nodeCount(),
+                lab == null && plan.entersNetwork() ? plan.followsLab() : alone.hasLab(),
+                alone.firstNodePort(),
+                Objects.requireNonNullElse(peerPort, ownPort),
+                alone.firstManagementPort(),
+                alone.walletPort(),
+                alone.explorerPort(),
+                plan.links());
     }
 
     /** A new network with test coins has the lab. A network of your own has it only on request. */

@@ -1,0 +1,72 @@
+package dev.rensa.cli.local.restore;
+
+import dev.rensa.cli.local.ChainSwap;
+import dev.rensa.cli.local.DurableFiles;
+import dev.rensa.cli.local.HomeAccess;
+import dev.rensa.cli.local.HomeProcesses;
+import dev.rensa.cli.local.NetworkHome;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.json.JsonObject;
+import java.io.IOException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The restore that the member with the longest backup has begun.
+ *
+ * @param value its trusted block, {@code HEIGHT:HASH:SLOT}
+ */
+public record AgreedRestore(String value) {
+
+    private static final Pattern FORM = Pattern.compile("[1-9][0-9]{0,17}:[0-9a-f]{64}:([1-9][0-9]{9}0{6})");
+
+    public AgreedRestore {
+        if (!FORM.matcher(value).matches()) {
+            throw CommandFailure.usage("--to takes the whole value HEIGHT:HASH:SLOT that the first restore has printed.");
+        }
+    }
+
+    /**
+     * Whether the folder has this restore already. Repeating it, or an earlier one, would delete the record of the votes
+     * since then, and the validator could vote twice in a slot.
+     */
+    boolean isDone(NetworkHome home) throws IOException {
+        String present = home.trustedBlock().orElse("");
+        if (!present.equals(value) && slot(present) >= slot(value)) {
+            throw CommandFailure.refused(
+                    "later-restore",
+                    "This folder has a later restore, " + present + ". The member with the longest backup must run"
+                            + " ./rensa restore again, and send its new line to all.");
+        }
+        return present.equals(value);
+    }
+
+    /** For a member that has neither a chain nor a backup. Its node fetches all blocks from the others. */
+    public void adopt(NetworkHome home, Terminal terminal) throws IOException {
+        if (!home.hasGenesis()) {
+            throw CommandFailure.usage(home.folder() + " holds no quorum network. Join it with ./rensa up --join.");
+        }
+        try (var _ = HomeAccess.lock(home, terminal)) {
+            ChainSwap.recover(home, terminal);
+            if (!isDone(home)) {
+                if (new HomeProcesses(home, terminal).anyRuns() || !home.nodesWithChains().isEmpty()) {
+                    throw CommandFailure.usage("Your node may have newer payments. Save them with ./rensa down and"
+                            + " ./rensa node backup node-1 FOLDER, and give that folder to this command.");
+                }
+                DurableFiles.write(home.trustedBlockFile(), value + "\n");
+            }
+        }
+        terminal.result(report(terminal));
+    }
+
+    JsonObject report(Terminal terminal) {
+        terminal.say("This folder takes part in that restore. ./rensa up starts its node.");
+        return JsonObject.EMPTY.with("code", "done").with("trustedBlock", value);
+    }
+
+    private static long slot(String trustedBlock) {
+        Matcher parts = FORM.matcher(trustedBlock);
+        return parts.matches() ? Long.parseLong(parts.group(1)) : 0;
+    }
+}

@@ -1,0 +1,130 @@
+package dev.rensa.cli.local.up;
+
+import dev.rensa.cli.local.DurableFiles;
+import dev.rensa.cli.local.LinkEntry;
+import dev.rensa.cli.local.MachineAddresses;
+import dev.rensa.cli.local.NetworkSettings;
+import dev.rensa.cli.local.OutsideLinks;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.protocol.member.Endpoint;
+import dev.rensa.protocol.member.MemberLine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code up} that open ports to other machines. */
+final class AddressOptions {
+
+    @Option(
+            names = "--listen",
+            paramLabel = "ADDRESS",
+            description = "open the peer port at this address of your machine, and print the line with which others join")
+    @Nullable
+    String listen;
+
+    @Option(names = "--no-listen", description = "close it again")
+    boolean stopsListening;
+
+    @Option(
+            names = "--serve",
+            paramLabel = "ADDRESS",
+            description = "open the wallet and the explorer to tablets at this address; the wallet then needs a key")
+    @Nullable
+    String serve;
+
+    @Option(names = "--certificate", paramLabel = "FILE", description = "with --serve: a PEM certificate for HTTPS")
+    @Nullable
+    Path certificate;
+
+    @Option(names = "--certificate-key", paramLabel = "FILE", description = "its private key")
+    @Nullable
+    Path certificateKey;
+
+    @Option(names = "--no-serve", description = "close them again, and forget the certificate")
+    boolean stopsServing;
+
+    /** In a closed network the peer port may lie behind a router. */
+    OutsideLinks applyTo(OutsideLinks last, boolean isClosed) throws IOException {
+        if ((listen != null && stopsListening) || (serve != null && stopsServing)) {
+            throw CommandFailure.usage("An option and its --no- form contradict each other: leave one of them out.");
+        }
+        return withCertificate(withServing(withListening(last, isClosed)));
+    }
+
+    private OutsideLinks withListening(OutsideLinks links, boolean isClosed) throws IOException {
+        if (listen == null) {
+            return stopsListening ? links.with(LinkEntry.LISTEN, null) : links;
+        }
+        boolean hasPort = listen.contains(":") && MachineAddresses.literal(listen).isEmpty();
+        Optional<Endpoint> whole = hasPort ? Optional.of(MemberLine.parseAddress(listen)) : Optional.empty();
+        String host = host("--listen", whole.map(Endpoint::host).orElse(listen));
+        if (!isClosed) {
+            requireOwn(host);
+        }
+        OutsideLinks listening = links.with(LinkEntry.LISTEN, host);
+        return whole.map(it -> listening.with(LinkEntry.LISTEN_PORT, it.port())).orElse(listening);
+    }
+
+    private OutsideLinks withServing(OutsideLinks links) throws IOException {
+        if (stopsServing) {
+            return links.with(LinkEntry.SERVE, null).with(LinkEntry.CERTIFICATE, null).with(LinkEntry.CERTIFICATE_KEY, null);
+        }
+        if (serve == null) {
+            return links;
+        }
+        String host = host("--serve", serve);
+        requireOwn(host);
+        if (InetAddress.getAllByName(host)[0].equals(InetAddress.ofLiteral(NetworkSettings.HOST))) {
+            throw CommandFailure.usage(
+                    "No tablet can reach " + host + ". Give another address of this machine. " + MachineAddresses.describe());
+        }
+        return links.with(LinkEntry.SERVE, host);
+    }
+
+    private OutsideLinks withCertificate(OutsideLinks links) throws IOException {
+        if (certificate == null && certificateKey == null) {
+            return links;
+        }
+        if (certificate == null || certificateKey == null || !links.has(LinkEntry.SERVE)) {
+            throw CommandFailure.usage("--certificate and --certificate-key need each other, and --serve.");
+        }
+        try (InputStream in = Files.newInputStream(certificate)) {
+            ((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in)).checkValidity();
+        } catch (CertificateException e) {
+            throw CommandFailure.usage(certificate + " holds no certificate that is valid now: " + e.getMessage() + ".");
+        }
+        if (!DurableFiles.readValue(certificateKey).orElse("").matches("(?s).*BEGIN (RSA |EC )?PRIVATE KEY.*")) {
+            throw CommandFailure.usage(certificateKey + " holds no private key in PEM form without a password.");
+        }
+        return links.with(LinkEntry.CERTIFICATE, certificate.toAbsolutePath())
+                .with(LinkEntry.CERTIFICATE_KEY, certificateKey.toAbsolutePath());
+    }
+
+    private static String host(String option, String text) throws IOException {
+        String host = text.toLowerCase(Locale.ROOT).replaceFirst("^\\[(.*)]$", "$1");
+        boolean isUsable = MachineAddresses.literal(host)
+                .map(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
+                .orElse(!host.contains(":"));
+        if (!isUsable || !Endpoint.isHost(host)) {
+            throw CommandFailure.usage(option + " takes the address at which others reach this machine, not '" + text
+                    + "'. " + MachineAddresses.describe());
+        }
+        return host;
+    }
+
+    private static void requireOwn(String host) throws IOException {
+        if (!MachineAddresses.has(host)) {
+            throw CommandFailure.refused(
+                    "unknown-address", host + " is not an address of this machine. " + MachineAddresses.describe());
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dev.rensa.cli.local.up;
+
+import dev.rensa.cli.local.FirstNode;
+import dev.rensa.cli.local.LinkEntry;
+import dev.rensa.cli.local.MachineAddresses;
+import dev.rensa.cli.local.NetworkHome;
+import dev.rensa.cli.local.NetworkSettings;
+import dev.rensa.cli.local.ProcessName;
+import dev.rensa.cli.local.join.Invitation;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** What {@code up} says when the services are healthy. */
+record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal) {
+
+    static String row(Object label, Object text) {
+        return String.format(Locale.ROOT, "  %-10s %s", label, text);
+    }
+
+    void print(boolean hasFaucet) throws IOException {
+        terminal.say("");
+        network.names().forEach(name -> terminal.say(row(name, network.url(name))));
+        terminal.say("");
+        if (network.links().isShared()) {
+            FirstNode.ask(network, "/status").ifPresent(this::showRole);
+            terminal.say("./rensa status shows the peers. ./rensa down stops the services of this machine.");
+        } else {
+            terminal.say("./rensa demo plays a payment, a crash and a recovery. ./rensa down stops the network.");
+            if (home.hasGenesis()) {
+                terminal.say("docs/tutorial.md opens a café with points. ./rensa help lists the commands.");
+            }
+        }
+        if (network.hasLab()) {
+            terminal.say("Break the network on purpose in the lab: " + network.explorer() + "/lab");
+        }
+        terminal.say(
+                hasFaucet
+                        ? "Open the wallet, press Get 10 test coins, and watch them travel in the explorer."
+                        : "Open the wallet, make a payment, and watch it travel in the explorer.");
+        showTill();
+        showInvitation();
+    }
+
+    private void showRole(JsonObject status) {
+        String role = status.findText("role").orElse("miner");
+        if (network.links().has(LinkEntry.NAME)) {
+            terminal.say("Your node " + status.text("name") + " is a " + role + " of " + status.text("network") + ".");
+        }
+        if (role.equals("validator")) {
+            List<String> absent = FirstNode.ask(network, "/validators").stream()
+                    .flatMap(view -> view.list("validators", each -> each).stream())
+                    .filter(each -> !each.flag("connected"))
+                    .map(each -> each.findText("name").orElse(each.text("nodeKey")))
+                    .toList();
+            if (!absent.isEmpty()) {
+                String names = String.join(", ", absent);
+                terminal.say(
+                        status.number("height") == 0
+                                ? "The network waits for " + names + ". It begins when their validators have started."
+                                : "These validators are not connected yet: " + names + ".");
+            }
+        }
+    }
+
+    private void showTill() throws IOException {
+        Optional<String> host = network.links().find(LinkEntry.SERVE);
+        if (host.isPresent() && !MachineAddresses.has(host.get())) {
+            noteLost(host.get(), "no tablet reaches it", "--serve");
+        } else if (host.isPresent()) {
+            String till = network.servedUrl(ProcessName.WALLET).orElseThrow() + "/till";
+            terminal.say("");
+            terminal.say("Tablets and phones reach these addresses. docs/shop.md shows how a till gets its key.");
+            terminal.say(row("till", till));
+            terminal.say(row("explorer", network.servedUrl(ProcessName.EXPLORER).orElseThrow()));
+            TerminalQr.print(till, terminal);
+            if (!network.links().has(LinkEntry.CERTIFICATE)) {
+                terminal.say("Without --certificate, others in this network can read keys and cards' codes, and browsers"
+                        + " refuse the camera.");
+            }
+        }
+        if (Files.exists(home.walletKeyFile()) && !home.userSettings(ProcessName.WALLET).hasWalletKey()) {
+            terminal.say("The wallet needs an API key. The administrator's is in " + home.walletKeyFile()
+                    + ", where ./rensa finds it.");
+        }
+    }
+
+    private void showInvitation() throws IOException {
+        Optional<String> host = network.links().find(LinkEntry.LISTEN);
+        if (host.isEmpty()) {
+            return;
+        }
+        if (MachineAddresses.toListenAt(host.get(), home.hasMembers()).isEmpty()) {
+            noteLost(host.get(), "its node only dials others", "--listen");
+            return;
+        }
+        terminal.say("");
+        terminal.say(
+                home.hasMembers()
+                        ? "A newcomer joins with this line, after your ./rensa members add:"
+                        : "Everybody who reaches " + host.get() + " can read this ledger. Others join with this line:");
+        terminal.say(Invitation.line(home).orElse("node-1 does not answer at the moment. Repeat ./rensa up."));
+    }
+
+    private void noteLost(String host, String effect, String option) throws IOException {
+        terminal.note("This machine does not have the address " + host + " now, so " + effect + ". "
+                + MachineAddresses.describe() + " ./rensa up " + option + " ADDRESS changes the address.");
+    }
+}
