@@ -23,6 +23,7 @@ import dev.rensa.cli.command.StoppedNodeCommands;
 import dev.rensa.cli.command.TillCommands;
 import dev.rensa.cli.command.ValidatorCommands;
 import dev.rensa.cli.command.WalletCommands;
+import dev.rensa.cli.member.MemberCommands;
 import dev.rensa.cli.session.ArgumentTypes;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.session.Sending;
@@ -65,6 +66,7 @@ final class CommandCatalog {
             KeyCommands.class,
             ApprovalCommands.class,
             ValidatorCommands.class,
+            MemberCommands.class,
             ClockCommand.class,
             StatusCommand.class,
             CompletionCommand.class);

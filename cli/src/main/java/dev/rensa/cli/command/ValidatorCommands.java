@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.member.KnownMembers;
 import dev.rensa.cli.session.NodeSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
@@ -8,10 +9,11 @@ import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Parameters;
 public final class ValidatorCommands {
 
     private static final HttpCall VALIDATORS = HttpCall.get("validators");
-    private static final String NODE = "its name, such as node-5, or its key";
+    private static final String NODE = "a member's or local node's name, or its key in either form";
     private static final String FORCE = "insist, although the validators find it unsafe";
 
     private ValidatorCommands() {}
@@ -139,10 +141,15 @@ public final class ValidatorCommands {
     private static void vote(String node, boolean add, boolean force, NodeSession session) {
         List<NodeSession.Reached> nodes = session.reach();
         List<NodeSession.Reached> validators = NodeSession.validators(nodes);
-        String key = key(node, nodes);
-        NodeSession.Reached witness = validators.getFirst();
+        String key = KnownMembers.keyOf(node, nodes);
+        // A validator that is voted out is cut off, and then knows nothing about the others.
+        NodeSession.Reached witness = validators.stream()
+                .filter(validator -> !validator.key().equals(key))
+                .findFirst()
+                .orElse(validators.getFirst());
         JsonObject before = witness.ask(VALIDATORS);
         if (!add && keys(before).contains(key)) {
+            KnownMembers.of(witness).afterRemoval(key).ifPresent(session.terminal()::note);
             session.terminal().confirm("Let " + names(validators) + " vote for the removal of " + node + "?");
         }
         BooleanSupplier isDone = () -> keys(witness.ask(VALIDATORS)).contains(key) == add;
@@ -193,22 +200,6 @@ public final class ValidatorCommands {
                 ExitStatus.PARTIAL, "partly-done", "Only " + names(accepted) + " accepted it. " + rest);
     }
 
-    private static String key(String node, List<NodeSession.Reached> nodes) {
-        if (node.matches("[0-9a-fA-F]{64}")) {
-            return node.toLowerCase(Locale.ROOT);
-        }
-        List<String> keys = nodes.stream()
-                .filter(each -> each.name().equals(node))
-                .map(NodeSession.Reached::key)
-                .distinct()
-                .toList();
-        if (keys.size() != 1) {
-            throw CommandFailure.usage("'" + node + "' is not the name of one of the reached nodes, " + names(nodes)
-                    + ". Give its key of 64 digits instead.");
-        }
-        return keys.getFirst();
-    }
-
     private static List<String> keys(JsonObject view) {
         return view.list("validators", validator -> validator.text("nodeKey"));
     }
@@ -217,21 +208,46 @@ public final class ValidatorCommands {
         return nodes.stream().map(NodeSession.Reached::name).collect(Collectors.joining(", "));
     }
 
+    /** The command has done its work by now, so missing names must not make it fail. */
+    private static KnownMembers members(NodeSession.Reached node) {
+        try {
+            return KnownMembers.of(node);
+        } catch (CommandFailure _) {
+            return new KnownMembers(JsonObject.EMPTY);
+        }
+    }
+
+    private static String presence(JsonObject validator) {
+        return switch (validator.findText("presence").orElse("")) {
+            case ValidatorView.ACTIVE -> "takes part";
+            case ValidatorView.UNKNOWN -> "no direct link";
+            default -> validator.flag("connected") ? "connected" : "not connected";
+        };
+    }
+
     private static void show(JsonObject view, List<NodeSession.Reached> nodes, Terminal terminal) {
         JsonObject rules = view.findObject("rules").orElse(JsonObject.EMPTY);
+        KnownMembers members = members(nodes.getFirst());
+        UnaryOperator<String> named = key -> key + members.nameOf(key).map(name -> " (" + name + ")").orElse("");
         TextTable table = new TextTable(2, 3).row("NAME", "KEY", "PROPOSED", "MISSED", "");
         for (JsonObject validator : view.list("validators", each -> each)) {
             String key = validator.text("nodeKey");
             List<String> notes = new ArrayList<>();
-            notes.add(validator.flag("connected") ? "connected" : "not connected");
+            notes.add(presence(validator));
             if (rules.texts("armed").contains(key)) {
                 notes.add("armed");
             }
             validator
                     .findObject("ballot")
-                    .ifPresent(ballot -> notes.add("votes to " + ballot.text("action") + " " + ballot.text("nodeKey")));
-            String name =
-                    names(nodes.stream().filter(node -> node.key().equals(key)).toList());
+                    .ifPresent(ballot -> notes.add("votes to " + ballot.text("action") + " " + named.apply(ballot.text("nodeKey"))));
+            String name = validator
+                    .findText("name")
+                    .or(() -> nodes.stream()
+                            .filter(node -> node.key().equals(key) && !members.hasList())
+                            .map(NodeSession.Reached::name)
+                            .findFirst())
+                    .or(() -> validator.findText("claimedName").map(claim -> "calls itself \"" + claim + "\""))
+                    .orElse("");
             table.row(name, key, validator.number("proposed"), validator.number("missed"), String.join(", ", notes));
         }
         long current = rules.findNumber("current").orElse(1);
@@ -248,7 +264,7 @@ public final class ValidatorCommands {
                 .forEach(terminal::say);
         view.list(
                         "evidence",
-                        each -> "Validator " + each.text("validator") + " has signed conflicting votes. Remove it.")
+                        each -> "Validator " + named.apply(each.text("validator")) + " has signed conflicting votes. Remove it.")
                 .forEach(terminal::say);
         view.findText("problem").map(Display::sentence).ifPresent(terminal::say);
     }

@@ -104,8 +104,8 @@ public final class NodeSession {
         return urls.isEmpty() && terminal.variable("RENSA_NODE_URL").isEmpty();
     }
 
-    /** The nodes that answer, at least one. They belong to a quorum network. */
-    public List<Reached> reach() {
+    /** The nodes that answer. */
+    public List<Reached> answering() {
         List<Reached> nodes = new ArrayList<>();
         for (String url : addresses()) {
             NodeConnection http = connect(url);
@@ -120,6 +120,12 @@ public final class NodeSession {
                 }
             }
         }
+        return nodes;
+    }
+
+    /** The nodes that answer, at least one. They belong to a quorum network. */
+    public List<Reached> reach() {
+        List<Reached> nodes = answering();
         if (nodes.isEmpty()) {
             throw new CommandFailure(
                     ExitStatus.UNAVAILABLE,

@@ -4,6 +4,8 @@ import dev.rensa.protocol.api.PeersView.PeerView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -14,6 +16,7 @@ final class PeerSources {
             "dns", "by DNS",
             "probe", "by TCP probing",
             "static", "in its configured list",
+            "members", "in its list of members",
             "multicast", "by multicast",
             "exchange", "through another peer",
             "remembered", "at a saved address");
@@ -21,19 +24,25 @@ final class PeerSources {
     private PeerSources() {}
 
     /** One sentence for all peers with the same sources. Releases before 0.4 name no sources, and get no sentence. */
-    static List<String> sentences(String node, List<PeerView> peers) {
+    static List<String> sentences(String node, List<PeerView> peers, Set<String> localKeys) {
         Map<String, List<String>> namesByPhrase = new TreeMap<>();
         for (PeerView peer : peers) {
             List<String> sources = peer.foundBy();
             if (sources != null) {
                 namesByPhrase
                         .computeIfAbsent(phrase(sources), _ -> new ArrayList<>())
-                        .add(peer.name());
+                        .add(name(peer, localKeys));
             }
         }
         return namesByPhrase.entrySet().stream()
                 .map(group -> sentence(node, group.getValue(), group.getKey()))
                 .toList();
+    }
+
+    private static String name(PeerView peer, Set<String> localKeys) {
+        return Objects.requireNonNullElse(
+                peer.member(),
+                localKeys.contains(peer.nodeKey()) ? peer.name() : "a node that calls itself \"" + peer.name().replace('"', '\'') + "\"");
     }
 
     private static String phrase(List<String> sources) {

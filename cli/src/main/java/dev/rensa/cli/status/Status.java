@@ -5,6 +5,7 @@ import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.cli.rest.RefusedException;
 import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.standstill.StandstillCode;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Prints where each node of the running network stands, and whether they agree. */
 public final class Status {
@@ -37,7 +40,8 @@ public final class Status {
         List<String> down = new ArrayList<>();
         Map<String, Long> clocks = new LinkedHashMap<>();
         List<String> keys = new ArrayList<>();
-        List<String> discoveries = new ArrayList<>();
+        Map<String, List<PeerView>> peers = new LinkedHashMap<>();
+        List<String> memberNotes = new ArrayList<>();
         for (int index = 0; index < nodes.size(); index++) {
             String name = NetworkSettings.nodeName(index);
             try {
@@ -46,7 +50,8 @@ public final class Status {
                 standstill(node, status).ifPresent(found -> standstills.add(name, found));
                 clocks.put(name, (status.timeMillis() - System.currentTimeMillis()) / 1_000);
                 keys.add(name + " is " + status.nodeKey().substring(0, KEY_DIGITS));
-                discoveries.addAll(PeerSources.sentences(name, node.peers().peers()));
+                peers.put(name, node.peers().peers());
+                memberNotes.addAll(MemberNotes.of(node, status));
                 answers.add(status);
                 out.printf("  %-10s %s%n", name, line(status));
             } catch (UnansweredException e) {
@@ -56,11 +61,15 @@ public final class Status {
                 out.printf("  %-10s answers with an error: %s%n", name, e.getMessage());
             }
         }
+        Set<String> localKeys = answers.stream().map(StatusView::nodeKey).collect(Collectors.toSet());
+        List<String> discoveries = new ArrayList<>();
+        peers.forEach((name, found) -> discoveries.addAll(PeerSources.sentences(name, found, localKeys)));
         if (!discoveries.isEmpty()) {
             out.println();
             discoveries.forEach(sentence -> out.printf("  %s%n", sentence));
         }
         out.printf("%n  %s%n", verdict(answers));
+        memberNotes.forEach(note -> terminal.say("  " + note));
         if (!standstills.lines().isEmpty()) {
             terminal.say("");
             standstills.lines().forEach(line -> terminal.say("  " + line));

@@ -29,12 +29,14 @@ class StatusTest {
     @Test
     void shouldSayHowEachPeerWasFound() throws IOException {
         String output = statusWithPeers("""
-            {"name": "node-3", "foundBy": ["dns", "probe"]}, {"name": "node-2", "foundBy": ["dns", "probe"]},
+            {"name": "other", "member": "node-3", "foundBy": ["dns", "probe"]},
+            {"name": "node-2", "nodeKey": "fedcba9876543210", "foundBy": ["dns", "probe"]},
             {"name": "caller", "foundBy": []}, {"name": "unexplained"}
             """);
 
         assertThat(output)
-                .contains("node-1 found node-2, node-3 by DNS and by TCP probing.", "node-1 was found by caller.")
+                .contains("node-1 found node-2, node-3 by DNS and by TCP probing.")
+                .contains("node-1 was found by a node that calls itself \"caller\".")
                 .doesNotContain("unexplained");
     }
 
