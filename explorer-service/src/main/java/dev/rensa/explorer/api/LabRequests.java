@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** What the lab is told to do; nodes are named by their keys. */
 public final class LabRequests {
 
-    private static final String KEY = "^[0-9a-f]{64}$";
+    private static final String EITHER_FORM = "([0-9a-f]{64}|validator1[ac-hj-np-z02-9]{59})";
+    private static final String KEY = "^" + EITHER_FORM + "$";
+
+    static final String KEYS = "^" + EITHER_FORM + "(," + EITHER_FORM + ")*$";
 
     /** {@link LabReader} checks the keys against the reachable nodes. */
     @Retention(RetentionPolicy.RUNTIME)

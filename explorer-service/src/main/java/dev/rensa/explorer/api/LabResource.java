@@ -81,7 +81,7 @@ public class LabResource {
     @Consumes(MediaType.WILDCARD)
     public OddsInfo getOdds(
             @QueryParam("share") @Min(0) @Max(1) @Nullable Double share,
-            @QueryParam("attackers") @Schema(pattern = "^[0-9a-f]{64}(,[0-9a-f]{64})*$") @Nullable String attackers) {
+            @QueryParam("attackers") @Schema(pattern = LabRequests.KEYS) @Nullable String attackers) {
 
         if (attackers != null) {
             return reader.oddsOf(reader.named("attackers", Arrays.asList(attackers.split(",", -1))));

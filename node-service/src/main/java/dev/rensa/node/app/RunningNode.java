@@ -198,7 +198,11 @@ final class RunningNode {
     }
 
     Optional<MembershipView> membership() {
-        return memberReport().membership(peers.search::candidates, memberFile.flatMap(MemberFile::problem));
+        return memberReport()
+                .membership(
+                        peers.search.awaitsFirstPeer(),
+                        peers.search::candidates,
+                        memberFile.flatMap(MemberFile::problem));
     }
 
     /** Why the members do not admit this node. */

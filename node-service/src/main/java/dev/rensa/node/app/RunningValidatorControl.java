@@ -156,7 +156,10 @@ final class RunningValidatorControl implements ValidatorControl {
                         .map(peer ->
                                 new OldNodeView(peer.key().toString(), nameOf(peer), peer.agent(), peer.knownRules()))
                         .toList(),
-                rules.waiting().map(names::addTo).orElse(null));
+                // The text about old nodes has their claims, which may look like the digits of a key.
+                rules.waiting()
+                        .map(text -> rules.tooOld().isEmpty() ? names.addTo(text) : text)
+                        .orElse(null));
     }
 
     private String nameOf(PeerInfo peer) {

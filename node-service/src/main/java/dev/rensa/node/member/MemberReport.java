@@ -60,11 +60,16 @@ public record MemberReport(MemberLine self, MemberList list, Roster roster, Set<
         return roster.votedOutAt(key, list).isPresent() ? MemberView.VOTED_OUT : MemberView.READER;
     }
 
-    /** One peer is enough for a node to count as admitted. Empty if it has no list and nobody refuses it. */
-    public Optional<MembershipView> membership(Supplier<List<Candidate>> candidates, Optional<String> listProblem) {
+    /**
+     * One peer is enough for a node to count as admitted. Empty if it has no list and nobody refuses it.
+     *
+     * @param isStarting whether the first dials are open. The one member that admits this node may answer last
+     */
+    public Optional<MembershipView> membership(
+            boolean isStarting, Supplier<List<Candidate>> candidates, Optional<String> listProblem) {
         String state = MembershipView.MEMBER;
         String message = null;
-        if (peers.isEmpty() && !roster.validators().equals(List.of(self.key()))) {
+        if (!isStarting && peers.isEmpty() && !roster.validators().equals(List.of(self.key()))) {
             Optional<Long> removal = roster.votedOutAt(self.key(), list);
             String refusers = refusers(candidates.get());
             if (removal.isPresent() && (hasList() || !refusers.isEmpty())) {

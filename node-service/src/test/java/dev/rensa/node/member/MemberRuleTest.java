@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.quorum.finality.Epochs;
+import dev.rensa.protocol.api.MembersView.MembershipView;
 import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.quorum.Validators;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,16 @@ class MemberRuleTest {
         String three = key(3).toString().substring(0, 8);
         assertThat(restarted.addTo("Down: " + two + ", " + three + "."))
                 .isEqualTo("Down: " + two + ", three (" + three + ").");
+    }
+
+    @Test
+    void shouldReportItsOwnRemovalOnlyAfterItHasTriedTheMembers() {
+        change(3, REMOVAL);
+        MemberReport report = new MemberReport(list.byName("three").orElseThrow(), list, roster(), Set.of());
+
+        assertThat(Stream.of(true, false).flatMap(isStarting -> report.membership(isStarting, List::of, Optional.empty()).stream()))
+                .extracting(MembershipView::state)
+                .containsExactly(MembershipView.MEMBER, MembershipView.VOTED_OUT);
     }
 
     private MemberRule start() {

@@ -10,6 +10,8 @@ import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LabView.LinkFaultView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorBehaviour;
+import dev.rensa.protocol.member.InvalidMemberException;
+import dev.rensa.protocol.member.ValidatorKeyText;
 import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -177,7 +179,7 @@ public class LabReader {
                 orders.nodes().stream().collect(Collectors.toMap(NodeView::identity, Function.identity()));
         List<NodeView> named = new ArrayList<>();
         for (String key : new HashSet<>(keys)) {
-            NodeView node = key == null ? null : known.get(key);
+            NodeView node = key == null ? null : known.get(hexOf(key));
             if (node == null) {
                 throw new ProblemException(
                         ExplorerProblem.UNKNOWN_NODE,
@@ -185,7 +187,16 @@ public class LabReader {
             }
             named.add(node);
         }
-        return named;
+        return named.stream().distinct().toList();
+    }
+
+    private static String hexOf(String key) {
+        try {
+            return ValidatorKeyText.parse(key).toHex();
+        } catch (InvalidMemberException _) {
+            // The caller reports it as an unknown node.
+            return key;
+        }
     }
 
     /** The node with this key. */

@@ -228,7 +228,7 @@ public final class RulesSwitch {
     }
 
     private static String namesOf(List<PeerInfo> peers) {
-        return names(peers.stream().map(PeerInfo::name).toList());
+        return names(peers.stream().map(PeerInfo::name).toList()) + " (as they call themselves)";
     }
 
     private static String names(List<String> names) {
