@@ -46,7 +46,7 @@ public final class MemberCommands {
     @Command(
             name = "list",
             description = "Show the members, their roles and their lines.",
-            footer = {"members", "members --file members.txt"})
+            footer = {"members list", "members list --file members.txt"})
     static void list(
             @Option(names = "--file", paramLabel = "FILE", description = FILE) @Nullable Path file,
             @Mixin NodeSession session) {

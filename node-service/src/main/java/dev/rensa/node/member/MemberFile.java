@@ -95,7 +95,7 @@ public final class MemberFile {
     /** A full disk must not keep a removed member connected, so the list counts without its copy. */
     private void save(MemberList good) {
         try {
-            SavedText.write(copy, good.toText());
+            ReplacedFile.write(copy, good.toText());
             isSaved = true;
         } catch (IOException e) {
             if (isSaved) {

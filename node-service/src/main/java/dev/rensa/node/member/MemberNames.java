@@ -92,7 +92,7 @@ public final class MemberNames {
         }
         claims = next;
         try {
-            SavedText.write(
+            ReplacedFile.write(
                     file,
                     next.entrySet().stream()
                             .map(claim -> claim.getKey().toHex() + " " + claim.getValue() + "\n")

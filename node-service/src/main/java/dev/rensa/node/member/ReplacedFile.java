@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /** Replaces a small file whole or not at all, also in a power cut. */
-final class SavedText {
+final class ReplacedFile {
 
-    private SavedText() {}
+    private ReplacedFile() {}
 
     static void write(Path file, String text) throws IOException {
         Path aside = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
