@@ -56,10 +56,15 @@ public final class TestHome {
         return new HomeProcesses(home, terminal);
     }
 
-    /** Starts these lines as a service. */
-    HealthWait launch(ProcessName name, String lines, InstantSource clock) throws IOException {
+    /** Makes these lines the program of a service. */
+    public void install(ProcessName name, String lines) throws IOException {
         Path program = write(name.kind().module() + "/target/test-runner", "#!/bin/sh\n" + lines);
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** Starts these lines as a service. */
+    HealthWait launch(ProcessName name, String lines, InstantSource clock) throws IOException {
+        install(name, lines);
         HealthWait wait = new HealthWait(home, terminal, clock);
         processes().launch(List.of(name), home.settings(), wait);
         return wait;

@@ -75,6 +75,20 @@ class BackupTest {
     }
 
     @Test
+    void shouldTakePartInAnotherMembersRestoreOnlyIfThatKeepsAllItsBlocks() {
+        long slot = 1_767_229_100_000_000L;
+        TrustedBlock shorter = new TrustedBlock(2, node.grow(2).chain().head().hash(), slot);
+        backUp(node.grow(1).source());
+        TrustedBlock longer = new TrustedBlock(4, node.grow(1).chain().head().hash(), slot);
+
+        assertRefused(() -> restoreTo(shorter), "The longest backup counts", ResultCode.LOST_HISTORY);
+        assertRefused(
+                () -> restoreTo(new TrustedBlock(3, longer.hash(), slot)), "another block 3", ResultCode.OTHER_HISTORY);
+        assertRefused(() -> restoreTo(new TrustedBlock(4, longer.hash())), "the whole value");
+        assertThat(restoreTo(longer)).isEqualTo(longer);
+    }
+
+    @Test
     void shouldKeepItsFormat() throws IOException {
         backUp(node.grow(1).source());
         Block block = node.source().blocks(1).getFirst();
@@ -393,6 +407,10 @@ class BackupTest {
                 throw new AssertionError(e);
             }
         }
+    }
+
+    private TrustedBlock restoreTo(TrustedBlock agreed) {
+        return restorer(LATER).to(Optional.of(agreed)).restore(store()).trustedBlock();
     }
 
     private ChainRestore restorer(Instant now) {

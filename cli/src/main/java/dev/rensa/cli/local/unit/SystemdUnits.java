@@ -88,7 +88,6 @@ public final class SystemdUnits {
             RestartSec=5
             LimitNOFILE=65536
             NoNewPrivileges=yes
-            PrivateTmp=yes
             """.formatted(
                         name,
                         prefix,
