@@ -25,6 +25,19 @@ genesis:
   # -- The network's hash. If set, nodes refuse any other genesis document
   networkHash: ""
 
+members:
+  # -- The list of members, from `--set-file members.list=members.txt`. It closes the network to all others. A change restarts no pod (docs/members-kubernetes.md)
+  list: ""
+  # -- This member's name in the list, which is that of pod 0. Further pods are `NAME-1`, `NAME-2` and so on
+  name: ""
+  # -- `HOST:PORT` at which the other members reach pod 0. A Service opens that port; empty for a member that only dials out
+  address: ""
+  service:
+    # -- Type of that Service. With `NodePort`, the port of `members.address` is the node port
+    type: LoadBalancer
+    # -- Annotations
+    annotations: {}
+
 image:
   # -- Registry of all images, without a trailing slash
   registry: ""
@@ -109,7 +122,7 @@ node:
     ownAdminKeys: false
     # -- Arms the validators for this version of the rules; 0 for none. The network switches when all are armed, and no rollback undoes that (docs/upgrades.md)
     armRules: 0
-  # -- Permitted node keys, 64 hexadecimal digits each. If set, all other nodes are refused
+  # -- Permitted node keys, as `validator1p…` or 64 hexadecimal digits. If set, all other nodes are refused. A change restarts the nodes, unlike one of `members.list`
   allowedKeys: []
   persistence:
     # -- Size of each node's volume. docs/sizing.md says how long it lasts. An upgrade cannot change it; see docs/kubernetes.md
@@ -350,7 +363,7 @@ networkPolicy:
   walletClients: []
   # -- Clients of the explorer
   explorerClients: []
-  # -- Nodes outside of this release, as `from` and `to` for the peer port
+  # -- Nodes outside of this release, as `from` and `to` for the peer port. If it is empty, a member accepts connections from any address, and dials the ports in its list
   outsidePeers: []
   # -- Clients that may read metrics
   monitoring:

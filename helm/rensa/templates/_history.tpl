@@ -41,7 +41,7 @@ own value. Defaults are left out, because older images refuse them. Takes (dict 
 {{- with $window }}{{ $_ := set $.set "rensa.history.window" . }}{{ end }}
 {{- if ne $mode "auto" }}{{ $_ := set .set "rensa.sync.mode" $mode }}{{ end }}
 {{- range include "rensa.keepAll" .root | fromJsonArray }}
-{{- $pod := printf "%s-node-%s" (include "rensa.fullname" $.root) . }}
+{{- $pod := include "rensa.nodeName" (dict "root" $.root "pod" .) }}
 {{- $_ := set $.set "rensa.sync.mode" (printf "${chart.sync-mode.${rensa.name}:%s}" $mode) }}
 {{- $_ := set $.set (printf "chart.sync-mode.%s" $pod) "full" }}
 {{- if $window }}

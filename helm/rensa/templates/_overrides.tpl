@@ -78,6 +78,8 @@ value. Takes (list $ "node").
   "rensa.mining.mode" "node.mining.mode"
   "rensa.mining.max-hashes-per-second" "node.mining.maxHashesPerSecond"
   "rensa.mining.address" "node.mining.address"
+  "rensa.name" "members.name"
+  "rensa.members-file" "members.list"
   "rensa.peer.allowed-keys" "node.allowedKeys"
   "rensa.peer.tls.certificate" "node.tls.existingSecret"
   "rensa.peer.tls.key" "node.tls.existingSecret"

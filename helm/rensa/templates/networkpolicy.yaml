@@ -74,6 +74,12 @@ spec:
       ports:
         - port: peer
           protocol: TCP
+    {{- if and (include "rensa.memberAddress" .) (not .Values.networkPolicy.outsidePeers) }}
+    # Members may call from any address. The node checks their keys.
+    - ports:
+        - port: peer
+          protocol: TCP
+    {{- end }}
     - from:
         {{- include "rensa.pods" (dict "root" $ "component" "wallet") | nindent 8 }}
         {{- include "rensa.pods" (dict "root" $ "component" "explorer") | nindent 8 }}
@@ -104,6 +110,14 @@ spec:
     # Nodes outside may use any port.
     - to:
         {{- toYaml . | nindent 8 }}
+    {{- end }}
+    {{- if and (include "rensa.memberName" .) (not .Values.networkPolicy.outsidePeers) }}
+    # To any address, because a policy cannot name hosts. A member in the same cluster is always at port 7400.
+    - ports:
+        {{- range prepend (include "rensa.members" . | fromJson).ports "7400" | uniq }}
+        - port: {{ . }}
+          protocol: TCP
+        {{- end }}
     {{- end }}
     {{- include "rensa.dnsEgress" . | nindent 4 }}
 {{- range $component, $port := dict "explorer" 8070 "wallet" 8090 }}

@@ -9,7 +9,7 @@
 {{- $peers := printf "_peer._tcp.%s" (include "rensa.peersName" .root) }}
 {{- $_ := set .set "rensa.discovery.dns.names" (printf "${chart.dns-names.${rensa.name}:%s,%s}" $peers (include "rensa.seedName" .root)) }}
 {{- /* The first pod omits the seed, which is itself: some networks drop a pod's connections to its own Service. */}}
-{{- $_ := set .set (printf "chart.dns-names.%s-node-0" (include "rensa.fullname" .root)) $peers }}
+{{- $_ := set .set (printf "chart.dns-names.%s" (include "rensa.nodeName" (dict "root" .root "pod" "0"))) $peers }}
 {{- end }}
 {{- with ((.root.Values.node.discovery).probe).cidrs }}
 {{- include "rensa.checkProbedAddresses" . }}

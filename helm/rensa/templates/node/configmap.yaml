@@ -28,6 +28,7 @@
 {{- $_ := set $set "quarkus.http.ssl-port" 8443 }}
 {{- include "rensa.serverCertificate" (dict "set" $set "folder" "/etc/rensa/api-tls") }}
 {{- end }}
+{{- include "rensa.memberSettings" (dict "root" . "set" $set) }}
 {{- include "rensa.discoverySettings" (dict "root" . "set" $set) }}
 {{- include "rensa.historySettings" (dict "root" . "set" $set) }}
 {{- include "rensa.logSettings" (dict "root" . "set" $set) }}

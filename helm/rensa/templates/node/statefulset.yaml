@@ -2,6 +2,7 @@
 {{- $genesis := include "rensa.genesisConfigMap" . }}
 {{- $validators := include "rensa.validatorsSecret" . }}
 {{- $ownAdminKeys := include "rensa.ownAdminKeys" . }}
+{{- $member := include "rensa.memberName" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -59,10 +60,12 @@ spec:
             - name: management
               containerPort: 9000
           env:
+            {{- if not $member }}
             - name: RENSA_NAME
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            {{- end }}
             # RocksDB then unpacks its library under a fixed name, so killed containers do not fill /tmp with copies.
             - name: ROCKSDB_SHAREDLIB_DIR
               value: /tmp
@@ -117,6 +120,12 @@ spec:
             - name: config
               mountPath: /etc/rensa/config
               readOnly: true
+            {{- if $member }}
+            # The whole folder, because Kubernetes does not update a file that is mounted alone.
+            - name: members
+              mountPath: /etc/rensa/members
+              readOnly: true
+            {{- end }}
             {{- if $genesis }}
             - name: genesis
               mountPath: /etc/rensa/genesis
@@ -148,6 +157,11 @@ spec:
         - name: config
           configMap:
             name: {{ $name }}
+        {{- if $member }}
+        - name: members
+          configMap:
+            name: {{ include "rensa.fullname" . }}-members
+        {{- end }}
         {{- if $genesis }}
         {{- include "rensa.genesisVolume" . | nindent 8 }}
         {{- end }}

@@ -157,12 +157,13 @@ class ChartHabitsTest {
         assertThat(nodes.at("/spec/persistentVolumeClaimRetentionPolicy/whenScaled")
                         .asText())
                 .isEqualTo("Retain");
+        String first = scenario.name().equals("member") ? "bank" : "rensa-node-0";
         // A port's name in the service is the name that SRV records bear.
         assertThat(scenario.object("ConfigMap", "rensa-node").settings())
                 .containsEntry(
                         "rensa.discovery.dns.names",
                         "${chart.dns-names.${rensa.name}:_peer._tcp.rensa-peers,rensa-seed}")
-                .containsEntry("chart.dns-names.rensa-node-0", "_peer._tcp.rensa-peers");
+                .containsEntry("chart.dns-names." + first, "_peer._tcp.rensa-peers");
         assertThat(elements(peers.at("/spec/ports"))
                         .map(port -> port.path("name").asText()))
                 .contains("peer");

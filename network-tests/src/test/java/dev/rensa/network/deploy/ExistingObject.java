@@ -75,7 +75,8 @@ record ExistingObject(String name, String json) {
         for (String file : List.of("Chart.yaml", "values.yaml")) {
             Files.copy(KubeTools.CHART.resolve(file), chart.resolve(file));
         }
-        for (String file : List.of("_helpers.tpl", "_claims.tpl", "_history.tpl", "_overrides.tpl", template)) {
+        for (String file :
+                List.of("_helpers.tpl", "_claims.tpl", "_history.tpl", "_members.tpl", "_overrides.tpl", template)) {
             Files.copy(KubeTools.CHART.resolve("templates/" + file), templates.resolve(file.replace('/', '-')));
         }
         return chart;
