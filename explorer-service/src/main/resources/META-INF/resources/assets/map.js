@@ -12,6 +12,8 @@ const mostNamed = 9;
 const mostLetters = 14;
 const icons = { whole: "M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5", cut: "M-4.5 0H4.5M0 -4.5V4.5", slow: "M0 -4.5V0L3.5 2.5" };
 
+const shortened = (name) => (name.length > mostLetters ? `${name.slice(0, mostLetters - 1)}…` : name);
+
 function placeOnRing(spots) {
   const ordered = [...spots].sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
   const count = ordered.length;
@@ -126,7 +128,7 @@ export class NodeMap {
         pause.append("path").attr("d", "M-2.5 -4V4M2.5 -4V4");
         return spot;
       })
-      .attr("class", (spot) => ["spot", spot.colour, spot.lost && "lost", spot.miner === "off" && "stopped"].filter(Boolean).join(" "))
+      .attr("class", (spot) => ["spot", spot.colour, spot.lost && "lost", "reported" in spot && "reported", spot.miner === "off" && "stopped"].filter(Boolean).join(" "))
       .attr("transform", (spot) => `translate(${spot.x},${spot.y})`);
     if (this.lab) {
       spots.filter((spot) => spot.miner).call(asButtons, this.lab.pressNode);
@@ -134,14 +136,14 @@ export class NodeMap {
       spots.attr("href", (spot) => `#node-${spot.id}`);
     }
     const action = { on: this.words.stop, off: this.words.start };
-    spots.select("title").text((spot) => [spot.name, spot.lost && this.words.lost, this.lab && action[spot.miner]].filter(Boolean).join(": "));
+    spots.select("title").text((spot) => [spot.claim ? `${spot.name} ${spot.claim}` : spot.name, spot.lost && this.words.lost, this.lab && action[spot.miner]].filter(Boolean).join(": "));
     spots.select(".dot").attr("r", this.radius);
     spots.select(".pause").attr("transform", `scale(${this.radius / 24}) translate(23 -8)`);
     spots.select(".height").text((spot) => (this.crowded ? "" : spot.height));
     spots
       .select(".name")
       .attr("dy", (spot) => (spot.y < size.height / 2 - 1 === this.crowded ? this.radius + 16 : -this.radius - 8))
-      .text(({ name }) => (name.length > mostLetters ? `${name.slice(0, mostLetters - 1)}…` : name));
+      .text(({ name, claim }) => (claim ? `“${shortened(name)}”` : shortened(name)));
   }
 
   /** A node has a block now: it came along a link, or was found there. */

@@ -1,10 +1,12 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.api.query.NetworkReader;
+import dev.rensa.explorer.api.query.PeerReader;
 import dev.rensa.explorer.api.query.Search;
 import dev.rensa.explorer.api.view.AgreementInfo;
 import dev.rensa.explorer.api.view.MempoolInfo;
 import dev.rensa.explorer.api.view.NodeInfo;
+import dev.rensa.explorer.api.view.PeerInfo;
 import dev.rensa.explorer.api.view.SearchInfo;
 import dev.rensa.explorer.api.view.StatusInfo;
 import dev.rensa.explorer.api.view.TreeInfo;
@@ -31,11 +33,13 @@ public class NetworkResource {
     private final NetworkReader network;
     private final Search search;
     private final LinkRegistry links;
+    private final PeerReader peers;
 
-    NetworkResource(NetworkReader network, Search search, LinkRegistry links) {
+    NetworkResource(NetworkReader network, Search search, LinkRegistry links, PeerReader peers) {
         this.network = network;
         this.search = search;
         this.links = links;
+        this.peers = peers;
     }
 
     /** Every node known, reachable or not and why. */
@@ -43,6 +47,13 @@ public class NetworkResource {
     @Path("nodes")
     public List<NodeInfo> listNodes() {
         return network.nodes();
+    }
+
+    /** The other nodes, as the asked nodes report them. */
+    @GET
+    @Path("peers")
+    public List<PeerInfo> listPeers() {
+        return peers.others();
     }
 
     /** Who is connected to whom, as the nodes say; each connection once. */

@@ -3,8 +3,10 @@ package dev.rensa.explorer.link;
 import dev.rensa.explorer.observe.NodeReportCache;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.ObservedNode;
+import dev.rensa.protocol.api.MembersView;
+import dev.rensa.protocol.api.MembersView.MemberView;
 import dev.rensa.protocol.api.PeersView.PeerView;
-import java.util.HashMap;
+import dev.rensa.protocol.member.MemberList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps each node's connections and its peers' names. */
+/** Keeps what each node says about other nodes: its connections and its list of members. */
 public final class LinkRegistry extends NodeReportCache<LinkRegistry.Peers> {
 
     /** How often a node is asked: links rarely change, and the page may show them late. */
@@ -23,11 +25,12 @@ public final class LinkRegistry extends NodeReportCache<LinkRegistry.Peers> {
 
     private static final int KEY_CHARACTERS = 64;
 
-    /** Nodes choose their names themselves, and a peer's is passed on unchecked. */
-    private static final int MAX_NAME_CHARACTERS = 200;
-
-    /** The connections of one node, the names of its peers by key, and how it has found them. */
-    public record Peers(List<Link> links, Map<String, String> names, List<FoundPeers> found) {}
+    /**
+     * The report of one node.
+     *
+     * @param members empty if it has no list
+     */
+    public record Peers(String nodeKey, List<PeerView> connected, List<MemberView> members) {}
 
     public LinkRegistry(LongSupplier clock) {
         super(clock, POLL_INTERVAL_MILLIS);
@@ -36,42 +39,31 @@ public final class LinkRegistry extends NodeReportCache<LinkRegistry.Peers> {
     @Override
     protected Optional<Peers> request(NodeView node, ObservedNode client) {
         List<PeerView> peers = client.peers().peers().stream()
-                .filter(LinkRegistry::isValid)
+                .filter(peer -> peer != null && isKey(peer.nodeKey()))
                 .limit(MAX_LINKS)
                 .toList();
-        List<Link> links = peers.stream()
-                .map(peer -> Link.between(node.identity(), peer.nodeKey(), peer.latencyMillis()))
+        List<MemberView> members = node.report()
+                .filter(report -> report.status().membership() != null)
+                .flatMap(_ -> client.members())
+                .map(MembersView::members)
+                .stream()
+                .flatMap(List::stream)
+                .filter(member -> member != null && isKey(member.nodeKey()))
+                .limit(MemberList.MAX_MEMBERS)
                 .toList();
-        Map<String, String> names = names(peers);
-        return Optional.of(new Peers(links, names, FoundPeers.of(peers, names)));
+        return Optional.of(new Peers(node.identity(), peers, members));
     }
 
     /** Every connection of a reachable node, once, in the order of the keys. */
     public List<Link> links() {
         Map<String, Link> links = new LinkedHashMap<>();
-        all().forEach(peers -> peers.links().forEach(link -> links.putIfAbsent(link.from() + link.to(), link)));
+        all().forEach(report -> report.connected().stream()
+                .map(peer -> Link.between(report.nodeKey(), peer.nodeKey(), peer.latencyMillis()))
+                .forEach(link -> links.putIfAbsent(link.from() + link.to(), link)));
         return List.copyOf(links.values());
     }
 
-    /** What peers of the reachable nodes call themselves, by their keys: also those that this explorer does not ask. */
-    public Map<String, String> names() {
-        Map<String, String> names = new HashMap<>();
-        all().forEach(peers -> peers.names().forEach(names::putIfAbsent));
-        return names;
-    }
-
-    private static Map<String, String> names(List<PeerView> peers) {
-        Map<String, String> names = new HashMap<>();
-        for (PeerView peer : peers) {
-            String name = peer.name();
-            if (name != null && !name.isBlank() && name.length() <= MAX_NAME_CHARACTERS) {
-                names.put(peer.nodeKey(), name);
-            }
-        }
-        return names;
-    }
-
-    private static boolean isValid(@Nullable PeerView peer) {
-        return peer != null && peer.nodeKey() != null && peer.nodeKey().length() == KEY_CHARACTERS;
+    private static boolean isKey(@Nullable String text) {
+        return text != null && text.length() == KEY_CHARACTERS;
     }
 }

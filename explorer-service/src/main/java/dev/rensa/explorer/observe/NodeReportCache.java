@@ -64,7 +64,7 @@ public abstract class NodeReportCache<T> implements ObservationListener {
     }
 
     /** The latest reports, in the order of the nodes' keys. */
-    protected Stream<T> all() {
+    public Stream<T> all() {
         return new TreeMap<>(byNode).values().stream().flatMap(entry -> entry.report().stream());
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.explorer.observe;
 import dev.rensa.protocol.api.ExplanationView;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ForksView;
+import dev.rensa.protocol.api.MembersView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.SubmissionView;
@@ -50,6 +51,9 @@ public interface ObservedNode extends RemoteNode, RemoteAssets {
 
     /** Who is connected to it. */
     PeersView peers();
+
+    /** Who may connect to it; empty for a node of 0.4. */
+    Optional<MembersView> members();
 
     /**
      * The head of the node's mempool.

@@ -3,6 +3,7 @@ package dev.rensa.explorer.observe;
 import dev.rensa.protocol.api.ExplanationView;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ForksView;
+import dev.rensa.protocol.api.MembersView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.SubmissionView;
@@ -88,6 +89,11 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
     @Override
     public PeersView peers() {
         return calls.require(() -> api.peers(0, 1));
+    }
+
+    @Override
+    public Optional<MembersView> members() {
+        return calls.find(api::members);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,19 @@ public record CommonView(ValidatorsView newest, Map<String, ValidatorsView> byNo
                 .flatMap(view -> view.validators().stream())
                 .filter(view -> view.nodeKey().equals(validator))
                 .toList();
+    }
+
+    /** Merges what nodes say about one validator. One sign of life is enough. An older node knows only its links. */
+    public static String presence(List<ValidatorView> said) {
+        List<String> all = said.stream()
+                .map(view -> view.connected()
+                        ? ValidatorView.CONNECTED
+                        : Objects.requireNonNullElse(view.presence(), ValidatorView.ABSENT))
+                .toList();
+        return Stream.of(ValidatorView.CONNECTED, ValidatorView.ACTIVE, ValidatorView.ABSENT)
+                .filter(all::contains)
+                .findFirst()
+                .orElse(ValidatorView.UNKNOWN);
     }
 
     /** Validators that contradicted themselves, also former validators, once each: one pair of votes proves it. */

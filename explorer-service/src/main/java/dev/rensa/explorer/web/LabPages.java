@@ -71,7 +71,7 @@ public class LabPages {
                     story.orElse(null),
                     payment.orElse(null),
                     pictures.newest(coins),
-                    pictures.map(),
+                    pictures.labMap(),
                     validators
                             .ifKnown()
                             .map(known -> LyingValidators.of(known, info))

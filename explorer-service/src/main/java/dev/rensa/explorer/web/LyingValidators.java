@@ -6,6 +6,7 @@ import dev.rensa.explorer.api.view.NodeRef;
 import dev.rensa.explorer.api.view.ValidatorsInfo;
 import dev.rensa.explorer.api.view.ValidatorsInfo.EvidenceInfo;
 import dev.rensa.explorer.api.view.ValidatorsInfo.ValidatorInfo;
+import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ record LyingValidators(ValidatorsInfo network, List<Row> rows) {
                 validator.node(),
                 validator.missed(),
                 node.map(LabNodeInfo::behaviour).orElse(null),
-                validator.connectedNodes() == 0,
+                validator.presence().equals(ValidatorView.ABSENT),
                 evidence.map(EvidenceInfo::slot).orElse(null));
     }
 

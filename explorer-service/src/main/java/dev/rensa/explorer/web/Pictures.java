@@ -2,6 +2,7 @@ package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.query.ChainReader;
 import dev.rensa.explorer.api.query.NetworkReader;
+import dev.rensa.explorer.api.query.PeerReader;
 import dev.rensa.explorer.api.view.TransactionTrace;
 import dev.rensa.explorer.api.view.TreeInfo;
 import dev.rensa.explorer.link.LinkRegistry;
@@ -10,6 +11,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,15 +25,22 @@ class Pictures {
     private final NetworkReader network;
     private final ChainReader chain;
     private final LinkRegistry links;
+    private final PeerReader peers;
 
-    Pictures(NetworkReader network, ChainReader chain, LinkRegistry links) {
+    Pictures(NetworkReader network, ChainReader chain, LinkRegistry links, PeerReader peers) {
         this.network = network;
         this.chain = chain;
         this.links = links;
+        this.peers = peers;
     }
 
     NodeMap map() {
-        return NodeMap.of(network.nodes(), links);
+        return NodeMap.of(network.nodes(), peers.others(), links.links(), peers.found());
+    }
+
+    /** The lab can command only the nodes that the explorer asks. */
+    NodeMap labMap() {
+        return NodeMap.of(network.nodes(), List.of(), links.links(), Map.of());
     }
 
     ChainPicture newest(List<ChainPicture.Coin> coins) {

@@ -10,12 +10,25 @@ import dev.rensa.protocol.api.standstill.StandstillView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CommonViewTest {
 
     private static final String VALIDATOR = "ab".repeat(32);
+
+    @ParameterizedTest
+    @CsvSource({"absent,active,active", "unknown,absent,absent", "unknown,unknown,unknown", "unknown,,absent"})
+    void shouldNotCallAValidatorAbsentOnlyForLackOfALink(String first, String second, String merged) {
+        List<ValidatorView> said = Stream.of(first, second)
+                .map(presence -> new ValidatorView("key", false, false, 0, 0, 0, null, null, null, presence))
+                .toList();
+
+        assertThat(CommonView.presence(said)).isEqualTo(merged);
+    }
 
     @Test
     void shouldReportAStandstillOnlyIfAllNodesWithTheNewestBlockDo() {

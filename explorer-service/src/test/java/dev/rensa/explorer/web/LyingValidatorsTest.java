@@ -46,7 +46,8 @@ class LyingValidatorsTest {
                 false,
                 List.of(),
                 IntStream.range(0, count)
-                        .mapToObj(i -> new ValidatorInfo(new NodeRef("key " + i, null), 1, 1, 0, 0, 0, null))
+                        .mapToObj(i -> new ValidatorInfo(
+                                new NodeRef("key " + i, null, false), 1, 1, 0, 0, 0, null, "connected"))
                         .toList(),
                 List.of(),
                 null);

@@ -117,8 +117,17 @@ class QuorumPagesTest {
                 .contains(
                         "Current version 2",
                         "Armed for rules 3 node-",
-                        "old-node knows rules 1",
+                        "old-node (unverified name) knows rules 1",
                         "stopped node-2 knows only rules 3, but the network uses rules 4");
+    }
+
+    @Test
+    void shouldShowAMemberThatItDoesNotAskWithoutAnAlarm() {
+        Eventually.until("the member is shown", () -> words("/", "en").contains("auditor no direct link"));
+
+        get("/api/peers").then().body("node.name", contains("auditor"));
+        assertThat(words("/", "ja")).contains("auditor 直接の接続なし", "4 台のノードが一致");
+        assertThat(get("/lab").asString()).doesNotContain("auditor");
     }
 
     @Test

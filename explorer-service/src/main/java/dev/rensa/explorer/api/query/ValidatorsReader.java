@@ -2,7 +2,6 @@ package dev.rensa.explorer.api.query;
 
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.query.NodeNames.Names;
-import dev.rensa.explorer.api.view.NodeRef;
 import dev.rensa.explorer.api.view.RulesInfo;
 import dev.rensa.explorer.api.view.ValidatorsInfo;
 import dev.rensa.explorer.api.view.ValidatorsInfo.BallotInfo;
@@ -103,7 +102,7 @@ public class ValidatorsReader {
                     .forEach(old -> tooOld.put(
                             old.nodeKey(),
                             new RulesInfo.OldNodeInfo(
-                                    new NodeRef(old.nodeKey(), known.byKey().getOrDefault(old.nodeKey(), old.name())),
+                                    known.orClaim(old.nodeKey(), old.name()),
                                     old.agent(),
                                     old.known())));
             Integer needed = rules.needed();
@@ -136,7 +135,8 @@ public class ValidatorsReader {
                 newest.proposed(),
                 newest.missed(),
                 said.stream().mapToLong(ValidatorView::voted).max().orElse(0),
-                ballot == null ? null : new BallotInfo(ballot.action(), known.of(ballot.nodeKey())));
+                ballot == null ? null : new BallotInfo(ballot.action(), known.of(ballot.nodeKey())),
+                CommonView.presence(said));
     }
 
     private static List<NodeProblem> problems(CommonView view, Names known) {

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node by its key.
  *
- * @param name its self-reported name; absent if neither this explorer nor a node that it asks is connected to it
+ * @param name its name in the list of members, or else what it calls itself; absent if no asked node knows one
+ * @param claimed whether the name proves nothing: a peer has chosen it for itself, or the asked nodes' lists disagree
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record NodeRef(String nodeKey, @Nullable String name) {}
+public record NodeRef(String nodeKey, @Nullable String name, boolean claimed) {}

@@ -57,6 +57,8 @@ public record ValidatorsInfo(
      * @param missed how many slots were skipped that it led
      * @param voted for how many of the counted blocks its vote was among the first at some node
      * @param ballot what it wants to change; absent if nothing
+     * @param presence {@code connected}, {@code active} (without a link, but in the newest blocks), {@code absent} or
+     *     {@code unknown}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ValidatorInfo(
@@ -66,7 +68,8 @@ public record ValidatorsInfo(
             long proposed,
             long missed,
             long voted,
-            @Nullable BallotInfo ballot) {}
+            @Nullable BallotInfo ballot,
+            String presence) {}
 
     /**
      * A vote for a change of the validators.

@@ -1,0 +1,19 @@
+package dev.rensa.explorer.api.view;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node that this explorer does not ask. Everything here is second-hand, and counts for no verdict and no alert.
+ *
+ * @param connectedTo the asked nodes that have a link to it; empty for a member without one, which may still run
+ * @param height the height that it has announced; absent without a link
+ * @param latencyMillis the shortest round trip of these links
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record PeerInfo(
+        NodeRef node,
+        List<NodeRef> connectedTo,
+        @Nullable Long height,
+        @Nullable Double latencyMillis) {}
