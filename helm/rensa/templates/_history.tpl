@@ -67,3 +67,16 @@ lead to any node, also to one that has lost its volume.
 {{- end }}
 {{- join "," $urls }}
 {{- end }}
+
+{{/*
+The nodes' trusted block for a wallet or an explorer, unless it has its own. It then refuses a history that a restore has given up.
+It is a variable, because older images refuse a file with this setting. Takes (dict "root" $ "component" "wallet").
+*/}}
+{{- define "rensa.trustedBlockEnv" -}}
+{{- if not (include "rensa.override" (list .root .component (printf "rensa.%s.trusted-block" .component)) | fromJson) }}
+{{- with include "rensa.override" (list .root "node" "rensa.trusted-block") | fromJson -}}
+- name: RENSA_{{ upper $.component }}_TRUSTED_BLOCK
+  {{- omit . "where" | toYaml | nindent 2 }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -24,7 +24,8 @@
 {{/* The port of HOST:PORT. Takes (dict "address" … "where" its place, for the error). */}}
 {{- define "rensa.memberPort" -}}
 {{- $port := splitList ":" .address | last | atoi }}
-{{- if not (and (regexMatch `^([A-Za-z0-9._-]+|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}$` .address) (ge $port 1) (le $port 65535)) }}
+{{- $form := printf `^(%s(\.%[1]s)*|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}$` `\w([\w-]{0,61}\w)?` }}
+{{- if not (and (regexMatch $form .address) (ge $port 1) (le $port 65535)) }}
 {{- fail (printf "%s has a malformed address: write it as HOST:PORT, such as ledger.bank.example:7400." .where) }}
 {{- end }}
 {{- $port }}
@@ -42,7 +43,7 @@ operations on bits. No message repeats a line, because it may contain a private 
 {{- $seen := dict "name" dict "key" dict }}
 {{- $ports := list }}
 {{- range $index, $text := include "rensa.memberList" . | splitList "\n" }}
-{{- with $line := splitList "#" $text | first | trim }}
+{{- with $line := regexReplaceAll `\s+reader-after=[1-9][0-9]{0,17}$` (splitList "#" $text | first | trim) "" }}
 {{- $where := printf "Line %d of members.list" (add1 $index) }}
 {{- if not (regexMatch `^[a-z0-9][a-z0-9._-]{0,39}=(?i:validator1p[02-9ac-hj-np-z]{58}|[0-9a-f]{64})(@.*)?$` $line) }}
 {{- fail (printf "%s is not NAME=validator1p…@HOST:PORT: pass the list with --set-file, and change it with ./rensa members." $where) }}

@@ -14,6 +14,7 @@ env:
   {{- end }}
   {{- include "rensa.postgresqlEnv" (dict "component" "wallet" "values" .Values.wallet) | nindent 2 }}
   {{- include "rensa.seedEnv" (dict "root" $ "component" "wallet") | nindent 2 }}
+  {{- include "rensa.trustedBlockEnv" (dict "root" $ "component" "wallet") | nindent 2 }}
   {{- include "rensa.env" .Values.wallet | nindent 2 }}
 {{- with .Values.wallet.extraEnvFrom }}
 envFrom:

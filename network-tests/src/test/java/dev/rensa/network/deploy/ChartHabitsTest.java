@@ -119,7 +119,7 @@ class ChartHabitsTest {
         }
         for (Manifest service : ofKind(scenario, "Service")) {
             Map<String, String> selector = new HashMap<>(texts(service.at("/spec/selector")));
-            if (service.name().equals("rensa-seed")) {
+            if (Set.of("rensa-seed", "rensa-member").contains(service.name())) {
                 assertThat(selector.remove("apps.kubernetes.io/pod-index")).isEqualTo("0");
             }
             assertThat(selector.keySet()).as("%s", service).isEqualTo(SELECTOR);

@@ -30,7 +30,8 @@ class ChartMembersTest {
 
     @Test
     void shouldRestartNoPodForAChangeOfTheList() throws IOException {
-        String longer = "\uFEFF" + list(MEMBER.objects()) + "\r\n audit.eu=" + KEY + "@[2001:db8::1]:7600 # new\r\n";
+        String longer = "\uFEFF" + list(MEMBER.objects()) + "\r\n audit.eu=" + KEY
+                + "@[2001:db8::1]:7600 reader-after=7 # new\r\n";
 
         List<Manifest> changed = renderWith(longer);
 
@@ -49,6 +50,7 @@ class ChartMembersTest {
         Auditor=KEY              | Line 4 of members.list is not NAME=
         auditor=validator1pqqq   | Line 4 of members.list is not NAME=
         auditor=KEY@host         | Line 4 of members.list has a malformed address
+        auditor=KEY@a..b:7400    | Line 4 of members.list has a malformed address
         auditor=KEY@host:70000   | Line 4 of members.list has a malformed address
         shop=KEY                 | Line 4 of members.list has the same name as line 3
         auditor=KEY;other=KEY    | Line 5 of members.list has the same key as line 4

@@ -169,6 +169,19 @@ class ChartQuorumTest {
     }
 
     @Test
+    void shouldGiveTheTrustedBlockToWalletAndExplorer() {
+        String block = "7:" + "ab".repeat(32);
+        List<Manifest> objects = QUORUM.render("--set-string", "node.config.rensa\\.trusted-block=" + block);
+
+        assertThat(objects)
+                .filteredOn(object -> object.kind().equals("Deployment"))
+                .flatMap(object -> elements(object.pod().at("/spec/containers/0/env")).toList())
+                .filteredOn(variable -> variable.path("value").asText().equals(block))
+                .map(variable -> variable.path("name").asText())
+                .containsExactlyInAnyOrder("RENSA_WALLET_TRUSTED_BLOCK", "RENSA_EXPLORER_TRUSTED_BLOCK");
+    }
+
+    @Test
     void shouldGiveTheTrustedBlockToTheBackup() {
         String block = "7:" + "ab".repeat(32) + ":1772370000000000";
         List<Manifest> objects = QUORUM.render("--set-string", "node.config.rensa\\.trusted-block=" + block);
