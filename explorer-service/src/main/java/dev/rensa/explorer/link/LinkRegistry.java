@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps what each node says about other nodes: its connections and its list of members. */
@@ -23,7 +24,7 @@ public final class LinkRegistry extends NodeReportCache<LinkRegistry.Peers> {
     /** Maximum number of connections taken of one node; a node has 64 by default. */
     private static final int MAX_LINKS = 256;
 
-    private static final int KEY_CHARACTERS = 64;
+    private static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
 
     /**
      * The report of one node.
@@ -64,6 +65,6 @@ public final class LinkRegistry extends NodeReportCache<LinkRegistry.Peers> {
     }
 
     private static boolean isKey(@Nullable String text) {
-        return text != null && text.length() == KEY_CHARACTERS;
+        return text != null && KEY.matcher(text).matches();
     }
 }

@@ -51,7 +51,7 @@ class JoinedNodeTest {
                 .body("height", equalTo(0))
                 .body("code", equalTo("history-missing"))
                 .body("detail", allOf(containsString("node-1"), containsString("has every block")));
-        assertThat(get("/").asString()).contains("The index stays at 0 of 30", "node node-1 does not have the blocks");
+        assertThat(get("/").asString()).contains("lacks the latest payments").containsOnlyOnce("/api/index/rebuild");
         String account = "/address/" + TestNetwork.address(TestNetwork.ALICE);
         for (String figures : List.of("", "/balance", "/statement")) {
             get("/api" + account + figures).then().statusCode(503).body("code", equalTo("history-missing"));

@@ -127,6 +127,7 @@ class QuorumPagesTest {
 
         get("/api/peers").then().body("node.name", contains("auditor"));
         assertThat(words("/", "ja")).contains("auditor 直接の接続なし", "4 台のノードが一致");
+        assertThat(words("/address/" + address(FakeVotes.nodeKey(8)), "en")).contains("auditor");
         assertThat(get("/lab").asString()).doesNotContain("auditor");
     }
 
