@@ -9,7 +9,9 @@ cli_run() {
     export RENSA_HOME=$home RENSA_SCRIPT=$root/rensa
     case $command in
         up) cli_build_network "$@" ;;
-        genesis | validator-key | backup | verify) [ -e "$(build_artifact node-service)" ] || build_if_needed >&2 ;;
+        genesis | validator-key | owner-key | backup | verify)
+            [ -e "$(build_artifact node-service)" ] || build_if_needed >&2
+            ;;
         # It needs the node of this release.
         restore) [ "$(build_artifact node-service)" -nt "$root/cli/src/main/bin/rensa" ] || build_if_needed >&2 ;;
         # It plays on this machine's network.
@@ -22,7 +24,8 @@ cli_run() {
 cli_start() {
     local variable
     case $1 in
-        up | start | demo | down | kill | logs | reset | genesis | validator-key | backup | restore | node | units)
+        up | start | demo | down | kill | logs | reset | genesis | validator-key | owner-key | \
+            backup | restore | node | units)
             # These options are meant for the services. The command line passes them on.
             for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
                 [ -z "${!variable:-}" ] || export "RENSA_SERVICE_$variable=${!variable}"

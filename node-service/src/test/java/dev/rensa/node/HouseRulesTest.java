@@ -32,6 +32,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("member", Set.of("peer", "discovery", "quorum")),
             Map.entry("setup", Set.of("quorum")),
             Map.entry("maintenance", Set.of("chain", "store", "quorum")),
+            Map.entry("join", Set.of("chain", "peer", "quorum", "maintenance")),
             Map.entry("core", Set.of("chain", "mempool", "peer", "gossip", "sync", "snapshot")),
             Map.entry("api", Set.of("chain", "mempool", "mining", "peer", "lab", "sync", "snapshot", "core")),
             Map.entry(
@@ -48,6 +49,7 @@ class HouseRulesTest extends PackageRules {
                             "snapshot",
                             "store",
                             "maintenance",
+                            "join",
                             "quorum",
                             "member",
                             "setup",

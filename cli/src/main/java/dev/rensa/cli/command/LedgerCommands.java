@@ -52,10 +52,19 @@ public final class LedgerCommands {
             name = "validator-key",
             preprocessor = PassedOn.class,
             description = "Create your own validator's key, for a network that several organisations found.",
-            footer = "validator-key")
+            footer = "validator-key --name bank --address ledger.bank.example:7400")
     static void validatorKey(@Parameters @Nullable List<String> arguments, @Mixin Terminal terminal)
             throws IOException {
         passOn("validator-key", arguments, terminal);
+    }
+
+    @Command(
+            name = "owner-key",
+            preprocessor = PassedOn.class,
+            description = "Create an account for genesis --owner, without a running wallet.",
+            footer = "owner-key")
+    static void ownerKey(@Parameters @Nullable List<String> arguments, @Mixin Terminal terminal) throws IOException {
+        passOn("owner-key", arguments, terminal);
     }
 
     @Command(

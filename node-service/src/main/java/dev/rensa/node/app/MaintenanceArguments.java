@@ -21,6 +21,7 @@ abstract sealed class MaintenanceArguments {
             case "import" -> Optional.of(new Import());
             case "backup" -> Optional.of(new Backup());
             case "restore" -> Optional.of(new Restore());
+            case "join" -> Optional.of(new Join());
             case "help" -> Optional.of(new Help());
             default -> Optional.empty();
         };
@@ -44,15 +45,15 @@ abstract sealed class MaintenanceArguments {
 
     /** A command that can write its result for programs. */
     abstract static sealed class Reported extends MaintenanceArguments {
-        @Parameters(paramLabel = "FOLDER")
-        Path folder = Path.of("");
-
         @Option(names = "--result", paramLabel = "FILE")
         @Nullable
         Path resultFile;
     }
 
     static final class Backup extends Reported {
+        @Parameters(paramLabel = "FOLDER")
+        Path folder = Path.of("");
+
         @Option(names = "--from", paramLabel = "URL[,URL]")
         @Nullable
         String urls;
@@ -67,6 +68,9 @@ abstract sealed class MaintenanceArguments {
     }
 
     static final class Restore extends Reported {
+        @Parameters(paramLabel = "FOLDER")
+        Path folder = Path.of("");
+
         @Option(names = "--all")
         boolean all;
 
@@ -81,6 +85,14 @@ abstract sealed class MaintenanceArguments {
         Optional<String> conflict() {
             return all && newestState ? Optional.of("Give either --all or --newest-state.") : Optional.empty();
         }
+    }
+
+    static final class Join extends Reported {
+        @Parameters(index = "0", paramLabel = "TEXT")
+        String text = "";
+
+        @Parameters(index = "1", paramLabel = "FOLDER")
+        Path folder = Path.of("");
     }
 
     static final class Verify extends MaintenanceArguments {

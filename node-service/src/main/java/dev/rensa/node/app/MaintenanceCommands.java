@@ -11,6 +11,7 @@ import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.chain.ProofOfWork;
 import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.join.JoinCommand;
 import dev.rensa.node.maintenance.BackupHold;
 import dev.rensa.node.maintenance.BackupSource;
 import dev.rensa.node.maintenance.ChainBackup;
@@ -67,6 +68,7 @@ final class MaintenanceCommands {
                                   with --all from the first block, with --newest-state from the newest saved state.
                                   The default is --all, unless rensa.history.window is set. With --to VALUE it takes
                                   part in the restore that has printed this value at another member
+          join TEXT FOLDER        fetch the genesis and the members from the node that a join text names
           help                    this text
 
         Without a data directory:
@@ -76,9 +78,10 @@ final class MaintenanceCommands {
 
           genesis --name NAME     create your own network; genesis --help lists the options
           validator-key           create your own validator's key, for a network of several organisations
+          owner-key               create an account for genesis --owner
           receipt FILE --genesis FILE   verify that a payment is final
 
-        With --result FILE, backup and restore write their result as JSON, also after a failure.
+        With --result FILE, backup, restore and join write their result as JSON, also after a failure.
         The node's settings apply: -Drensa.data-dir=…, RENSA_DATA_DIR, config/application.properties.
         Without a command a node is started.
         """;
@@ -213,10 +216,20 @@ final class MaintenanceCommands {
                 }
             }
             case MaintenanceArguments.Restore it -> result.restored(restore(it));
+            case MaintenanceArguments.Join it -> joiner().run(it.text, it.folder, result);
             case MaintenanceArguments.Export it -> export(it.file);
             case MaintenanceArguments.Import it -> take(it.file);
             case MaintenanceArguments.Help _ -> out.print(USAGE);
         }
+    }
+
+    private JoinCommand joiner() {
+        NodeConfig config = settings.get();
+        return new JoinCommand(
+                () -> NodeSettings.identity(config),
+                NodeSettings.authority(config),
+                block -> QuorumStart.trustedBlock(Optional.of(block.toString()), Instant.now()),
+                out);
     }
 
     private void verify(boolean signatures) {

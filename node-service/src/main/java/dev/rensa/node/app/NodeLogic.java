@@ -10,8 +10,11 @@ import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.core.NodeCore;
 import dev.rensa.node.discovery.AddressBook;
+import dev.rensa.node.join.Invitations;
+import dev.rensa.node.join.JoinServer;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.quorum.ValidatorLab;
 import dev.rensa.node.quorum.time.Clocks;
@@ -90,8 +93,9 @@ final class NodeLogic implements AutoCloseable {
     }
 
     /** The part that receives the events of peers first. */
-    PeerEvents peerEvents() {
-        return validatorLab.<PeerEvents>map(it -> it).or(() -> quorum).orElse(core);
+    PeerEvents peerEvents(Invitations invitations, Timers timers) {
+        PeerEvents logic = validatorLab.<PeerEvents>map(it -> it).or(() -> quorum).orElse(core);
+        return new JoinServer(logic, invitations, timers, servingStates);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.rensa.node.app;
 import dev.rensa.node.app.settings.CannotStartException;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.discovery.AddressBook;
+import dev.rensa.node.discovery.CallerAddresses;
 import dev.rensa.node.discovery.Candidate;
 import dev.rensa.node.discovery.CandidateSource;
 import dev.rensa.node.discovery.Discovery;
@@ -60,6 +61,7 @@ final class PeerSearch implements AutoCloseable {
     private final Discovery discovery;
     private final ExchangeSource exchange;
     private final AddressBook book;
+    private final CallerAddresses callers;
     private final boolean exchangeEnabled;
     private final List<AutoCloseable> closing = new ArrayList<>();
     private final long intervalMillis;
@@ -99,6 +101,7 @@ final class PeerSearch implements AutoCloseable {
         this.exchangeEnabled = config.discovery().exchangeEnabled();
         this.exchange = new ExchangeSource(clock, own);
         this.book = book;
+        this.callers = new CallerAddresses(new TransportNetwork(transport), book, clock);
         this.transport = transport;
         this.intervalMillis = config.discovery().interval().toMillis();
         try {
@@ -193,7 +196,12 @@ final class PeerSearch implements AutoCloseable {
 
     /** Searches once. Does nothing before the start, during another search or after shutdown. */
     private void run() {
-        start(discovery::run);
+        start(() -> {
+            if (exchangeEnabled) {
+                callers.check();
+            }
+            return discovery.run();
+        });
     }
 
     /** During another search this does nothing, and {@link #searched} calls it again. */

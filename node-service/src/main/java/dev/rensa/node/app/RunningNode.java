@@ -14,6 +14,7 @@ import dev.rensa.node.app.thread.SubmissionQueue;
 import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.discovery.AddressBook;
+import dev.rensa.node.join.Invitations;
 import dev.rensa.node.member.MemberFile;
 import dev.rensa.node.member.MemberNames;
 import dev.rensa.node.member.MemberReport;
@@ -21,6 +22,7 @@ import dev.rensa.node.member.MemberRule;
 import dev.rensa.node.member.Membership;
 import dev.rensa.node.member.Roster;
 import dev.rensa.node.peer.NodeIdentity;
+import dev.rensa.node.peer.link.PeerEvents;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.sync.SyncProgress;
@@ -116,7 +118,9 @@ final class RunningNode {
                         chain.head().height(),
                         chain.bestHeader().height(),
                         logic.core.progress().targetHeight() > chain.head().height() + 1));
-        this.peers = new PeerNetwork(config, identity, facts, store, logic.peerEvents(), writer, book, members, vertx, clock);
+        PeerEvents peerEvents = logic.peerEvents(
+                new Invitations(chain, store.consensus, () -> memberFile.map(MemberFile::list)), writer);
+        this.peers = new PeerNetwork(config, identity, facts, store, peerEvents, writer, book, members, vertx, clock);
         this.clock = clock;
         this.certificate = PeerCertificate.of(config.peer().tls(), vertx);
         events.whenAddressesLearned(peers.search::learned);

@@ -298,6 +298,9 @@ public final class NodeCore implements PeerEvents {
                 link.penalise(
                         100,
                         new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "received votes on a proof-of-work network"));
+            case Message.GetInvitation _, Message.Invitation _, Message.GetGenesisPage _, Message.GenesisPage _ -> {
+                // JoinServer takes these requests first, and a running node sends none.
+            }
             case Message.Ping _, Message.Pong _, Message.Goodbye _ -> {
                 // The transport answers these itself.
             }

@@ -1,5 +1,6 @@
 package dev.rensa.node.discovery;
 
+import dev.rensa.node.peer.AddressGroups;
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.NodeKey;
@@ -161,11 +162,22 @@ public final class Discovery {
 
     private CompletionStage<Void> askSources() {
         waiting = true;
+        retryFormerPeersIfAlone();
         sources.forEach(
                 source -> searches.compute(source, (_, last) -> last == null || last.isDone() ? search(source) : last));
         return CompletableFuture.allOf(searches.values().toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, SOURCE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .thenRun(() -> waiting = false);
+    }
+
+    /** A machine that was asleep or offline must not wait for the backoff that its own absence has caused. */
+    private void retryFormerPeersIfAlone() {
+        if (network.links().stream()
+                .allMatch(link -> AddressGroups.isLoopback(link.info().remoteAddress().host()))) {
+            book.latest(MAX_DIALS_IN_FLIGHT).stream()
+                    .filter(address -> !AddressGroups.isLoopback(address.host()))
+                    .forEach(table::shortenPauseAfterSilence);
+        }
     }
 
     private CompletionStage<Void> runAfter(Supplier<CompletionStage<Void>> preparation) {

@@ -10,7 +10,7 @@ public final class MaintenanceException extends RuntimeException {
         this(ResultCode.FAILED, sentence);
     }
 
-    MaintenanceException(ResultCode code, String sentence) {
+    public MaintenanceException(ResultCode code, String sentence) {
         super(sentence);
         this.code = code;
     }

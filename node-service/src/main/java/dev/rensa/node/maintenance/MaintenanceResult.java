@@ -2,8 +2,14 @@ package dev.rensa.node.maintenance;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.member.ValidatorKeyText;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What one command has done so far, and what it has failed to do. Only the command's thread uses it. */
 public final class MaintenanceResult {
@@ -28,6 +34,18 @@ public final class MaintenanceResult {
         facts.put("trustedBlock", chain.trustedBlock().toString())
                 .put("height", chain.trustedBlock().height())
                 .put("baseHeight", chain.baseHeight());
+    }
+
+    /** Names the key that a closed network must permit. */
+    public void joiningAs(PublicKey key) {
+        facts.put("nodeKey", ValidatorKeyText.of(key));
+    }
+
+    public void joined(BlockHash network, Genesis genesis, Optional<TrustedBlock> anchor) {
+        facts.put("network", network.toHex())
+                .put("name", genesis.name())
+                .put("quorum", genesis.quorum().isPresent());
+        anchor.ifPresent(block -> facts.put("trustedBlock", block.toString()));
     }
 
     public ResultCode code() {

@@ -2,7 +2,7 @@ package dev.rensa.node.maintenance;
 
 import java.util.Locale;
 
-/** How a command has ended. Programs rely on these codes, which docs/backup.md lists. */
+/** How a command has ended. Programs rely on these codes, which docs/backup.md and docs/discovery.md list. */
 public enum ResultCode {
     DONE,
     /** The node has fewer blocks than the backup or than the trusted block. */
@@ -17,6 +17,19 @@ public enum ResultCode {
     STATE_NOT_SAVED,
     /** The backup is complete, but a node may delete later blocks before the next run. */
     NOT_HELD,
+    DAMAGED_JOIN_TEXT,
+    PEER_UNREACHABLE,
+    /** The inviting node does not permit this node's key. */
+    JOIN_REFUSED,
+    /** The inviting node refuses for a reason that passes. */
+    PEER_BUSY,
+    OTHER_PEER_KEY,
+    PEER_TOO_OLD,
+    TLS_FAILED,
+    /** The node at the address of a join text has another genesis or peer group. */
+    WRONG_NETWORK,
+    /** The inviting node has sent something that fails a check. */
+    WRONG_ANSWER,
     USAGE,
     /** Any other failure, including every fault of the backup itself. */
     FAILED;

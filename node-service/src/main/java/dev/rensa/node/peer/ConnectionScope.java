@@ -57,7 +57,7 @@ record ConnectionScope(
                 config.network(),
                 identity.nodeKey(),
                 DowngradeMark.on(challenge),
-                listenPort.getAsInt(),
+                config.isReachableFrom(remote.host()) ? listenPort.getAsInt() : 0,
                 config.advertisedHost(),
                 config.name(),
                 config.agent(),

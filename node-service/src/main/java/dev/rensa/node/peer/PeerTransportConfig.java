@@ -54,4 +54,9 @@ public record PeerTransportConfig(
         }
         advertisedHost = advertisedHost.map(host -> new PeerAddress(host, PeerAddress.MAX_PORT).host());
     }
+
+    /** A port on loopback is useless for another machine, which would pass it on with this machine's address. */
+    boolean isReachableFrom(String host) {
+        return advertisedHost.isPresent() || !AddressGroups.isLoopback(bindHost) || AddressGroups.isLoopback(host);
+    }
 }

@@ -4,7 +4,6 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.RulesVersion;
-import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
@@ -12,7 +11,8 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
 import dev.rensa.protocol.genesis.QuorumRules;
 import dev.rensa.protocol.genesis.Retargeting;
-import dev.rensa.protocol.mnemonic.AccountPath;
+import dev.rensa.protocol.member.MemberLine;
+import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Validators;
@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -56,7 +55,6 @@ final class GenesisCommand implements Callable<Integer> {
     private static final long MAX_CHECKPOINT_INTERVAL = 1_000;
 
     private static final int SYMBOL_LETTERS = 4;
-    private static final int OWNER_WORDS = 24;
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
     /** Validators vote for no block that is further ahead of their clocks. */
@@ -89,12 +87,18 @@ final class GenesisCommand implements Callable<Integer> {
 
     @Option(
             names = "--owner",
-            description = "address that receives the supply (default: a new account, whose recovery words are "
-                    + "written to a file)")
+            description = "address that receives the supply, from a wallet or ./rensa owner-key (default: a new "
+                    + "account, whose recovery words are written to a file)")
     private @Nullable String owner;
 
     @Option(names = "--validators", description = "number of validators, 1 to 63 (default: ${DEFAULT-VALUE})")
     private int validators = 4;
+
+    @Option(
+            names = "--member",
+            paramLabel = "LINE",
+            description = "a line from ./rensa validator-key --name, once for each founder; the network is then closed")
+    private List<String> memberLines = new ArrayList<>();
 
     @Option(
             names = "--validator-key",
@@ -154,18 +158,23 @@ final class GenesisCommand implements Callable<Integer> {
             throw new SetupException("--rules must be 1 to " + RulesVersion.NEWEST + ", not " + rules + ".");
         }
         NetworkFolder folder = new NetworkFolder(directory, forTests);
-        Optional<InstallationSecrets> secrets = isGiven("--validator-key") ? Optional.empty() : Optional.of(newKeys());
-        List<PublicKey> keys =
-                secrets.map(InstallationSecrets::validators).orElseGet(() -> Founders.keys(validatorKeys));
+        Optional<MemberList> members =
+                isGiven("--member") ? Optional.of(Founders.members(memberLines)) : Optional.empty();
+        Optional<InstallationSecrets> secrets =
+                members.isPresent() || isGiven("--validator-key") ? Optional.empty() : Optional.of(newKeys());
+        List<PublicKey> keys = secrets.map(InstallationSecrets::validators)
+                .or(() -> members.map(list -> list.members().stream().map(MemberLine::key).toList()))
+                .orElseGet(() -> Founders.keys(validatorKeys));
         Optional<Mnemonic> words =
-                isOwnerNew() ? Optional.of(Mnemonic.generate(random, OWNER_WORDS)) : Optional.empty();
+                isOwnerNew() ? Optional.of(OwnerKeyCommand.newWords()) : Optional.empty();
         Genesis genesis = genesis(keys, words);
-        List<String> next = folder.write(genesis, secrets, words);
+        List<String> next = folder.write(genesis, secrets, words, members);
         PrintWriter out = command().getOut();
         out.println("Created the network " + Printable.line(genesis.name()) + " (" + genesis.networkHash()
                 + "). Validators: " + keys.size() + ", accounts: "
                 + genesis.allocations().size() + ".");
         summary(genesis).forEach(line -> out.println("  " + line));
+        members.ifPresent(list -> list.members().forEach(member -> out.println("  validator     " + member)));
         out.println();
         next.forEach(out::println);
         out.flush();
@@ -209,6 +218,9 @@ final class GenesisCommand implements Callable<Integer> {
         }
         if (accountsOf == null && height != null) {
             throw new SetupException("--at needs --accounts-of.");
+        }
+        if (isGiven("--member") && (isGiven("--validator-key") || isGiven("--validators"))) {
+            throw new SetupException("--member names each validator: leave --validator-key and --validators out.");
         }
         if (isGiven("--validator-key") && isGiven("--validators")) {
             throw new SetupException("--validator-key names each validator: leave --validators out.");
@@ -304,12 +316,7 @@ final class GenesisCommand implements Callable<Integer> {
             return DevelopmentGenesis.get().allocations().getFirst().account();
         }
         if (words.isPresent()) {
-            byte[] seed = words.get().toSeed("");
-            try (PrivateKey key = AccountPath.derive(seed, 0)) {
-                return key.publicKey();
-            } finally {
-                Arrays.fill(seed, (byte) 0);
-            }
+            return OwnerKeyCommand.accountOf(words.get());
         }
         String address = Optional.ofNullable(owner).orElse("");
         try {

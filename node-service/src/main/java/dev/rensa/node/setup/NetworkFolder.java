@@ -2,6 +2,7 @@ package dev.rensa.node.setup;
 
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,10 +15,11 @@ import java.util.Optional;
 final class NetworkFolder {
     static final String SECRETS = "secrets.yaml";
     static final String VALUES = "values.yaml";
+    static final String WORDS = "owner-words.txt";
 
     private static final String GENESIS = "genesis.json";
     private static final String PARTS = "genesis-parts.yaml";
-    private static final String WORDS = "owner-words.txt";
+    private static final String MEMBERS = "members.txt";
 
     /** With the hash and the longest suffix a name has at most 63 characters. */
     private static final int NAME_LETTERS = 40;
@@ -47,16 +49,21 @@ final class NetworkFolder {
      */
     NetworkFolder(Path directory, boolean forTests) {
         this.forTests = forTests;
-        this.folder = new OutputFolder(directory, GENESIS, PARTS, SECRETS, VALUES, WORDS);
+        this.folder = new OutputFolder(directory, GENESIS, PARTS, SECRETS, VALUES, WORDS, MEMBERS);
     }
 
     /**
      * Writes the files.
      *
      * @param secrets empty if other organisations have the validators' keys
+     * @param members the founders of a closed network
      * @return lines that describe the files and the next steps
      */
-    List<String> write(Genesis genesis, Optional<InstallationSecrets> secrets, Optional<Mnemonic> words) {
+    List<String> write(
+            Genesis genesis,
+            Optional<InstallationSecrets> secrets,
+            Optional<Mnemonic> words,
+            Optional<MemberList> members) {
         // This can fail, and must not leave a genesis whose keys were never written.
         secrets.ifPresent(_ -> folder.hideFromGit(SECRETS));
         words.ifPresent(_ -> folder.hideFromGit(WORDS));
@@ -64,6 +71,8 @@ final class NetworkFolder {
         // The hash makes the name unique: Secrets of the same name would replace the keys of another network.
         String name = objectName(genesis.name()) + "-" + hash.substring(0, HASH_DIGITS);
         String document = GenesisDocument.of(genesis).toJson() + "\n";
+        members.ifPresent(list ->
+                folder.write(MEMBERS, list.toText(), "the names, keys and addresses of the members; not secret"));
         folder.write(GENESIS, document, "the rules and initial balances; every node needs it, and it is not secret");
         boolean inParts = document.length() > MAX_INLINE_CHARACTERS;
         String source = inParts ? writeParts(document, name + "-genesis") : "  document: |\n" + document.indent(4);
@@ -78,7 +87,11 @@ final class NetworkFolder {
         List<String> lines = new ArrayList<>();
         folder.describe().forEach(line -> lines.add("  " + line));
         lines.add("");
-        lines.addAll(secrets.isPresent() ? stepsOfOneOperator(inParts) : stepsOfOrganisations(hash, inParts));
+        if (members.isPresent()) {
+            lines.addAll(stepsOfMembers(hash, inParts));
+        } else {
+            lines.addAll(secrets.isPresent() ? stepsOfOneOperator(inParts) : stepsOfOrganisations(hash, inParts));
+        }
         return lines;
     }
 
@@ -134,17 +147,30 @@ final class NetworkFolder {
                         + "helm install NAME helm/rensa -f " + folder.file(VALUES));
     }
 
-    /** Values can replace the image that gets a key, so an organisation should not need those of another. */
+    private List<String> stepsOfMembers(String hash, boolean inParts) {
+        return List.of(
+                "Send " + GENESIS + ", " + MEMBERS + " and the network's hash to every founder.",
+                "Each puts both files beside its folder validator, and runs:",
+                "  ./rensa up --genesis " + GENESIS,
+                "Or, in a cluster" + (inParts ? ", after it has also read " + PARTS + " and " + VALUES : "") + ":",
+                installationOfOrganisation(hash, inParts) + " --set-file members.list=" + MEMBERS);
+    }
+
     private List<String> stepsOfOrganisations(String hash, boolean inParts) {
+        return List.of(
+                inParts
+                        ? "Send " + PARTS + " and " + VALUES + " to every organisation. Each reads them, and then runs:"
+                        : "Send " + GENESIS + " and the network's hash to every organisation. Each then runs:",
+                installationOfOrganisation(hash, inParts));
+    }
+
+    /** Values can replace the image that gets a key, so an organisation should not need those of another. */
+    private String installationOfOrganisation(String hash, boolean inParts) {
         String own = "  kubectl apply -f validator/" + SECRETS + " && " + createParts(inParts)
                 + "helm install NAME helm/rensa -f validator/" + VALUES;
         return inParts
-                ? List.of(
-                        "Send " + PARTS + " and " + VALUES + " to every organisation. Each reads them, and then runs:",
-                        own + " -f " + folder.file(VALUES))
-                : List.of(
-                        "Send " + GENESIS + " and the network's hash to every organisation. Each then runs:",
-                        own + " --set-file genesis.document=" + GENESIS + " --set-string genesis.networkHash=" + hash);
+                ? own + " -f " + folder.file(VALUES)
+                : own + " --set-file genesis.document=" + GENESIS + " --set-string genesis.networkHash=" + hash;
     }
 
     private String createParts(boolean inParts) {

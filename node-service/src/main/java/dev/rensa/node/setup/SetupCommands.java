@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 
-/** The commands {@code genesis}, {@code validator-key} and {@code receipt}. */
+/** The commands {@code genesis}, {@code validator-key}, {@code owner-key} and {@code receipt}. */
 public final class SetupCommands {
 
-    private static final Set<String> NAMES = Set.of("genesis", "validator-key", "receipt");
+    private static final Set<String> NAMES = Set.of("genesis", "validator-key", "owner-key", "receipt");
 
     private SetupCommands() {}
 
@@ -28,6 +28,7 @@ public final class SetupCommands {
         Object command = switch (arguments.getFirst()) {
             case "genesis" -> new GenesisCommand();
             case "validator-key" -> new ValidatorKeyCommand();
+            case "owner-key" -> new OwnerKeyCommand();
             default -> new ReceiptCommand();
         };
         return new CommandLine(command)

@@ -34,6 +34,18 @@ class MaintenanceCommandsTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
     @Test
+    void shouldReportADamagedJoinTextAndCreateNoKey() throws IOException {
+        Path result = directory.resolve("result.json");
+        Path folder = directory.resolve("new");
+
+        assertThat(run("new", BusyNode.genesis(), "join", "join123", folder.toString(), "--result=" + result))
+                .isOne();
+
+        assertThat(result).content().contains("\"code\":\"damaged-join-text\"");
+        assertThat(folder).doesNotExist();
+    }
+
+    @Test
     void shouldFailWhenItsOutputIsLost() {
         PrintStream err = new PrintStream(said, true, StandardCharsets.UTF_8);
         PrintStream closed = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);

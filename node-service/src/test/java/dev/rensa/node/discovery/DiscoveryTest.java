@@ -30,6 +30,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Discovery with a clock that stands still and a network that is a function. */
 class DiscoveryTest {
@@ -52,6 +54,7 @@ class DiscoveryTest {
     private final List<PeerLink> links = new ArrayList<>();
     private Set<NodeKey> missing = Set.of();
     private long nowMillis = 1_000_000;
+    private final InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
     private Function<PeerAddress, CompletionStage<DialOutcome>> network = _ -> refused(RejectionReason.UNREACHABLE);
 
     @Test
@@ -552,15 +555,44 @@ class DiscoveryTest {
                 .satisfies(candidate -> assertThat(candidate.source()).isEqualTo("remembered"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, 30", "10.0.0.2, 5"})
+    void shouldBackOffFromAFormerPeerOnlyWhileItReachesAnotherMachine(String linked, int dials) {
+        AddressBook book = AddressBook.open(directory, clock);
+        book.proved(HERE, KEY);
+        book.save();
+        links.add(new FakeLink(NodeKey.fromHex("78".repeat(32)), new PeerAddress(linked, 7402), false));
+
+        runs(discovery(), 30);
+
+        assertThat(dialled).hasSize(dials);
+    }
+
+    @Test
+    void shouldRememberWhereACallerListensOnceItHasProvedItsKeyThere() {
+        AddressBook book = AddressBook.open(directory, clock);
+        CallerAddresses callers = new CallerAddresses(transport(), book, clock);
+        links.add(new FakeLink(KEY, HERE, false));
+        links.add(new FakeLink(NodeKey.fromHex("78".repeat(32)), THERE, false));
+        network = address -> address.equals(HERE)
+                ? refused(RejectionReason.TOO_MANY_PEERS, KEY)
+                : refused(RejectionReason.TIMED_OUT);
+
+        callers.check();
+        callers.check();
+
+        assertThat(felt).containsExactlyInAnyOrder(HERE, THERE);
+        assertThat(book.latest(2)).containsExactly(HERE);
+    }
+
     private static PeerAddress[] addresses(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> new PeerAddress("10.1." + i / 200 + "." + i % 200, 7400))
                 .toArray(PeerAddress[]::new);
     }
 
-    private Discovery discovery(CandidateSource... sources) {
-        InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
-        Discovery.Network transport = new Discovery.Network() {
+    private Discovery.Network transport() {
+        return new Discovery.Network() {
             @Override
             public CompletionStage<DialOutcome> dial(PeerAddress address) {
                 dialled.add(address);
@@ -598,9 +630,12 @@ class DiscoveryTest {
                 return noPlace;
             }
         };
+    }
+
+    private Discovery discovery(CandidateSource... sources) {
         return new Discovery(
                 List.of(sources),
-                transport,
+                transport(),
                 AddressBook.open(directory, clock),
                 clock,
                 NO_CHANCE,

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** One message of each kind, always the same. Their bytes are frozen in {@code messages.properties}. */
 public final class MessageSamples {
@@ -78,6 +79,12 @@ public final class MessageSamples {
         samples.put("block-transactions-none", new Message.BlockTransactions(hash("t"), List.of()));
         samples.put("get-past", new Message.GetPast(4_711, true));
         samples.put("past", new Message.Past(ByteBuffer.wrap(new byte[4])));
+        samples.put("get-invitation", new Message.GetInvitation(4_711));
+        ByteBuffer proof = ByteBuffer.wrap(new byte[] {1, 2, 3});
+        Optional<ByteBuffer> members = Optional.of(StandardCharsets.UTF_8.encode("#\n"));
+        samples.put("invitation", new Message.Invitation(header(3), BlockHash.ZERO, 7, proof, members));
+        samples.put("get-genesis-page", new Message.GetGenesisPage(258));
+        samples.put("genesis-page", new Message.GenesisPage(ByteBuffer.wrap(new byte[] {4, 5})));
         samples.put("get-base", new Message.GetBase(4_711));
         samples.put("base", new Message.Base(3_000, ByteBuffer.wrap(new byte[] {1, 2, 3})));
         samples.put("get-state-roots", new Message.GetStateRoots(hash("s")));

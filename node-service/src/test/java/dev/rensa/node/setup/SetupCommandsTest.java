@@ -19,6 +19,7 @@ import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.QuorumRules;
+import dev.rensa.protocol.member.ValidatorKeyText;
 import dev.rensa.protocol.mnemonic.AccountPath;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,49 @@ class SetupCommandsTest {
     private Path directory;
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+
+    @Test
+    void shouldFoundANetworkFromMemberLinesAndAnOwnersAddress() throws IOException {
+        run("validator-key", "--name", "bank", "--address", "[2001:db8::7]:7400", "--directory", path("bank"));
+        run("owner-key", "--directory", path("owner"));
+        String line = read("bank/member.txt").strip();
+        String owner = read("owner/address.txt").strip();
+
+        assertThat(run("genesis", "--name", "Club", "--member", line, "--owner", owner)).isZero();
+
+        assertThat(text().lines()).contains(line, owner, "  ./rensa up --genesis genesis.json");
+        assertThat(read("bank/values.yaml")).contains("members:\n  name: \"bank\"\n  address: \"[2001:db8::7]:7400\"\n");
+        assertThat(read("network/members.txt")).isEqualTo(line + "\n");
+        assertThat(genesis("network").quorum().orElseThrow().validators().keys()).isEqualTo(keys("bank"));
+        assertThat(genesis("network").allocatesTo(owner("owner"))).isTrue();
+        assertThat(directory.resolve("network/secrets.yaml")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "genesis --name Club --member a=ONE@a:1 --member b=TWO@b, --member number 2: The address is invalid",
+        "genesis --name Club --member a=ONE@a:1 --member a=TWO@b:1, The name a is already",
+        "genesis --name Club --member a=ONE@a:1 --member b=ONE@b:1, The key of b is already",
+        "genesis --name Club --member a=ONE@a:1 --member b=TWO@a:1, a and b have the same address",
+        "genesis --name Club --member a=ONE --member b=TWO, a and b have no address",
+        "genesis --name Club --member a=HEX@a:1, as a private key does",
+        "genesis --name Club --member a=ONE --validator-key TWO, leave --validator-key",
+        "validator-key --name Bank, lower case",
+        "validator-key --name bank --address 0.0.0.0:7400, can dial",
+        "validator-key --address a:1, needs --name"
+    })
+    void shouldNameTheMistakeOfAMemberAndWriteNothing(String command, String cause) {
+        String line = command.replace("ONE", ValidatorKeyText.of(PublicKey.fromHex("77".repeat(32))))
+                .replace("TWO", ValidatorKeyText.of(PublicKey.fromHex("78".repeat(32))))
+                .replace("HEX", "79".repeat(32));
+        String[] words = Stream.concat(Stream.of(line.split(" ", -1)), Stream.of("--directory", path("out")))
+                .toArray(String[]::new);
+
+        assertThat(run(words)).isOne();
+
+        assertThat(text()).contains(cause);
+        assertThat(directory).isEmptyDirectory();
+    }
 
     @Test
     void shouldMakeANetworkWhoseOwnerHasAllCoins() throws IOException {

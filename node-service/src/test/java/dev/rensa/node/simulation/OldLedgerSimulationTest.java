@@ -1,10 +1,13 @@
 package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.StoreAudit;
 import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.join.Invitations;
+import dev.rensa.node.join.JoinedNetwork;
 import dev.rensa.node.maintenance.BackupSource;
 import dev.rensa.node.maintenance.ChainBackup;
 import dev.rensa.node.maintenance.ChainRestore;
@@ -17,6 +20,8 @@ import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.member.Endpoint;
+import dev.rensa.protocol.member.JoinText;
 import dev.rensa.protocol.quorum.TrustedBlock;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -29,6 +34,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,6 +153,11 @@ class OldLedgerSimulationTest {
                             .joinProblem()
                             .filter(it -> it.hasCode(StandstillCode.TRUSTED_BLOCK_MISSING))
                             .isPresent());
+            Invitations honest = invitationsOf(validator);
+            assertThatThrownBy(() -> anchorFor(deleted, validator, request -> uncertified(honest, request)))
+                    .hasMessageContaining("no certificate");
+            archive.restartWith(anchorFor(deleted, validator, honest::answer));
+            world.await("an old join text gives it one", () -> isLevel(archive, validator));
             world.awaitFinalBlocks(20);
             StoreAudit.check(pruning.chain(), pruning.storage());
             assertThat(StoreAudit.rows(pruning.storage()).get(Column.BODIES)).isLessThanOrEqualTo((int)
@@ -172,6 +183,8 @@ class OldLedgerSimulationTest {
             world.awaitFinalBlocks(6 + random.nextInt(10));
             Path backup = backUp(world, survivor);
             world.awaitFinalBlocks(15 + random.nextInt(10));
+            TrustedBlock lost = new TrustedBlock(survivor.height(), survivor.chain().head().hash());
+            TrustedBlock early = new TrustedBlock(1, survivor.chain().canonicalHash(1).orElseThrow());
             survivor.kill();
             restored.forEach(SimulatedNode::loseDisk);
 
@@ -181,6 +194,8 @@ class OldLedgerSimulationTest {
                 node.restartWith(point);
                 node.restartWith(SyncMode.AUTO, node.index() > 0 && random.nextBoolean() ? WINDOW : FOR_EVER);
             }
+            assertThat(anchorFor(point, restored.getFirst(), invitationsOf(restored.getFirst())::answer))
+                    .isEqualTo(point);
             // The validators would wait for one that is silent.
             malicious.become(List.of(Mood.values()).get(1 + random.nextInt(Mood.values().length - 1)));
             restored.forEach(node -> resumeIfLate(world, node, point));
@@ -195,6 +210,11 @@ class OldLedgerSimulationTest {
                     "the survivor stops",
                     () -> survivor.quorum().orElseThrow().role().isAbandoned());
             world.await("all follow", () -> restored.stream().allMatch(node -> node.height() > point.height() + 16));
+
+            SimulatedNode inviter = restored.getFirst();
+            UnaryOperator<Message> answers = invitationsOf(inviter)::answer;
+            assertThat(anchorFor(early, inviter, answers).height()).isGreaterThan(point.height());
+            assertThatThrownBy(() -> anchorFor(lost, inviter, answers)).hasMessageContaining("does not have block");
 
             assertThat(restored)
                     .allMatch(node -> node.consensus()
@@ -314,6 +334,34 @@ class OldLedgerSimulationTest {
         world.await(
                 "the blocks are deleted",
                 () -> nodes.stream().allMatch(node -> node.chain().baseHeight() > height));
+    }
+
+    private static Invitations invitationsOf(SimulatedNode node) {
+        return new Invitations(node.chain(), Optional.of(node.consensus()), Optional::empty);
+    }
+
+    /** The trusted block of a node that joins with a text which names this block. */
+    private static TrustedBlock anchorFor(TrustedBlock named, SimulatedNode inviter, UnaryOperator<Message> answers) {
+        JoinText text = new JoinText(
+                new Endpoint("inviter.example", 7400),
+                inviter.key().key(),
+                inviter.chain().networkHash(),
+                Optional.empty(),
+                Optional.of(new JoinText.FinalBlock(named.height(), named.hash())));
+        return JoinedNetwork.fetch(text, answers).anchor().orElseThrow();
+    }
+
+    /** Answers with a proof that is meant for a node which already trusts its last block. */
+    private static Message uncertified(Invitations honest, Message request) {
+        Message answer = honest.answer(request);
+        if (!(answer instanceof Message.Invitation real)) {
+            return answer;
+        }
+        long checkpoint = honest.chain().newestCommitted(honest.chain().head().height());
+        byte[] proof = honest.consensus()
+                .flatMap(votes -> votes.bases().prove(honest.chain(), checkpoint, checkpoint + 1))
+                .orElseThrow();
+        return new Message.Invitation(real.block0(), real.atHeight(), 0, ByteBuffer.wrap(proof), real.members());
     }
 
     private static boolean isLevel(SimulatedNode node, SimulatedNode other) {

@@ -3,7 +3,6 @@ package dev.rensa.protocol.genesis;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
-import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -13,7 +12,6 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.work.CompactTarget;
-import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -66,10 +64,6 @@ public record Genesis(
 
     /** Maximum number of entries of assets. Every service holds the genesis in memory. */
     public static final int MAX_ASSET_ENTRIES = 1_000_000;
-
-    private static final int WORK_VERSION = 1;
-    private static final int QUORUM_VERSION = 2;
-    private static final int ASSETS_VERSION = 3;
 
     /**
      * Sorts the allocations and checks every bound.
@@ -276,39 +270,7 @@ public record Genesis(
 
     /** The canonical encoding, which docs/protocol.md lays out. */
     public byte[] toBytes() {
-        ByteWriter writer = new ByteWriter(256 + allocations.size() * 40)
-                .writeU8(encodingVersion())
-                .writeSized16(name.getBytes(StandardCharsets.UTF_8))
-                .writeSized16(addressPrefix.getBytes(StandardCharsets.UTF_8))
-                .writeSized16(coinSymbol.getBytes(StandardCharsets.UTF_8))
-                .writeU63(timestampMillis)
-                .writeInt(easiestTarget.bits())
-                .writeInt(initialTarget.bits())
-                .writeU8(retargeting.number())
-                .writeU63(spacingMillis)
-                .writeU63(halfLifeMillis)
-                .writeU63(subsidy.mon())
-                .writeU63(halvingInterval)
-                .writeU63(checkpointInterval)
-                .writeU31(maxBlockBytes)
-                .writeU63(minimumFee.mon())
-                .writeList(
-                        allocations,
-                        (w, allocation) -> w.writeFixed(allocation.account())
-                                .writeU63(allocation.amount().mon()));
-        quorum.ifPresent(rules -> writer.writeList(rules.validators().keys(), ByteWriter::writeFixed)
-                .writeU63(rules.heartbeatMillis()));
-        if (encodingVersion() == ASSETS_VERSION) {
-            writer.writeU31(firstRules()).writeList(assetEntries, (w, entry) -> entry.write(w));
-        }
-        return writer.toBytes();
-    }
-
-    private int encodingVersion() {
-        if (quorum.isEmpty()) {
-            return WORK_VERSION;
-        }
-        return firstRules() == RulesVersion.COIN ? QUORUM_VERSION : ASSETS_VERSION;
+        return GenesisEncoding.encode(this);
     }
 
     /** The {@link RulesVersion} of block 0. */

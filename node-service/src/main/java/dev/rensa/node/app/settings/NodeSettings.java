@@ -130,6 +130,15 @@ public final class NodeSettings {
         }
     }
 
+    /** The certificate authority of the links, if there is one. */
+    public static Optional<PeerTls> authority(NodeConfig config) {
+        try {
+            return tls(config.peer());
+        } catch (IllegalArgumentException e) {
+            throw new CannotStartException("The peer settings (rensa.peer.tls) are invalid: " + e.getMessage());
+        }
+    }
+
     /** Requires all TLS settings or none, so that a partial configuration is not mistaken for a working one. */
     private static Optional<PeerTls> tls(NodeConfig.Peer peer) {
         NodeConfig.Tls tls = peer.tls();

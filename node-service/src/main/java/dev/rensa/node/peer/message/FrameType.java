@@ -124,6 +124,16 @@ public enum FrameType {
     GET_PAST(70, StateMessages.PAST_REQUEST, bytes(Long.BYTES + 1), requestInOrder(WorkCost.flat(64))),
     /** A page of headers has less than 8 MiB, and a page of bodies ends with one that can be a largest block. */
     PAST(71, StateMessages.PAST, BODIES.limit, answerTo(GET_PAST)),
+    /** Up to 4,000 headers are read from disk. */
+    GET_INVITATION(72, JoinMessages.INVITATION_REQUEST, bytes(Long.BYTES), requestInOrder(WorkCost.flat(64))),
+    INVITATION(73, JoinMessages.INVITATION, bytes(MessageLimits.MAX_INVITATION_BYTES), answerTo(GET_INVITATION)),
+    /** Up to 1 MiB is encoded from memory. */
+    GET_GENESIS_PAGE(74, JoinMessages.PAGE_REQUEST, bytes(Short.BYTES), requestInOrder(WorkCost.flat(64))),
+    GENESIS_PAGE(
+            75,
+            JoinMessages.PAGE,
+            bytes(Integer.BYTES + MessageLimits.MAX_GENESIS_PAGE_BYTES),
+            answerTo(GET_GENESIS_PAGE)),
 
     /** A signature is checked for every vote of 169 bytes. */
     CONSENSUS(80, LinkMessages.CONSENSUS, bytes(MAX_CONSENSUS_BYTES), notice(new WorkCost(1, 128)));

@@ -9,6 +9,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A message between two nodes after the handshake. {@link MessageLimits} bounds every list. The transport handles
@@ -222,6 +223,38 @@ public sealed interface Message {
             return StateMessages.copyOf(page);
         }
     }
+
+    /**
+     * Asks for what a node needs to join, apart from the genesis. Always answered, in request order.
+     *
+     * @param height of the block in the join text, or 0
+     */
+    record GetInvitation(long height) implements Message {}
+
+    /**
+     * Answers {@link GetInvitation}.
+     *
+     * @param block0 its parent is the hash of the genesis
+     * @param atHeight the sender's block at the requested height; zero if it has none
+     * @param restoreSlot the slot of a restore up to that block, or 0
+     * @param proof of a newer final block, as in {@link Base}; no bytes if the requested one is a good trust anchor
+     * @param members the text of the sender's list of members, if it has one
+     */
+    record Invitation(
+            BlockHeader block0, BlockHash atHeight, long restoreSlot, ByteBuffer proof, Optional<ByteBuffer> members)
+            implements Message {
+
+        /** A copy of the proof. */
+        public byte[] proofBytes() {
+            return StateMessages.copyOf(proof);
+        }
+    }
+
+    /** Asks for a page of the encoded genesis, counted from 0. Always answered, in request order. */
+    record GetGenesisPage(int number) implements Message {}
+
+    /** Answers {@link GetGenesisPage}. The page after the last one has no bytes. */
+    record GenesisPage(ByteBuffer page) implements Message {}
 
     /** A consensus message of a quorum network; the package that runs it reads the payload. At most 1 MiB. */
     record Consensus(ByteBuffer payload) implements Message {}

@@ -53,6 +53,12 @@ public final class MessageLimits {
     /** Longest proof in {@link Message.Base}: 4,000 headers, and thousands of changes of the validators. */
     public static final int MAX_BASE_PROOF_BYTES = 4 << 20;
 
+    /** Longest body of {@link Message.Invitation}: the longest proof, and 1 MiB for the members and the rest. */
+    public static final int MAX_INVITATION_BYTES = MAX_BASE_PROOF_BYTES + (1 << 20);
+
+    /** Longest page in {@link Message.GenesisPage}. */
+    public static final int MAX_GENESIS_PAGE_BYTES = 1 << 20;
+
     /** Longest payload of {@link Message.Consensus}. */
     public static final int MAX_CONSENSUS_BYTES = 1 << 20;
 

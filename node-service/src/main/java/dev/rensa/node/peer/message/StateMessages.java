@@ -67,11 +67,11 @@ final class StateMessages {
 
     private StateMessages() {}
 
-    private static void writeSized(ByteWriter writer, ByteBuffer bytes) {
+    static void writeSized(ByteWriter writer, ByteBuffer bytes) {
         writer.writeU31(bytes.remaining()).writeBytes(copyOf(bytes));
     }
 
-    private static ByteBuffer readSized(ByteReader reader) {
+    static ByteBuffer readSized(ByteReader reader) {
         return ByteBuffer.wrap(reader.readBytes(reader.readU31())).asReadOnlyBuffer();
     }
 

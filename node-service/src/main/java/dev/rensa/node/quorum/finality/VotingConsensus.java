@@ -127,7 +127,7 @@ public final class VotingConsensus extends FinalHeaderRules {
         return rows;
     }
 
-    Optional<TrustedBlock> trustedBlock() {
+    public Optional<TrustedBlock> trustedBlock() {
         return trusted;
     }
 
