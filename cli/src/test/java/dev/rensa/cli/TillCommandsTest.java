@@ -84,6 +84,19 @@ class TillCommandsTest {
     }
 
     @Test
+    void shouldPreferTheLinkThatPhonesCanOpen() {
+        wallet.on("GET /wallets", "{'wallets':[{'id':'h','label':'hanako','address':'rns1p','accounts':[]}]}")
+                .on("GET /wallets/h/cards", "{'cards':[]}")
+                .on(
+                        "POST /wallets/h/cards",
+                        "{'id':'c','code':'7K3M','link':'card#s','publicLink':'https://cafe.example/card#s'}");
+
+        run("card create hanako --link");
+
+        assertThat(written().lines()).containsExactly("https://cafe.example/card#s");
+    }
+
+    @Test
     void shouldNotGiveANamesakeTheWalletOfAnEarlierCustomer() {
         wallet.on("GET /wallets", 403, "{'code':'role-missing'}")
                 .on("POST /wallets", "{'id':'first','label':'taro','address':'rns1p','accounts':[]}")

@@ -12,7 +12,7 @@ class HouseRulesTest extends PackageRules {
                 "dev.rensa.service",
                 Map.ofEntries(
                         Map.entry("request", Set.of("http", "description")),
-                        Map.entry("http", Set.of("limit")),
+                        Map.entry("http", Set.of("limit", "tls")),
                         Map.entry("origin", Set.of("http")),
                         Map.entry("books", Set.of("http")),
                         Map.entry("description", Set.of()),

@@ -146,7 +146,8 @@ public final class CardCommands {
         terminal.result(card.json());
         terminal.saySecret(
                 link
-                        ? card.link(session.rensa().connection().url())
+                        ? card.publicLink()
+                                .or(() -> card.link(session.rensa().connection().url()))
                                 .orElseThrow()
                                 .toString()
                         : card.code().orElseThrow());

@@ -120,7 +120,7 @@ final class CardFile {
 
     private String endOf(CustomerCard card) {
         return cell(card.code().orElseThrow()) + ","
-                + cell(card.link(service).map(URI::toString).orElse("")) + END;
+                + cell(card.publicLink().or(() -> card.link(service)).map(URI::toString).orElse("")) + END;
     }
 
     /** An apostrophe keeps spreadsheets from taking a name for a formula. */

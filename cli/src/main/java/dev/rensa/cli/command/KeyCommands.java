@@ -129,7 +129,7 @@ public final class KeyCommands {
                 "). Its secret is " + (file == null ? "shown only now" : "in " + file) + "; use it as RENSA_API_KEY";
         if (till != null) {
             return " (till of " + till.shop + use + ", or enter it at "
-                    + session.rensa().connection().url() + "/till.";
+                    + key.json().findText("tillUrl").orElse(session.rensa().connection().url() + "/till") + ".";
         }
         String scope = key.role().equals("enroller")
                 ? ""

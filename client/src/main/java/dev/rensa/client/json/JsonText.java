@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonText {
 
     private static final JsonFactory FACTORY = new JsonFactory().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
-    private static final Set<String> SECRETS = Set.of("secret", "mnemonic", "passphrase", "link", "qr");
+    private static final Set<String> SECRETS = Set.of("secret", "mnemonic", "passphrase", "link", "publicLink", "qr");
 
     private JsonText() {}
 

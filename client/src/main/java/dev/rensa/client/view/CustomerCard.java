@@ -32,6 +32,11 @@ public record CustomerCard(JsonObject json) {
         return json.findText("link").map(link -> URI.create(service.toString().replaceFirst("/*$", "/") + link));
     }
 
+    /** The customer's page, if the wallet service knows the address at which customers reach it. */
+    public Optional<URI> publicLink() {
+        return json.findText("publicLink").map(URI::create);
+    }
+
     /** When it was created. */
     public Instant createdAt() {
         return json.instant("createdAtMillis");

@@ -14,10 +14,13 @@ import dev.rensa.service.http.HttpRules;
 import dev.rensa.service.http.JsonProblems;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.QueryRules;
+import dev.rensa.service.http.SecondListener;
 import dev.rensa.service.http.StatusProblems;
 import dev.rensa.service.http.StrictJson;
 import dev.rensa.service.origin.RequestOrigin;
+import io.quarkus.vertx.http.HttpServerStart;
 import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.WebApplicationException;
@@ -41,6 +44,10 @@ class ExplorerHttp implements HttpRules {
 
     ExplorerHttp(Provider<AdminSettings> admin) {
         this.admin = admin;
+    }
+
+    void serveOtherMachines(@ObservesAsync HttpServerStart first, SecondListener second) {
+        second.openBeside(first.options());
     }
 
     @Override

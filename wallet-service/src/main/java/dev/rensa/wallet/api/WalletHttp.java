@@ -10,6 +10,7 @@ import dev.rensa.service.http.HttpProblem;
 import dev.rensa.service.http.HttpRules;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.QueryRules;
+import dev.rensa.service.http.SecondListener;
 import dev.rensa.service.http.StrictJson;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.api.common.PlainText;
@@ -24,6 +25,8 @@ import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
+import io.quarkus.vertx.http.HttpServerStart;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -56,6 +59,10 @@ class WalletHttp implements HttpRules {
 
     private static final String REPEAT =
             "; whether the request was accepted is not known: repeat it with the same Idempotency-Key";
+
+    void serveOtherMachines(@ObservesAsync HttpServerStart first, SecondListener second) {
+        second.openBeside(first.options());
+    }
 
     @Override
     public String service() {

@@ -44,6 +44,14 @@ public interface WalletConfig {
     /** URL of the explorer as a browser reaches it. With it, the page links payments to the explorer. */
     Optional<URI> explorerUrl();
 
+    /** URL of this wallet as tablets and phones reach it. Cards' links and the till's address begin with it. */
+    Optional<
+                    @Pattern(
+                            regexp = "https?://[\\w.:\\[\\]-]+(/[\\w.~/-]*)?",
+                            message = "must be a URL such as https://wallet.example, without a query")
+                    String>
+            publicUrl();
+
     /** Where the database and, without another secret, the generated master secret are kept. */
     @WithDefault("data")
     Path dataDir();

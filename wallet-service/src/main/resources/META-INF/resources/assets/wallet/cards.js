@@ -90,9 +90,9 @@ export async function narrowRoleView() {
 }
 
 /** Shows a new card until its reader has passed it on. Escape does not lose it by accident. */
-function showCard({ code, link, qr }, label) {
+function showCard({ code, link, publicLink, qr }, label) {
   const parts = copy("dialog-card");
-  const address = addressOf(`/${link}`);
+  const address = publicLink ?? addressOf(`/${link}`);
   setText(parts.label, label);
   setText(parts.code, code);
   parts.qr.src = imageOf(qr);

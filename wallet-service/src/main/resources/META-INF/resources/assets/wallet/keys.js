@@ -123,7 +123,7 @@ async function make(parts, refresh) {
     // From now on every call needs a key, and this tab would be shut out of what it is showing.
     keepKey(key.secret);
   }
-  const help = key.role === "till" ? say("secretTillHelp", addressOf("/till")) : say("secretKeyHelp");
+  const help = key.role === "till" ? say("secretTillHelp", key.tillUrl ?? addressOf("/till")) : say("secretKeyHelp");
   await showSecret(key.secret, help, alone ? say("secretKeyKept") : "");
   await loadStatus();
   await refresh();

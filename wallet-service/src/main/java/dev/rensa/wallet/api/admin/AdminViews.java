@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.Till;
+import dev.rensa.wallet.api.common.PublicUrl;
 import dev.rensa.wallet.api.till.SaleViews;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ public final class AdminViews {
      * A key.
      *
      * @param secret shown once, when it was made: send it in the header {@code X-Rensa-Api-Key}
+     * @param tillUrl the page at which a till enters its key, if the wallet knows its public URL
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record KeyView(
@@ -30,9 +32,10 @@ public final class AdminViews {
             long createdAtMillis,
             String createdBy,
             @Nullable Long revokedAtMillis,
-            @Nullable String revokedBy) {
+            @Nullable String revokedBy,
+            @Nullable String tillUrl) {
 
-        public static KeyView of(ApiKey key, @Nullable String secret) {
+        public static KeyView of(ApiKey key, @Nullable String secret, PublicUrl publicUrl) {
             Till till = key.till();
             return new KeyView(
                     key.id(),
@@ -49,7 +52,8 @@ public final class AdminViews {
                     key.createdAtMillis(),
                     key.createdBy(),
                     key.revokedAtMillis(),
-                    key.revokedBy());
+                    key.revokedBy(),
+                    till == null ? null : publicUrl.of("till"));
         }
 
         @Override

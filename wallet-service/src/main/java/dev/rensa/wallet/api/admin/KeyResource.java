@@ -8,6 +8,7 @@ import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.PublicUrl;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.key.Wallet;
@@ -45,12 +46,14 @@ public class KeyResource {
     private final WalletLookup lookup;
     private final AssetLookup assets;
     private final Caller caller;
+    private final PublicUrl publicUrl;
 
-    KeyResource(KeyRing ring, WalletLookup lookup, AssetLookup assets, Caller caller) {
+    KeyResource(KeyRing ring, WalletLookup lookup, AssetLookup assets, Caller caller, PublicUrl publicUrl) {
         this.assets = assets;
         this.lookup = lookup;
         this.ring = ring;
         this.caller = caller;
+        this.publicUrl = publicUrl;
     }
 
     @POST
@@ -73,7 +76,7 @@ public class KeyResource {
                 ? ring.create(body.name().strip(), role, scope(body), caller.actor())
                 : ring.create(body.name().strip(), till(role, body), caller.actor());
         return Response.status(Response.Status.CREATED)
-                .entity(AdminViews.KeyView.of(created.key(), created.secret()))
+                .entity(AdminViews.KeyView.of(created.key(), created.secret(), publicUrl))
                 .build();
     }
 
@@ -114,7 +117,7 @@ public class KeyResource {
     @Operation(summary = "Lists active and revoked API keys without their secrets, oldest first")
     public AdminViews.KeyList listKeys() {
         return new AdminViews.KeyList(ring.list().stream()
-                .map(key -> AdminViews.KeyView.of(key, null))
+                .map(key -> AdminViews.KeyView.of(key, null, publicUrl))
                 .toList());
     }
 

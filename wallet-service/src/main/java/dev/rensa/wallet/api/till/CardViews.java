@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api.till;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.wallet.api.common.PublicUrl;
 import dev.rensa.wallet.api.common.QrCode;
 import dev.rensa.wallet.card.Card;
 import dev.rensa.wallet.card.CardCode;
@@ -35,11 +36,20 @@ public final class CardViews {
      * @param link to the card's page, relative to the wallet's URL
      * @param qr the code as an image in SVG
      * @param revoked the number of cards that it replaces
+     * @param publicLink the whole link, if the wallet knows its public URL
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record IssuedCard(
-            String id, String walletId, long createdAtMillis, String code, String link, String qr, int revoked) {
+            String id,
+            String walletId,
+            long createdAtMillis,
+            String code,
+            String link,
+            String qr,
+            int revoked,
+            @Nullable String publicLink) {
 
-        static IssuedCard of(Cards.Issued issued) {
+        static IssuedCard of(Cards.Issued issued, PublicUrl publicUrl) {
             Card card = issued.card();
             CardCode code = issued.secret().code();
             return new IssuedCard(
@@ -49,7 +59,8 @@ public final class CardViews {
                     code.grouped(),
                     issued.secret().link(),
                     QrCode.svg(code.compact()),
-                    issued.revoked());
+                    issued.revoked(),
+                    publicUrl.of(issued.secret().link()));
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.till;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.PublicUrl;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.card.CardStore;
 import dev.rensa.wallet.card.Cards;
@@ -35,12 +36,14 @@ public class WalletCardResource {
     private final CardStore store;
     private final WalletLookup lookup;
     private final Caller caller;
+    private final PublicUrl publicUrl;
 
-    WalletCardResource(Cards cards, CardStore store, WalletLookup lookup, Caller caller) {
+    WalletCardResource(Cards cards, CardStore store, WalletLookup lookup, Caller caller, PublicUrl publicUrl) {
         this.cards = cards;
         this.store = store;
         this.lookup = lookup;
         this.caller = caller;
+        this.publicUrl = publicUrl;
     }
 
     @POST
@@ -97,9 +100,9 @@ public class WalletCardResource {
         return lookup.wallet(id);
     }
 
-    private static Response created(Cards.Issued issued) {
+    private Response created(Cards.Issued issued) {
         return Response.status(Response.Status.CREATED)
-                .entity(CardViews.IssuedCard.of(issued))
+                .entity(CardViews.IssuedCard.of(issued, publicUrl))
                 .build();
     }
 }
