@@ -140,7 +140,7 @@ class RensaCliTest {
         issue 5 PONT --to hanako                 | 2 | no asset 'PONT'. The network has POINT.
         statement POINT --month 2026-13          | 2 | not a month such as 2026-11
         statement --month this --proof proof.txt | 1 | Only past days can be proven
-        statement POINT --shop cafe --csv a.csv  | 2 | --shop shows one sum
+        statement POINT --shop cafe --by cafe    | 2 | Leave --wallet and --by out
         wallet create taro --coins 10            | 1 | no faucet, so nothing was done
         asset hand-over POINT --to hanako        | 1 | Nothing was done
         clock +1day                              | 2 | Name its node with --node-url

@@ -75,6 +75,11 @@ public final class PaymentJournal {
         return new String(calls.http.bytes(HttpCall.get("transfers", id, "receipt")), StandardCharsets.UTF_8);
     }
 
+    /** The same for the id of a received payment, such as a sale at your shop. */
+    public String receiptOfReceived(String id) {
+        return new String(calls.http.bytes(HttpCall.get("received", id, "receipt")), StandardCharsets.UTF_8);
+    }
+
     private static HttpCall change(Payment payment, String how) {
         return HttpCall.of("POST", "wallets", payment.walletId(), "transfers", payment.id(), how);
     }

@@ -14,6 +14,7 @@ import dev.rensa.client.view.CardHolding;
 import dev.rensa.client.view.Page;
 import dev.rensa.client.view.ShopDay;
 import dev.rensa.client.view.ShopSale;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -84,6 +85,11 @@ public final class TillDesk {
             }
             throw e;
         }
+    }
+
+    /** The receipt of a final sale, as JSON. {@code ReceiptVerifier} checks it without trusting the wallet service. */
+    public String receipt(String order) {
+        return new String(calls.http.bytes(call("GET", "sales", order, "receipt")), StandardCharsets.UTF_8);
     }
 
     /**

@@ -51,6 +51,9 @@ class HouseRulesTest extends PackageRules {
                     Set.of("problem", "asset", "access", "key", "policy", "node", "transfer", "payment", "card")),
             Map.entry("recovery", Set.of("problem", "asset", "key", "node", "transfer", "payment")),
             Map.entry("books", Set.of("problem", "key", "node", "transfer")),
+            Map.entry(
+                    "settlement",
+                    Set.of("problem", "asset", "key", "node", "received", "transfer", "listing", "books")),
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("problem", "key")),
             Map.entry(
@@ -89,6 +92,7 @@ class HouseRulesTest extends PackageRules {
                             "card",
                             "sale",
                             "recovery",
+                            "settlement",
                             "books")),
             Map.entry("web", Set.of("api")),
             Map.entry(

@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.command.shop.ShopWallet;
 import dev.rensa.cli.session.ArgumentTypes;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
@@ -188,8 +189,19 @@ public final class KeyCommands {
     /** What the key of a till may do. */
     static final class TillOptions {
 
-        @Option(names = "--shop", required = true, paramLabel = "WALLET", description = "the shop of a till")
+        @Option(
+                names = "--shop",
+                required = true,
+                paramLabel = "SHOP",
+                description = "the shop of a till: a wallet, or a partner's address or contact")
         String shop = "";
+
+        @Option(
+                names = "--shop-name",
+                paramLabel = "NAME",
+                description = "for a new partner's address: its name on cards and in statements")
+        @Nullable
+        String shopName;
 
         @Option(names = "--asset", required = true, paramLabel = "ASSET", description = "an asset that it accepts")
         List<String> symbols = new ArrayList<>();
@@ -209,14 +221,22 @@ public final class KeyCommands {
         String maxEarn;
 
         NewTill read(WalletSession session) {
-            NewTill till = NewTill.ofShop(session.names().wallet(shop).id());
-            for (String symbol : symbols) {
-                Asset asset = session.asset(symbol);
-                till = till.asset(asset.symbol());
-                till = maxCharge == null ? till : till.maxCharge(limit(maxCharge, asset));
-                till = maxEarn == null ? till : till.maxEarn(limit(maxEarn, asset));
+            List<Asset> assets = symbols.stream().map(session::asset).toList();
+            List<Quantity> charges = limits(maxCharge, assets);
+            List<Quantity> earnings = limits(maxEarn, assets);
+            NewTill till = NewTill.ofShop(ShopWallet.findOrWatch(shop, shopName, session).id());
+            for (int i = 0; i < assets.size(); i++) {
+                till = till.asset(assets.get(i).symbol());
+                till = charges.isEmpty() ? till : till.maxCharge(charges.get(i));
+                till = earnings.isEmpty() ? till : till.maxEarn(earnings.get(i));
             }
             return till;
+        }
+
+        private static List<Quantity> limits(@Nullable String text, List<Asset> assets) {
+            return text == null
+                    ? List.of()
+                    : assets.stream().map(asset -> limit(text, asset)).toList();
         }
 
         private static Quantity limit(String text, Asset asset) {

@@ -1,9 +1,11 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.command.shop.ShopProof;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.ExportKind;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
@@ -16,6 +18,7 @@ import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.receipt.ReceiptText;
 import dev.rensa.protocol.text.DocumentText;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,8 +37,15 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
     /** A genesis with a million accounts has about half of this. */
     private static final int MAX_BYTES = 256 << 20;
 
+    private static final String FORMER_VALIDATORS =
+            "This relies on the keys of all validators, also former ones. To exclude those, use --trust.";
+
     void run(Path file, @Nullable Path genesis) {
         try {
+            if (UserFiles.is(ExportKind.SHOP_PROOF, file)) {
+                checkShop(text(genesis == null ? localGenesis() : genesis), file);
+                return;
+            }
             String receipt = text(file);
             check(text(genesis == null ? localGenesis() : genesis), receipt);
         } catch (UnprovenReceiptException e) {
@@ -53,14 +63,33 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
         return new CommandFailure(isInCheckout() ? ExitStatus.REFUSED : ExitStatus.USAGE, code, message);
     }
 
-    private void check(String genesis, String receipt) throws InvalidReceiptException {
+    private ReceiptVerifier verifier(String genesis) {
         ReceiptVerifier verifier = ReceiptVerifier.of(genesis);
-        long restoredHeight = 0;
         for (String restore : restores) {
             verifier = verifier.restored(restore);
-            restoredHeight = Math.max(restoredHeight, Long.parseLong(restore.substring(0, restore.indexOf(':'))));
         }
-        ProvenPayment proven = (anchor == null ? verifier : verifier.trusting(anchor)).verify(receipt);
+        return anchor == null ? verifier : verifier.trusting(anchor);
+    }
+
+    private void checkShop(String genesis, Path file) throws InvalidReceiptException {
+        try {
+            ShopProof.verify(file, verifier(genesis)::verify, terminal);
+        } catch (IOException e) {
+            throw unusable("file", file + " cannot be read: " + e.getMessage() + ".");
+        }
+        if (anchor == null) {
+            terminal.say(FORMER_VALIDATORS);
+        }
+        if (restores.isEmpty()) {
+            terminal.say("If the ledger was ever restored, use --restored to exclude the lost blocks.");
+        }
+    }
+
+    private void check(String genesis, String receipt) throws InvalidReceiptException {
+        ProvenPayment proven = verifier(genesis).verify(receipt);
+        long restoredHeight = restores.stream()
+                .mapToLong(restore -> Long.parseLong(restore.substring(0, restore.indexOf(':'))))
+                .reduce(0, Math::max);
         ReceiptText text = new ReceiptText(Receipt.parse(receipt), GenesisDocument.parse(genesis));
         if (terminal.wantsJson()) {
             text.restoreWarning(restoredHeight).ifPresent(terminal::note);
@@ -72,8 +101,7 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
             text.signers().forEach(terminal::say);
             text.restoreWarning(restoredHeight).ifPresent(terminal::say);
             if (anchor == null) {
-                terminal.say(
-                        "This relies on the keys of all validators, also former ones. To exclude those, use --trust.");
+                terminal.say(FORMER_VALIDATORS);
             }
         }
     }

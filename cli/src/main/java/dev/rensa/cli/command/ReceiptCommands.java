@@ -7,10 +7,12 @@ import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExportKind;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.UserFiles;
+import dev.rensa.client.PaymentJournal;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
+import dev.rensa.client.view.Received;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,20 +28,26 @@ import picocli.CommandLine.Parameters;
 /** Saves and checks proofs. */
 public final class ReceiptCommands {
 
+    /** The id of a received payment is a hash. That of a sent one is shorter. */
+    private static final int RECEIVED_ID_LENGTH = 64;
+
     private ReceiptCommands() {}
 
     @Command(
             name = "receipt",
-            description = {"Save the proof that a payment is final.", "Name the payment by its id, or by its memo."},
+            description = {"Save the proof that a payment is final.", "Name it by its id, its memo, or a till's order."},
             footer = {"receipt --memo \"order 4711\" --output receipt.json", "receipt ID > receipt.json"})
     static void receipt(
             @Parameters(arity = "0..1", paramLabel = "ID", description = PaymentCommands.ID) @Nullable String id,
             @Option(
                             names = "--memo",
                             paramLabel = "TEXT",
-                            description = "the memo of one final payment of your wallets")
+                            description = "the memo of one final payment that your wallets sent or received")
                     @Nullable
                     String memo,
+            @Option(names = "--order", paramLabel = "NUMBER", description = "a sale of this till") @Nullable
+                    String order,
+            @Mixin TillCommands.ShopOption shop,
             @Option(
                             names = {"-o", "--output"},
                             paramLabel = "FILE",
@@ -50,11 +58,16 @@ public final class ReceiptCommands {
         if (id != null && memo != null) {
             throw CommandFailure.usage("Give either an id or --memo.");
         }
+        if (order == null ? shop.name != null : (id != null || memo != null)) {
+            throw CommandFailure.usage("--order takes neither an id nor --memo, and --shop needs --order.");
+        }
         Terminal terminal = session.terminal();
         if (file != null) {
             UserFiles.requireWritable(file, ExportKind.RECEIPT, terminal);
         }
-        String receipt = fetch(id == null ? withMemo(memo, session) : id, session);
+        String receipt = order == null
+                ? fetch(id == null ? withMemo(memo, session) : id, session)
+                : shop.till(session).receipt(order);
         if (file == null) {
             terminal.out().println(Display.harmless(JsonObject.parse(receipt).toJson()));
         } else {
@@ -65,15 +78,15 @@ public final class ReceiptCommands {
 
     static String fetch(String paymentId, WalletSession session) {
         session.intends(new Intent.Proof());
-        return session.rensa().payments().receipt(paymentId);
+        PaymentJournal payments = session.rensa().payments();
+        return paymentId.length() == RECEIVED_ID_LENGTH
+                ? payments.receiptOfReceived(paymentId)
+                : payments.receipt(paymentId);
     }
 
     static void save(String receipt, Path file, String noun, WalletSession session) {
         UserFiles.write(file, receipt.getBytes(StandardCharsets.UTF_8));
-        String check = "verify " + file + (session.isLocal() ? "" : " --genesis genesis.json");
-        session.terminal()
-                .say("The " + noun + " is in " + file + ". "
-                        + session.terminal().command(check) + " checks it offline.");
+        session.tellHowToVerify(noun, file);
     }
 
     private static String withMemo(@Nullable String memo, WalletSession session) {
@@ -81,17 +94,18 @@ public final class ReceiptCommands {
             throw CommandFailure.usage("Name the payment by its id or with --memo. "
                     + session.terminal().command("history --ids") + " shows both.");
         }
-        List<Payment> found = session.rensa()
-                .payments()
-                .sent(Where.any().memo(memo).state(PaymentState.FINAL))
-                .all()
-                .limit(2)
-                .toList();
+        PaymentJournal payments = session.rensa().payments();
+        Where where = Where.any().memo(memo).state(PaymentState.FINAL);
+        List<String> found = payments.sent(where).all().limit(2).map(Payment::id).toList();
+        if (found.isEmpty()) {
+            found = payments.received(where).all().limit(2).map(Received::id).toList();
+        }
         if (found.size() != 1) {
             throw CommandFailure.usage((found.isEmpty() ? "No final payment has" : "Several payments have")
-                    + " this memo. Give an id from " + session.terminal().command("history --ids") + ".");
+                    + " this memo. Give an id from " + session.terminal().command("history --ids")
+                    + ", or from a shop's table.");
         }
-        return found.getFirst().id();
+        return found.getFirst();
     }
 
     @Command(

@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.command.shop.ShopStatement;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.PeriodOptions;
 import dev.rensa.cli.session.Sending;
@@ -14,11 +15,9 @@ import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.PaymentOrder;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Quantity;
-import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.AssetReport;
-import dev.rensa.client.view.ShopSum;
 import dev.rensa.client.view.Totals;
 import dev.rensa.client.view.WalletReport;
 import java.nio.file.Path;
@@ -39,8 +38,6 @@ public final class StatementCommand {
     /** More rows belong into a spreadsheet. */
     private static final int MAX_ROWS = 10_000;
 
-    private static final String NOT_OVER = "The period is not over, so the figures can still change.";
-
     @Option(names = "--csv", paramLabel = "FILE", description = "also write it as a table for spreadsheets")
     @Nullable
     Path csv;
@@ -48,7 +45,7 @@ public final class StatementCommand {
     @Option(
             names = "--proof",
             paramLabel = "FILE",
-            description = "let the validators certify an asset's past days, and write the proof")
+            description = "write a proof: of an asset's past days, or with --shop of its sales and refunds")
     @Nullable
     Path proof;
 
@@ -63,7 +60,7 @@ public final class StatementCommand {
     @Nullable
     String walletName;
 
-    @Option(names = "--shop", paramLabel = "SHOP", description = "only what was redeemed at this shop")
+    @Option(names = "--shop", paramLabel = "SHOP", description = "one shop's sum, sales and refunds")
     @Nullable
     String shop;
 
@@ -94,8 +91,8 @@ public final class StatementCommand {
             @Mixin PeriodOptions period,
             @Mixin StatementCommand options,
             @Mixin Sending sending) {
-        if (options.shop != null && (options.walletName != null || options.csv != null || options.proof != null)) {
-            throw CommandFailure.usage("--shop shows one sum. Leave --wallet, --csv and --proof out.");
+        if (options.shop != null && (options.walletName != null || options.certifier != null)) {
+            throw CommandFailure.usage("--shop names the wallet, and its proof sends nothing. Leave --wallet and --by out.");
         }
         options.checkFiles(sending.session().terminal());
         if (options.walletName == null) {
@@ -119,11 +116,11 @@ public final class StatementCommand {
             throw CommandFailure.usage("--csv and --proof need different files.");
         }
         if (csv != null) {
-            UserFiles.requireWritable(
-                    csv, walletName == null ? ExportKind.ASSET_STATEMENT : ExportKind.WALLET_STATEMENT, terminal);
+            ExportKind ofAsset = shop == null ? ExportKind.ASSET_STATEMENT : ExportKind.SHOP_STATEMENT;
+            UserFiles.requireWritable(csv, walletName == null ? ofAsset : ExportKind.WALLET_STATEMENT, terminal);
         }
         if (proof != null) {
-            UserFiles.requireWritable(proof, ExportKind.PROOF, terminal);
+            UserFiles.requireWritable(proof, shop == null ? ExportKind.PROOF : ExportKind.SHOP_PROOF, terminal);
         }
     }
 
@@ -145,7 +142,7 @@ public final class StatementCommand {
         Terminal terminal = session.terminal();
         PeriodOptions.Days days = period.days(asset.today());
         if (shop != null) {
-            ofShop(asset, session.names().address(shop), days, session);
+            new ShopStatement(asset, session.names().address(shop), days, session).show(csv, proof);
             return;
         }
         String receipt = proof == null ? "" : certify(asset, days, sending);
@@ -162,7 +159,7 @@ public final class StatementCommand {
             showShops(report, session);
         }
         if (!report.isClosed()) {
-            terminal.say(NOT_OVER);
+            terminal.say(PeriodOptions.NOT_OVER);
         }
         writeCsv(() -> session.rensa().assets().statementCsv(asset.symbol(), days.first(), days.last()), terminal);
         if (proof != null) {
@@ -207,31 +204,6 @@ public final class StatementCommand {
         return quantity.value().signum() != 0;
     }
 
-    private static void ofShop(Asset asset, String address, PeriodOptions.Days days, WalletSession session) {
-        Terminal terminal = session.terminal();
-        ShopSum sum = session.rensa().assets().shop(asset.symbol(), address, days.first(), days.last());
-        terminal.say("Redeemed at " + session.names().nameOf(address) + ", less refunds, from " + days + " ("
-                + Display.zone(asset.offset()) + "): "
-                + Display.number(sum.redeemed().value()) + " " + asset.symbol());
-        if (!sum.isComplete()) {
-            terminal.say(
-                    "The node lacks earlier redemptions and refunds of this period, so the sum may be too low or too high.");
-        }
-        if (!sum.isClosed()) {
-            terminal.say(NOT_OVER);
-        }
-        JsonObject result = JsonObject.EMPTY
-                .with("shop", sum.shop())
-                .with("quantity", sum.redeemed().value().toPlainString())
-                .with("closed", sum.isClosed())
-                .with("complete", sum.isComplete());
-        if (!sum.isComplete()) {
-            throw CommandFailure.partial(
-                    result, "incomplete-sum", "Do not settle this sum. Give the wallet a node that has all blocks.");
-        }
-        terminal.result(result);
-    }
-
     static TextTable figures(Totals opening, Totals closing) {
         return new TextTable(1)
                 .row(
@@ -268,7 +240,8 @@ public final class StatementCommand {
         }
         if (certifier == null && asset.issuerWalletId().isEmpty()) {
             throw CommandFailure.usage(
-                    "The issuer's wallet is not yours. Name a wallet that asks for the proof with --by.");
+                    "The issuer's wallet is not yours. Name a wallet that asks for the proof with --by,"
+                            + " or prove the sales of your shop with --shop.");
         }
         RensaWallet wallet =
                 certifier == null ? session.issuer(asset) : session.names().wallet(certifier);
@@ -302,7 +275,7 @@ public final class StatementCommand {
                 + Display.zone(place) + ")");
         terminal.say(table(report, rows, place, session.names()));
         if (!report.isSettled()) {
-            terminal.say(NOT_OVER);
+            terminal.say(PeriodOptions.NOT_OVER);
         }
         writeCsv(() -> wallet.statementCsv(what), terminal);
         terminal.result(report.json()

@@ -8,6 +8,7 @@ import dev.rensa.client.WalletDirectory;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RefusalReason;
 import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.SavedContact;
 import java.text.Normalizer;
 import java.util.HashMap;
@@ -76,6 +77,16 @@ public final class NameBook {
         return ADDRESS.matcher(name).matches() ? name : addresses.computeIfAbsent(name, this::lookUp);
     }
 
+    /** The wallet that has or watches an address. */
+    public Optional<RensaWallet> holderOf(String address) {
+        return holders(address).findFirst().map(found -> session.rensa().wallets().get(found.text("id")));
+    }
+
+    private Stream<JsonObject> holders(String address) {
+        HttpCall call = HttpCall.get("names").query("addresses", address);
+        return session.rensa().connection().json(call).list("wallets", wallet -> wallet).stream();
+    }
+
     /** All wallets that a name can mean. */
     public List<RensaWallet> wallets(String name) {
         if (name.isBlank()) {
@@ -126,12 +137,8 @@ public final class NameBook {
         if (session.status().json().findText("faucetAddress").equals(Optional.of(address))) {
             return Optional.of("faucet");
         }
-        Stream<String> wallets = session
-                .rensa()
-                .connection()
-                .json(HttpCall.get("names").query("addresses", address))
-                .list("wallets", wallet -> wallet.findText("reference").orElse(wallet.text("label")))
-                .stream();
+        Stream<String> wallets =
+                holders(address).map(wallet -> wallet.findText("reference").orElse(wallet.text("label")));
         Stream<String> saved = contacts().stream()
                 .filter(each -> each.address().equals(address))
                 .map(SavedContact::name);

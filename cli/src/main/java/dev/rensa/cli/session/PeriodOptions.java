@@ -11,6 +11,8 @@ import picocli.CommandLine.Option;
 /** The days that a list or a statement covers. */
 public final class PeriodOptions {
 
+    public static final String NOT_OVER = "The period is not over, so the figures can still change.";
+
     @Option(names = "--month", paramLabel = "MONTH", description = "a month such as 2026-11, or this, or last")
     @Nullable
     String month;

@@ -40,6 +40,7 @@ final class RefusalAdvice {
             case "locked" -> "The wallet service is locked.";
             case "approval-needed" -> "The wallet's policy asks for a second person for this amount.";
             case "unknown-transfer" -> "No sent payment has this id.";
+            case "unknown-payment" -> "No received payment has this id.";
             case "unknown-approval" -> "No approval has this id.";
             case "unknown-key" -> "No active key has this id.";
             case String code when code.equals("insufficient-funds") && problem.has("availableMon") -> coinShortage();
@@ -84,6 +85,9 @@ final class RefusalAdvice {
             case "insufficient-funds" -> withFunds();
             case "watch-only" -> terminal.command("wallet import") + " adds a wallet with its recovery words.";
             case "account-frozen" -> "The issuer can end that with " + terminal.command("unfreeze") + ".";
+            case "unknown-sender" ->
+                "Pay it any amount first. A shop proves its sales without that: "
+                        + terminal.command("statement ASSET --shop SHOP --proof FILE") + ".";
             case "not-member" -> "The issuer can change that with " + terminal.command("admit") + ".";
             case "not-guardian" -> terminal.command("guardian appoint") + " does that with the guardian's words.";
             case "not-a-sale" -> terminal.command("history --ids") + " shows the ids of payments.";

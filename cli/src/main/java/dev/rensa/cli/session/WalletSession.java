@@ -14,6 +14,7 @@ import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.ServiceStatus;
 import dev.rensa.transport.ServiceRoute;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -229,5 +230,11 @@ public final class WalletSession {
                         "Only the issuer of " + asset.symbol()
                                 + " may do this, and your key has no wallet with its address " + asset.issuer()
                                 + ". Use the issuer's wallet service and key."));
+    }
+
+    /** Says where a receipt or a proof was saved, and which command checks it. */
+    public void tellHowToVerify(String noun, Path file) {
+        String check = "verify " + file + (isLocal() ? "" : " --genesis genesis.json");
+        terminal().say("The " + noun + " is in " + file + ". " + terminal().command(check) + " checks it offline.");
     }
 }

@@ -7,7 +7,9 @@ public enum ExportKind {
     RECEIPT("receipt of a payment", "(?!" + ExportKind.CERTIFIES + ")" + ExportKind.IS_RECEIPT),
     PROOF("proof of a statement", "(?=" + ExportKind.CERTIFIES + ")" + ExportKind.IS_RECEIPT),
     ASSET_STATEMENT("statement of an asset", "asset,from,to,"),
-    WALLET_STATEMENT("statement of a wallet", "time,kind,amount,");
+    WALLET_STATEMENT("statement of a wallet", "time,kind,amount,"),
+    SHOP_STATEMENT("statement of a shop", "time,kind,memo,"),
+    SHOP_PROOF("proof of a shop's statement", "\\{\"settlement\":");
 
     private static final String IS_RECEIPT = "\\s*\\{\\s*\"receipt\"\\s*:";
 

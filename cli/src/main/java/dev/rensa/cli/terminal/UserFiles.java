@@ -2,6 +2,7 @@ package dev.rensa.cli.terminal;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -52,6 +53,11 @@ public final class UserFiles {
         }
     }
 
+    /** Whether a regular file is of this kind. */
+    public static boolean is(ExportKind kind, Path file) {
+        return Files.isRegularFile(file) && file.toFile().length() > 0 && isEmptyOr(kind, file);
+    }
+
     private static boolean isEmptyOr(ExportKind kind, Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             String beginning = new String(in.readNBytes(BEGINNING_BYTES), StandardCharsets.UTF_8);
@@ -63,24 +69,41 @@ public final class UserFiles {
 
     /** Writes a file. If that fails, as on a full disk, the file keeps its former content where its folder permits that. */
     public static void write(Path file, byte[] content) {
+        write(file, out -> out.write(content));
+    }
+
+    /** The same for content that may not fit into memory. */
+    public static void write(Path file, Content content) {
         try {
             boolean hasContent = Files.isRegularFile(file) && Files.size(file) > 0;
             if (hasContent && Files.isWritable(file.toRealPath().resolveSibling("."))) {
                 replace(file.toRealPath(), content);
             } else {
-                Files.write(file, content);
+                fill(file, content);
             }
         } catch (IOException e) {
             throw failure(file, "written", e);
         }
     }
 
-    private static void replace(Path file, byte[] content) throws IOException {
+    /** Produces the bytes of a file. */
+    @FunctionalInterface
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private static void fill(Path file, Content content) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            content.writeTo(out);
+        }
+    }
+
+    private static void replace(Path file, Content content) throws IOException {
         Path aside = file.resolveSibling(".rensa-" + UUID.randomUUID());
         try {
             // The copy has the permissions and the group of the file.
             Files.copy(file, aside, StandardCopyOption.COPY_ATTRIBUTES);
-            Files.write(aside, content);
+            fill(aside, content);
             Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(aside);

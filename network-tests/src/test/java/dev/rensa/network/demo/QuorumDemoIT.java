@@ -135,6 +135,17 @@ class QuorumDemoIT {
                 .play(tutorial, home, leaveTheEndOfAMonth());
 
         compareStatementsOfWalletAndExplorer();
+        acceptThePointsAtAPartner();
+    }
+
+    /** It continues with the tutorial's café. One wallet service stands for those of both companies. */
+    private static void acceptThePointsAtAPartner() throws IOException {
+        Tutorial.read("partners.md").play(tutorial, home, """
+            export RENSA_API_KEY=$(cat owner.key)
+            ISSUER=%s
+            ADDRESS=$(./rensa wallet create florist | awk '$1 == "address" { print $2 }')
+            CARD=$(./rensa card create hanako)
+            ./rensa issue 300 POINT --to hanako""".formatted(WALLET));
     }
 
     /** The tutorial's statements expect all its payments in one month. */

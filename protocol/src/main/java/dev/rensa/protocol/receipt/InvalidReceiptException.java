@@ -4,7 +4,7 @@ package dev.rensa.protocol.receipt;
 public final class InvalidReceiptException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    InvalidReceiptException(String message) {
+    public InvalidReceiptException(String message) {
         super(message);
     }
 }

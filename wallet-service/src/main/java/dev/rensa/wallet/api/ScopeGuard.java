@@ -47,6 +47,7 @@ class ScopeGuard {
             "GET /names",
             "GET /received",
             "GET /received/search",
+            "GET /received/{paymentId}/receipt",
             "GET /status",
             "GET /transfers",
             "GET /vault",

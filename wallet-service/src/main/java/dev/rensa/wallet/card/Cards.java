@@ -78,6 +78,10 @@ public final class Cards {
         Optional<Card> card = store.find(code.hash());
         if (card.isEmpty()) {
             guesses.count(caller, clock.millis());
+            throw new ProblemException(
+                    WalletProblem.UNKNOWN_CARD,
+                    "this card is not known here. Another company's card works only at that company's wallet"
+                            + " service: ask it for a till's key (docs/partners.md)");
         }
         return valid(card);
     }

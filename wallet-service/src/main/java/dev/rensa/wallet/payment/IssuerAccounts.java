@@ -25,6 +25,7 @@ public final class IssuerAccounts {
                 .orElseThrow(() -> new ProblemException(
                         WalletProblem.ISSUER_ELSEWHERE,
                         "only the issuer of " + assets.definition(asset).symbol()
-                                + " can do this, and this wallet service does not have its key"));
+                                + " can do this, and this wallet service does not have its key. A partner's till uses"
+                                + " the issuer's wallet service: ask the issuer for a till's key (docs/partners.md)"));
     }
 }

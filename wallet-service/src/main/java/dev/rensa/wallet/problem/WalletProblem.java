@@ -48,6 +48,7 @@ public enum WalletProblem implements ProblemCode {
     DECIDED(409),
     FIRST_KEY_MUST_BE_ADMIN(409),
     ISSUER_ELSEWHERE(409),
+    SHOP_IS_ISSUER(409),
     LAST_ADMIN_KEY(409),
     NAME_TAKEN(409),
     NO_ASSETS(409),

@@ -204,6 +204,13 @@ final class GoodRequests {
                     .asText()
                     .equals("final");
         });
+        good("GET /sales/{order}/receipt?shop=faucet", order, null);
+        good("GET /wallets/{id}/settlement?asset=FUZZ", customer, null);
+        good("GET /wallets/{id}/settlement.csv?asset=FUZZ", customer, null);
+        String earned = answer(request("GET /wallets/{id}/received?asset=FUZZ", customer, null), null)
+                .at("/received/0/id")
+                .asText();
+        good("GET /received/{paymentId}/receipt", Map.of("paymentId", earned), null);
         good("GET /sales?shop=faucet&asset=FUZZ", Map.of(), null);
         good("POST /sales/{order}/refunds?shop=faucet", order, "{}");
         String accounts = "{\"holder\":\"" + ADDRESS + "\",\"recipient\":\""

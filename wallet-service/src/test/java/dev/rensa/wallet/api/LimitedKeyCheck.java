@@ -42,7 +42,8 @@ final class LimitedKeyCheck {
                     .containsExactly(own);
             for (Request request : good.served().values()) {
                 GoodRequests.Answer answer = client.send(request, key);
-                if (ScopeGuard.PERMITTED.contains(request.operation())) {
+                if (ScopeGuard.PERMITTED.contains(request.operation())
+                        && !request.operation().contains("{paymentId}")) {
                     assertThat(answer.body()).as("%s as %s", request, role).doesNotContain(foreign);
                 } else if (!request.operation().equals(BY_LINK)) {
                     assertThat(answer.status()).as("%s as %s", request, role).isIn(403, 404);

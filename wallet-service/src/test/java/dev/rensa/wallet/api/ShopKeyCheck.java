@@ -20,6 +20,7 @@ final class ShopKeyCheck {
             "POST /sales", "other-shop",
             "GET /sales", "other-shop",
             "GET /sales/{order}", "other-shop",
+            "GET /sales/{order}/receipt", "other-shop",
             "POST /sales/{order}/refunds", "other-shop");
 
     /** An administrator has created the wallet. */

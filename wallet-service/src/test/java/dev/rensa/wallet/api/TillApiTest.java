@@ -19,6 +19,7 @@ import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,8 @@ class TillApiTest {
         createsTheKeyOfATill();
         refusesBadSales();
         sellsAndUndoes();
+        provesAndSettlesTheSale();
+        servesTablets();
         showsTheCardsPage();
         replacesALostCard();
     }
@@ -134,6 +137,35 @@ class TillApiTest {
                     .body("sales.till", contains("till 1"), "totals.spent.amount", equalTo(1200))
                     .body("totals.net.amount", equalTo(0));
         }
+    }
+
+    private void provesAndSettlesTheSale() {
+        String settlement = "/wallets/" + bakery + "/settlement";
+        String sale = as(ADMIN)
+                .get(settlement + "?from=2020-01-01&asset=" + points)
+                .then()
+                .body("rows.quantity", contains("-120", "120"), "rows.kind", contains("refund", "sale"))
+                .body("sold.amount", equalTo(1200), "owed.amount", equalTo(0), "doubtful.amount", equalTo(0))
+                .extract()
+                .path("rows[1].id");
+        assertThat(as(ADMIN).get(settlement + ".csv?from=2020-01-01&asset=" + points).asString())
+                .contains(",\"sale\",\"4712\",120,", sale, ",\"owed\",,0,");
+        refused(as(ADMIN).get("/wallets/faucet/settlement?asset=" + points).then(), 409, "shop-is-issuer");
+
+        String received = as(ADMIN).get("/received/" + sale + "/receipt").asString();
+        as(till).get("/sales/4712/receipt").then().statusCode(200).body(equalTo(received));
+    }
+
+    private void servesTablets() {
+        String key = "{'name':'till 2','role':'till','shop':'%s','assets':[{'asset':'%s'}]}";
+        JsonPath other = post(ADMIN, "/keys", key.formatted(bakery, points)).extract().jsonPath();
+        URI page = URI.create(other.getString("tillUrl"));
+        URI receipt = page.resolve("sales/4712/receipt");
+
+        assertThat(page.resolve(card.getString("link"))).hasToString(card.getString("publicLink"));
+        given().relaxedHTTPSValidation().get(page).then().statusCode(200);
+        refused(given().relaxedHTTPSValidation().get(receipt).then(), 401, "credentials-required");
+        refused(as(other.get("secret")).relaxedHTTPSValidation().get(receipt).then(), 403, "other-till");
     }
 
     private void showsTheCardsPage() {

@@ -298,7 +298,9 @@ class TillPageTest extends PageTestBase {
         Page phone = open("ja", ColorScheme.DARK, PHONE);
         List<String> sent = new ArrayList<>();
         phone.onRequest(request -> sent.add(request.url() + request.headers()));
-        phone.navigate(link);
+        // The browser does not trust the certificate of the public address.
+        Assertions.assertThat(link).startsWith("https://");
+        phone.navigate(link.substring(link.indexOf("/card#")));
         assertThat(phone.locator(".pass .sum")).hasText("856 " + points);
         assertThat(phone.locator(".pass code")).hasText(cards.getFirst());
         assertThat(phone.locator(".visits li")).hasCount(4);

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.payment;
 
+import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup.ListedAssets;
@@ -18,6 +19,7 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
@@ -35,10 +37,12 @@ public class AllReceivedResource {
 
     private final PaymentPages pages;
     private final Caller caller;
+    private final ReceiptReader receipts;
 
-    AllReceivedResource(PaymentPages pages, Caller caller) {
+    AllReceivedResource(PaymentPages pages, Caller caller, ReceiptReader receipts) {
         this.pages = pages;
         this.caller = caller;
+        this.receipts = receipts;
     }
 
     @GET
@@ -60,5 +64,17 @@ public class AllReceivedResource {
         ListQuery query =
                 new ListQuery(asset, memo, state, counterparty, BookPeriod.parse(from, to, zone), before, limit);
         return pages.received(caller.scope().sorted(), null, query);
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Path("{paymentId}/receipt")
+    @Operation(summary = "Returns a document that proves offline that a received payment is final")
+    @APIResponse(responseCode = "200", description = "The receipt")
+    @APIResponse(responseCode = "404", description = "unknown-payment, or a network that mines")
+    @APIResponse(responseCode = "409", description = "no-receipt")
+    public ReceiptDocument getReceivedReceipt(@PathParam("paymentId") String paymentId) {
+        return receipts.of(pages.findReceived(caller.scope().sorted(), paymentId));
     }
 }

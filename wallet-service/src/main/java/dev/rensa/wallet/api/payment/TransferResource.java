@@ -1,9 +1,7 @@
 package dev.rensa.wallet.api.payment;
 
 import dev.rensa.protocol.receipt.ReceiptDocument;
-import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.books.BookPeriod;
-import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup.ListedAssets;
 import dev.rensa.wallet.api.common.BookInputs;
@@ -17,9 +15,7 @@ import dev.rensa.wallet.api.common.BookInputs.WithPayouts;
 import dev.rensa.wallet.api.common.TransferLookup;
 import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
-import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -104,14 +100,6 @@ public class TransferResource {
     @APIResponse(responseCode = "404", description = "unknown-transfer, or a network that mines")
     @APIResponse(responseCode = "409", description = "no-receipt")
     public ReceiptDocument getReceipt(@PathParam("transferId") String transferId) {
-        Transfer transfer = lookup.transfer(transferId);
-        Transaction paid = transfer.transaction();
-        if (transfer.state() != TransferState.FINAL || paid == null) {
-            throw new ProblemException(
-                    WalletProblem.NO_RECEIPT,
-                    "only a final transfer has a receipt; this one is "
-                            + transfer.state().code());
-        }
-        return receipts.of(paid.id());
+        return receipts.of(lookup.transfer(transferId));
     }
 }

@@ -3,21 +3,27 @@ package dev.rensa.wallet.api.till;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.asset.OperationReader;
 import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.api.common.TransferLookup;
 import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.api.payment.ReceiptReader;
 import dev.rensa.wallet.api.waiting.Waits;
 import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.sale.Earnings;
 import dev.rensa.wallet.sale.Sale;
+import dev.rensa.wallet.sale.SaleStep;
 import dev.rensa.wallet.sale.SaleStore;
 import dev.rensa.wallet.sale.Sales;
 import dev.rensa.wallet.sale.Seller;
 import dev.rensa.wallet.sale.TillRefunds;
+import dev.rensa.wallet.transfer.TransferId;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
@@ -61,6 +67,8 @@ public class SaleResource {
     private final Waits waits;
     private final Assets assets;
     private final Nodes nodes;
+    private final TransferLookup transfers;
+    private final ReceiptReader receipts;
 
     SaleResource(
             Sales sales,
@@ -71,7 +79,9 @@ public class SaleResource {
             SalePresenter presenter,
             Waits waits,
             Assets assets,
-            Nodes nodes) {
+            Nodes nodes,
+            TransferLookup transfers,
+            ReceiptReader receipts) {
         this.sales = sales;
         this.earnings = earnings;
         this.refunds = refunds;
@@ -81,6 +91,8 @@ public class SaleResource {
         this.waits = waits;
         this.assets = assets;
         this.nodes = nodes;
+        this.transfers = transfers;
+        this.receipts = receipts;
     }
 
     @POST
@@ -156,6 +168,29 @@ public class SaleResource {
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             HttpServerRequest request) {
         return presenter.sale(follow(request, sales.find(sellers.seller(shop), order)), false);
+    }
+
+    @GET
+    @Compressed
+    @Path("{order}/receipt")
+    @Operation(
+            summary = "Returns a document that proves offline that a sale is final",
+            description = "It proves what the card has spent. If it has spent nothing, it proves what it has earned.")
+    @APIResponse(responseCode = "200", description = "The receipt")
+    @APIResponse(responseCode = "403", description = "other-till, other-shop or role-missing")
+    @APIResponse(responseCode = "404", description = "unknown-order or unknown-wallet")
+    @APIResponse(responseCode = "409", description = "no-receipt")
+    public ReceiptDocument getSaleReceipt(
+            @PathParam("order") String order, @QueryParam("shop") @SellerLookup.Shop @Nullable String shop) {
+        SaleStep outcome = sales.find(sellers.seller(shop), order).outcome();
+        TransferId transfer = outcome.transfer();
+        if (!outcome.isFinal() || transfer == null) {
+            throw new ProblemException(
+                    WalletProblem.NO_RECEIPT,
+                    "only a final sale has a receipt; this one is "
+                            + outcome.state().code());
+        }
+        return receipts.of(transfers.transfer(transfer.value()));
     }
 
     @POST
