@@ -9,7 +9,7 @@ import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.json.JsonObject;
-import dev.rensa.protocol.api.MembersView.MemberView;
+import dev.rensa.protocol.api.member.MembersView.MemberView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.member.InvalidMemberException;
 import dev.rensa.protocol.member.MemberLine;

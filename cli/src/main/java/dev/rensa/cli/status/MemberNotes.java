@@ -1,7 +1,7 @@
 package dev.rensa.cli.status;
 
 import dev.rensa.cli.rest.NodeClient;
-import dev.rensa.protocol.api.MembersView.MembershipView;
+import dev.rensa.protocol.api.member.MembersView.MembershipView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
 import java.util.ArrayList;

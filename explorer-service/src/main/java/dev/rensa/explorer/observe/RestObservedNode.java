@@ -3,7 +3,7 @@ package dev.rensa.explorer.observe;
 import dev.rensa.protocol.api.ExplanationView;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ForksView;
-import dev.rensa.protocol.api.MembersView;
+import dev.rensa.protocol.api.member.MembersView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.SubmissionView;

@@ -8,7 +8,7 @@ import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.MempoolView;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.node.sync.SyncProgress;
-import dev.rensa.protocol.api.MembersView;
+import dev.rensa.protocol.api.member.MembersView;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.PeersView.CandidateView;
 import dev.rensa.protocol.api.StatusView;

@@ -26,7 +26,7 @@ import dev.rensa.node.peer.link.PeerEvents;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.sync.SyncProgress;
-import dev.rensa.protocol.api.MembersView.MembershipView;
+import dev.rensa.protocol.api.member.MembersView.MembershipView;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.crypto.PublicKey;

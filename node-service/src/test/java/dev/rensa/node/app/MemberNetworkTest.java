@@ -11,7 +11,7 @@ import dev.rensa.node.app.report.ValidatorGauges;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.app.settings.NodeSettings;
 import dev.rensa.node.peer.NodeIdentity;
-import dev.rensa.protocol.api.MembersView.MembershipView;
+import dev.rensa.protocol.api.member.MembersView.MembershipView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.quorum.finality.Epochs;
-import dev.rensa.protocol.api.MembersView.MembershipView;
+import dev.rensa.protocol.api.member.MembersView.MembershipView;
 import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.quorum.Validators;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.rensa.protocol.api.MembersView.MembershipView;
+import dev.rensa.protocol.api.member.MembersView.MembershipView;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import dev.rensa.explorer.link.LinkRegistry;
 import dev.rensa.explorer.link.LinkRegistry.Peers;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
-import dev.rensa.protocol.api.MembersView.MemberView;
+import dev.rensa.protocol.api.member.MembersView.MemberView;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.FakeVotes;
 import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.link.LinkRegistry.Peers;
-import dev.rensa.protocol.api.MembersView.MemberView;
+import dev.rensa.protocol.api.member.MembersView.MemberView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
 import java.util.List;
 import java.util.Set;

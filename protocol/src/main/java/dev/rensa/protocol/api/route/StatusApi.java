@@ -1,6 +1,6 @@
 package dev.rensa.protocol.api.route;
 
-import dev.rensa.protocol.api.MembersView;
+import dev.rensa.protocol.api.member.MembersView;
 import dev.rensa.protocol.api.NodeParameters.PageSize;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.StatusView;

@@ -1,4 +1,4 @@
-package dev.rensa.protocol.api;
+package dev.rensa.protocol.api.member;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
