@@ -144,6 +144,7 @@ class MembersGuideIT {
         guide.copy("VALUE", "--to (\\d+:\\w+:\\d+)", guide.follow("restore ledger-backup").get("market"));
         guide.follow("restore ledger-backup --to");
         guide.follow("restore --to");
+        guide.follow("up");
     }
 
     private void copyLines(Map<String, String> outputs) {
