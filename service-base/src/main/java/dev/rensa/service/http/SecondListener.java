@@ -50,6 +50,8 @@ public final class SecondListener {
             HttpServerOptions options =
                     new HttpServerOptions(first).setHost(host).setPort(port);
             tls.configuration(TLS_NAME).ifPresent(keys -> TlsConfigUtils.configure(options.setSsl(true), keys));
+            // A TLS configuration offers HTTP/2 by default, and the limits for bodies need HTTP/1.1.
+            options.setUseAlpn(false);
             Thread.ofPlatform().name("second-listener").daemon().start(() -> keepTrying(options));
         });
     }
