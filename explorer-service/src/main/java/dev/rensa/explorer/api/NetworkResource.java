@@ -6,7 +6,7 @@ import dev.rensa.explorer.api.query.Search;
 import dev.rensa.explorer.api.view.AgreementInfo;
 import dev.rensa.explorer.api.view.MempoolInfo;
 import dev.rensa.explorer.api.view.NodeInfo;
-import dev.rensa.explorer.api.view.PeerInfo;
+import dev.rensa.explorer.api.view.OtherNodeInfo;
 import dev.rensa.explorer.api.view.SearchInfo;
 import dev.rensa.explorer.api.view.StatusInfo;
 import dev.rensa.explorer.api.view.TreeInfo;
@@ -52,7 +52,7 @@ public class NetworkResource {
     /** The other nodes, as the asked nodes report them. */
     @GET
     @Path("peers")
-    public List<PeerInfo> listPeers() {
+    public List<OtherNodeInfo> listPeers() {
         return peers.others();
     }
 

@@ -2,7 +2,7 @@ package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.view.FoundPeers;
 import dev.rensa.explorer.api.view.NodeInfo;
-import dev.rensa.explorer.api.view.PeerInfo;
+import dev.rensa.explorer.api.view.OtherNodeInfo;
 import dev.rensa.explorer.link.Link;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +16,11 @@ import java.util.stream.Stream;
  * @param links pairs of positions in {@code nodes} followed by {@code others}, such as {@code 0-1 0-2}
  * @param found how each node has found its peers, by its key
  */
-public record NodeMap(List<NodeInfo> nodes, List<PeerInfo> others, String links, Map<String, List<FoundPeers>> found) {
+public record NodeMap(
+        List<NodeInfo> nodes, List<OtherNodeInfo> others, String links, Map<String, List<FoundPeers>> found) {
 
     static NodeMap of(
-            List<NodeInfo> nodes, List<PeerInfo> others, List<Link> links, Map<String, List<FoundPeers>> found) {
+            List<NodeInfo> nodes, List<OtherNodeInfo> others, List<Link> links, Map<String, List<FoundPeers>> found) {
         List<String> keys = Stream.concat(
                         nodes.stream().map(node -> String.valueOf(node.nodeKey())),
                         others.stream().map(other -> other.node().nodeKey()))

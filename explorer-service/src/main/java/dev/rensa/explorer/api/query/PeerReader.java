@@ -3,7 +3,7 @@ package dev.rensa.explorer.api.query;
 import dev.rensa.explorer.api.query.NodeNames.Names;
 import dev.rensa.explorer.api.view.FoundPeers;
 import dev.rensa.explorer.api.view.NodeRef;
-import dev.rensa.explorer.api.view.PeerInfo;
+import dev.rensa.explorer.api.view.OtherNodeInfo;
 import dev.rensa.explorer.link.LinkRegistry;
 import dev.rensa.explorer.link.LinkRegistry.Peers;
 import dev.rensa.explorer.observe.NodeDirectory;
@@ -45,7 +45,7 @@ public class PeerReader {
     }
 
     /** The connected peers and the permitted members that this explorer does not ask, by name. */
-    public List<PeerInfo> others() {
+    public List<OtherNodeInfo> others() {
         return others(
                 directory.reachable().stream()
                         .flatMap(node -> links.of(node.identity()).stream())
@@ -54,7 +54,7 @@ public class PeerReader {
                 names.now());
     }
 
-    static List<PeerInfo> others(List<Peers> reports, Set<String> asked, Names known) {
+    static List<OtherNodeInfo> others(List<Peers> reports, Set<String> asked, Names known) {
         Map<String, Map<String, PeerView>> linksByPeer = new HashMap<>();
         for (Peers report : reports) {
             report.members().stream()
@@ -69,7 +69,7 @@ public class PeerReader {
         return linksByPeer.entrySet().stream()
                 .filter(peer -> !asked.contains(peer.getKey()))
                 .map(peer -> info(peer.getKey(), peer.getValue(), known))
-                .sorted(Comparator.comparing(PeerInfo::node, BY_NAME))
+                .sorted(Comparator.comparing(OtherNodeInfo::node, BY_NAME))
                 .toList();
     }
 
@@ -79,8 +79,8 @@ public class PeerReader {
         return links.all().collect(Collectors.toMap(Peers::nodeKey, report -> bySources(report, known)));
     }
 
-    private static PeerInfo info(String nodeKey, Map<String, PeerView> byReporter, Names known) {
-        return new PeerInfo(
+    private static OtherNodeInfo info(String nodeKey, Map<String, PeerView> byReporter, Names known) {
+        return new OtherNodeInfo(
                 known.of(nodeKey),
                 byReporter.keySet().stream().map(known::of).sorted(BY_NAME).toList(),
                 byReporter.values().stream()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.explorer.api.query.NodeNames.Names;
 import dev.rensa.explorer.api.view.NodeRef;
-import dev.rensa.explorer.api.view.PeerInfo;
+import dev.rensa.explorer.api.view.OtherNodeInfo;
 import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.FakeVotes;
 import dev.rensa.explorer.fixture.TestChain;
@@ -29,9 +29,9 @@ class PeerReaderTest {
 
         assertThat(PeerReader.others(reports, Set.of(key(1)), names))
                 .containsExactly(
-                        new PeerInfo(new NodeRef(key(4), "cafe", false), List.of(), null, null),
-                        new PeerInfo(new NodeRef(key(2), "shop", false), bank, 2L, 1.5),
-                        new PeerInfo(new NodeRef(key(3), "node-3", true), bank, 2L, 1.5));
+                        new OtherNodeInfo(new NodeRef(key(4), "cafe", false), List.of(), null, null),
+                        new OtherNodeInfo(new NodeRef(key(2), "shop", false), bank, 2L, 1.5),
+                        new OtherNodeInfo(new NodeRef(key(3), "node-3", true), bank, 2L, 1.5));
         assertThat(names.of(key(5)).name()).as("old blocks still name it").isEqualTo("gone");
     }
 

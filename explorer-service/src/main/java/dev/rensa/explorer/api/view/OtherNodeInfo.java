@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param latencyMillis the shortest round trip of these links
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record PeerInfo(
+public record OtherNodeInfo(
         NodeRef node,
         List<NodeRef> connectedTo,
         @Nullable Long height,
