@@ -1,6 +1,8 @@
 package dev.rensa.explorer.api.query;
 
 import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.view.NodeRef;
+import dev.rensa.explorer.api.view.PeerInfo;
 import dev.rensa.explorer.api.view.SearchInfo;
 import dev.rensa.explorer.api.view.SearchInfo.Match;
 import dev.rensa.explorer.api.view.TransactionInfo;
@@ -58,6 +60,7 @@ public class Search {
     private final PassportCache passports;
     private final NodeQueries nodes;
     private final LedgerSearch ledger;
+    private final PeerReader peers;
 
     Search(
             ChainQueries queries,
@@ -68,7 +71,9 @@ public class Search {
             TreeTracker tree,
             PassportCache passports,
             NodeQueries nodes,
-            LedgerSearch ledger) {
+            LedgerSearch ledger,
+            PeerReader peers) {
+        this.peers = peers;
         this.ledger = ledger;
         this.queries = queries;
         this.directory = directory;
@@ -123,7 +128,7 @@ public class Search {
             ledger.byId(term, candidates(term)).forEach(matches::add);
         }
         labels.find(query).forEach(found -> matches.add(account(found.getValue(), found.getKey())));
-        findNodes(term, matches);
+        matches.addAll(findNodes(term, knownNodes()));
         new TreeMap<>(named).forEach((address, name) -> {
             if (term.occursIn(name)) {
                 matches.add(account(address, name));
@@ -185,14 +190,28 @@ public class Search {
         return term.tail().isEmpty() ? MAX_RESULTS : MAX_CANDIDATES;
     }
 
-    private void findNodes(SearchTerm term, List<Match> matches) {
-        directory.views().stream().flatMap(view -> view.report().stream()).forEach(report -> {
-            String name = report.status().name();
-            String key = report.status().nodeKey();
-            if (term.occursIn(name) || (term.head().length() >= MIN_PREFIX_DIGITS && term.matches(key))) {
-                matches.add(new Match("node", key, name, "/#node-" + key));
+    private Stream<NodeRef> knownNodes() {
+        return Stream.concat(
+                directory.views().stream()
+                        .flatMap(view -> view.report().stream())
+                        .map(report -> new NodeRef(
+                                report.status().nodeKey(), report.status().name(), false)),
+                peers.others().stream().map(PeerInfo::node));
+    }
+
+    /** A result cannot mark a name as a claim, so such a node is found only by its key. */
+    static List<Match> findNodes(SearchTerm term, Stream<NodeRef> known) {
+        SearchTerm keyTerm = term.asNodeKey();
+        List<Match> matches = new ArrayList<>();
+        known.forEach(node -> {
+            String key = node.nodeKey();
+            Optional<String> name = Optional.ofNullable(node.name()).filter(_ -> !node.claimed());
+            if (name.filter(term::occursIn).isPresent()
+                    || (keyTerm.head().length() >= MIN_PREFIX_DIGITS && keyTerm.matches(key))) {
+                matches.add(new Match("node", key, name.orElse(key), "/#node-" + key));
             }
         });
+        return matches;
     }
 
     private static Match account(String address, String label) {

@@ -1,5 +1,7 @@
 package dev.rensa.explorer.api.query;
 
+import dev.rensa.protocol.member.InvalidMemberException;
+import dev.rensa.protocol.member.ValidatorKeyText;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,6 +32,15 @@ record SearchTerm(String head, String tail) {
         return tail.isEmpty() && number.matches()
                 ? Optional.of(Long.parseLong(number.group(1).replace(",", "")))
                 : Optional.empty();
+    }
+
+    /** A whole {@code validator1p…} becomes hexadecimal digits, as nodes report their keys. */
+    SearchTerm asNodeKey() {
+        try {
+            return new SearchTerm(ValidatorKeyText.parse(head).toHex(), tail);
+        } catch (InvalidMemberException _) {
+            return this;
+        }
     }
 
     /** Whether a hash, a key or an address starts and ends like this term. */
