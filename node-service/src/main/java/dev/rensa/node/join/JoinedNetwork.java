@@ -13,6 +13,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisEncoding;
 import dev.rensa.protocol.member.InvalidMemberException;
 import dev.rensa.protocol.member.JoinText;
+import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.quorum.TrustedBlock;
 import java.nio.ByteBuffer;
@@ -31,6 +32,8 @@ public record JoinedNetwork(Genesis genesis, Optional<MemberList> members, Optio
 
     /** More than the encoding of a genesis with the most accounts and entries. */
     private static final int MAX_GENESIS_BYTES = 256 << 20;
+
+    private static final int NAME_DIGITS = 8;
 
     /**
      * Asks the inviter and checks its answers (P-27).
@@ -54,7 +57,7 @@ public record JoinedNetwork(Genesis genesis, Optional<MemberList> members, Optio
             requireMatch(genesis.networkHash(), text.network(), failures);
             return new JoinedNetwork(
                     genesis,
-                    invitation.members().map(JoinedNetwork::readMembers),
+                    invitation.members().map(JoinedNetwork::readMembers).map(list -> withInviter(list, text)),
                     text.block()
                             .filter(_ -> genesis.quorum().isPresent())
                             .map(block -> anchorFor(block, invitation, genesis, failures))
@@ -63,7 +66,7 @@ public record JoinedNetwork(Genesis genesis, Optional<MemberList> members, Optio
         } catch (MalformedException e) {
             throw failures.wrongAnswer(e.rejection().detail());
         } catch (InvalidMemberException e) {
-            throw failures.wrongAnswer("line " + e.lineNumber() + " of its list of members is invalid: " + e.code());
+            throw failures.wrongAnswer("its list of members is invalid: " + e.code());
         }
     }
 
@@ -75,6 +78,14 @@ public record JoinedNetwork(Genesis genesis, Optional<MemberList> members, Optio
 
     private static MemberList readMembers(ByteBuffer text) {
         return MemberList.parse(UTF_8.decode(text.duplicate()).toString());
+    }
+
+    /** A node needs no line in its own list, but the new node would then refuse the one peer that admits it. */
+    private static MemberList withInviter(MemberList list, JoinText text) {
+        String name = "node-" + text.nodeKey().toHex().substring(0, NAME_DIGITS);
+        return list.byKey(text.nodeKey()).isPresent()
+                ? list
+                : list.with(new MemberLine(name, text.nodeKey(), Optional.of(text.peer())));
     }
 
     private static byte[] download(UnaryOperator<Message> inviter, JoinFailures failures) {

@@ -30,6 +30,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.member.Endpoint;
 import dev.rensa.protocol.member.JoinText;
+import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.member.ValidatorKeyText;
 import dev.rensa.protocol.money.Amount;
@@ -105,6 +106,18 @@ class JoinCommandTest {
         assertThat(members).contains(MemberList.parse(Files.readString(folder.resolve("members.txt"))));
         assertThat(result.toJson()).contains("\"quorum\":true").doesNotContain("trustedBlock");
         assertThat(logic.untold()).as("events that the inviter's logic saw").isZero();
+    }
+
+    @Test
+    void shouldPermitAnInviterThatIsNotInItsOwnList() {
+        members = Optional.of(MemberList.parse("shop=" + NEWCOMER));
+        JoinText text = textOf(7400);
+
+        MemberList first =
+                JoinedNetwork.fetch(text, invitations()::answer).members().orElseThrow();
+
+        assertThat(first.byName("shop")).isPresent();
+        assertThat(first.byKey(text.nodeKey()).flatMap(MemberLine::address)).contains(text.peer());
     }
 
     @Test
