@@ -20,7 +20,8 @@ import java.util.function.Supplier;
  *
  * <p>A validator that was voted out keeps its links for a short hand-over. It gets the block that removes it, and can
  * pass that block to validators that lack it. A node that reaches no other member keeps such a link while it catches up,
- * because later blocks may elect that validator again.
+ * because later blocks may elect that validator again. A hand-over that has ended does not begin again, because the
+ * node may have got newer data from a member.
  */
 public final class MemberRule implements LinkRule {
 
@@ -28,6 +29,8 @@ public final class MemberRule implements LinkRule {
 
     /** A node that catches up gets years of blocks in seconds, and must not pass them on. */
     static final long HAND_OVER_BLOCKS = 100;
+
+    private static final long ENDED = Long.MIN_VALUE;
 
     private final PublicKey self;
     private final Supplier<MemberList> list;
@@ -44,7 +47,7 @@ public final class MemberRule implements LinkRule {
     /** How far this node has blocks and headers, and whether its peers are ahead. */
     public record Heights(long block, long header, boolean isBehind) {}
 
-    /** Removals that the node knows at its start get no hand-over. */
+    /** A removal gets no hand-over if the node starts with its block. */
     public MemberRule(
             PublicKey self,
             Supplier<MemberList> list,
@@ -57,7 +60,9 @@ public final class MemberRule implements LinkRule {
         this.heights = heights;
         this.monotonicMillis = monotonicMillis;
         this.observed = heights.get();
-        roster.get().removedAt().values().forEach(height -> deadlines.put(height, Long.MIN_VALUE));
+        roster.get().removedAt().values().stream()
+                .filter(height -> height <= observed.block())
+                .forEach(height -> deadlines.put(height, ENDED));
     }
 
     @Override
@@ -87,10 +92,11 @@ public final class MemberRule implements LinkRule {
         observed = now;
         for (long height : present.removedAt().values()) {
             boolean isOpen = isHandingOver(height);
-            if (isAlone && (now.block() < height || (isOpen && isCatchingUp))) {
+            boolean awaitsBlock = now.block() < height && deadlines.getOrDefault(height, ENDED) != ENDED;
+            if (isAlone && (awaitsBlock || (isOpen && isCatchingUp))) {
                 deadlines.put(height, monotonicMillis.getAsLong() + HAND_OVER_MILLIS);
             } else if (!isOpen) {
-                deadlines.put(height, Long.MIN_VALUE);
+                deadlines.put(height, ENDED);
             }
         }
     }

@@ -80,6 +80,18 @@ class MemberRuleTest {
     }
 
     @Test
+    void shouldNotReadmitAFormerValidatorWhenItLosesItsMemberDuringASnapshot() {
+        change(3, REMOVAL);
+        heights = new MemberRule.Heights(0, 9_000, true);
+        pass(0, 2);
+
+        pass(0);
+        heights = new MemberRule.Heights(9_000, 9_000, false);
+
+        assertThat(permits(3)).isFalse();
+    }
+
+    @Test
     void shouldNotExtendTheHandOverForAClaimedHeight() {
         change(3, REMOVAL);
         heights = new MemberRule.Heights(REMOVAL, REMOVAL, true);

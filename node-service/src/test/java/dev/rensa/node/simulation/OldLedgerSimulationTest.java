@@ -13,6 +13,8 @@ import dev.rensa.node.maintenance.ChainBackup;
 import dev.rensa.node.maintenance.ChainRestore;
 import dev.rensa.node.maintenance.FinalChain;
 import dev.rensa.node.maintenance.ProgressBar;
+import dev.rensa.node.member.MemberRule;
+import dev.rensa.node.member.Roster;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.simulation.MaliciousValidator.Mood;
 import dev.rensa.node.snapshot.SyncMode;
@@ -22,6 +24,7 @@ import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.member.Endpoint;
 import dev.rensa.protocol.member.JoinText;
+import dev.rensa.protocol.member.MemberList;
 import dev.rensa.protocol.quorum.TrustedBlock;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -306,6 +309,50 @@ class OldLedgerSimulationTest {
             }
             return isLevel(away, validator);
         });
+    }
+
+    @Test
+    void shouldRefuseAFormerValidatorWithoutTheBlockThatRemovedIt() {
+        World world = World.ofValidators(1, 2, RulesVersion.REFUNDS);
+        world.network().mesh().start();
+        List<SimulatedNode> nodes = world.addNodes(2).transferEvery(700).nodes();
+        SimulatedNode validator = nodes.get(0);
+        SimulatedNode expelled = nodes.get(1);
+        validator.restartWith(SyncMode.AUTO, WINDOW);
+        world.awaitFinalBlocks(3);
+        world.vote(expelled.key().key(), false);
+        world.await("it is voted out", () -> world.validators().size() == 1);
+        awaitBase(world, List.of(validator), validator.height() + 2);
+        assertRefusesAfterRestart(validator, expelled);
+
+        SimulatedNode follower = world.addFollower();
+        follower.loseDisk();
+        follower.restartWith(SyncMode.AUTO, WINDOW);
+        world.await("the follower joins from a snapshot", () -> isLevel(follower, validator));
+        assertRefusesAfterRestart(follower, expelled);
+
+        Path backup = backUp(world, validator);
+        world.nodes().forEach(SimulatedNode::loseDisk);
+        restore(world, backup, validator);
+        assertRefusesAfterRestart(validator, expelled);
+    }
+
+    /** The list still has the former validator's line, and the node has no other peer. */
+    private static void assertRefusesAfterRestart(SimulatedNode node, SimulatedNode expelled) {
+        node.kill();
+        node.start();
+        Roster roster = Roster.of(node.consensus().epochs());
+        MemberRule rule = new MemberRule(
+                node.key().key(),
+                () -> MemberList.parse("expelled=" + expelled.key()),
+                () -> roster,
+                () -> new MemberRule.Heights(node.height(), node.height(), true),
+                () -> 0);
+        rule.observe(List.of());
+
+        assertThat(rule.judge(expelled.key())).isPresent();
+        assertThat(roster.removedAt().get(expelled.key().key()))
+                .isLessThan(node.chain().baseHeight());
     }
 
     private static void switchRules(World world, MaliciousValidator malicious) {
