@@ -56,7 +56,7 @@ public record JoinCommand(
         network.members()
                 .map(list -> new Output("rensa.members-file", folder.resolve("members.txt"), list.toText()))
                 .ifPresent(files::add);
-        if (!text.network().equals(DevelopmentGenesis.get().networkHash())) {
+        if (!DevelopmentGenesis.is(text.network())) {
             String document = GenesisDocument.of(network.genesis()).toJson() + "\n";
             files.add(new Output("rensa.genesis-file", folder.resolve("genesis.json"), document));
         }

@@ -78,7 +78,9 @@ public final class Membership implements AutoCloseable {
         repeat(RELOAD_MILLIS, () -> {
             file.ifPresent(MemberFile::reload);
             Map<PublicKey, String> heard = new HashMap<>();
-            links.get().forEach(link -> heard.put(link.key().key(), link.info().name()));
+            links.get().stream()
+                    .filter(link -> !link.info().isVisitor())
+                    .forEach(link -> heard.put(link.key().key(), link.info().name()));
             names.remember(heard);
         });
     }
