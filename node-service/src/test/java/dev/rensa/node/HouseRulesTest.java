@@ -30,7 +30,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("store", Set.of("chain")),
             Map.entry("quorum", Set.of("chain", "mempool", "mining", "peer", "gossip")),
             Map.entry("member", Set.of("peer", "discovery", "quorum")),
-            Map.entry("setup", Set.of("quorum")),
+            Map.entry("setup", Set.of()),
             Map.entry("maintenance", Set.of("chain", "store", "quorum")),
             Map.entry("join", Set.of("chain", "peer", "quorum", "maintenance")),
             Map.entry("core", Set.of("chain", "mempool", "peer", "gossip", "sync", "snapshot")),
