@@ -15,15 +15,22 @@ import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.tls.TlsConfigurationRegistry;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +46,9 @@ class TillApiTest {
 
     FakeChain chain;
 
+    @Inject
+    TlsConfigurationRegistry certificates;
+
     private final String points = AssetSteps.freshSymbol();
     private String bakery;
     private String enroller;
@@ -48,7 +58,7 @@ class TillApiTest {
 
     /** One test, because each wait for the wallet's next round takes a second. */
     @Test
-    void shouldServeAShopsDay() {
+    void shouldServeAShopsDay() throws Exception {
         enrols();
         createsTheKeyOfATill();
         refusesBadSales();
@@ -156,16 +166,29 @@ class TillApiTest {
         as(till).get("/sales/4712/receipt").then().statusCode(200).body(equalTo(received));
     }
 
-    private void servesTablets() {
+    private void servesTablets() throws Exception {
         String key = "{'name':'till 2','role':'till','shop':'%s','assets':[{'asset':'%s'}]}";
         JsonPath other = post(ADMIN, "/keys", key.formatted(bakery, points)).extract().jsonPath();
         URI page = URI.create(other.getString("tillUrl"));
         URI receipt = page.resolve("sales/4712/receipt");
 
         assertThat(page.resolve(card.getString("link"))).hasToString(card.getString("publicLink"));
+        assertThat(negotiatedVersion(page)).isEqualTo(HttpClient.Version.HTTP_1_1);
         given().relaxedHTTPSValidation().get(page).then().statusCode(200);
         refused(given().relaxedHTTPSValidation().get(receipt).then(), 401, "credentials-required");
         refused(as(other.get("secret")).relaxedHTTPSValidation().get(receipt).then(), 403, "other-till");
+    }
+
+    /** This client offers HTTP/2, as a browser does. */
+    private HttpClient.Version negotiatedVersion(URI page) throws Exception {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(certificates.get("serve").orElseThrow().getKeyStore());
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        try (HttpClient client = HttpClient.newBuilder().sslContext(tls).build()) {
+            return client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.discarding())
+                    .version();
+        }
     }
 
     private void showsTheCardsPage() {
