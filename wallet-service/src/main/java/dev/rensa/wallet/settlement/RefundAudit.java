@@ -15,7 +15,7 @@ import java.util.Set;
 final class RefundAudit {
 
     /** One refund of a very old sale must not make a request read years of sales. */
-    private static final int MAX_EARLIER_ENTRIES = 500_000;
+    private static final int MAX_EARLIER_ENTRIES = 200_000;
 
     private final ShopJournal journal;
     private final long fromMillis;

@@ -10,6 +10,7 @@ import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
@@ -97,6 +98,12 @@ public record ShopStatement(Asset asset, String address, PeriodOptions.Days days
             if (e.code().equals("too-many-rows")) {
                 session.terminal().note("The refunds were not checked. " + Display.sentence(e.detail()));
             }
+            return Optional.empty();
+        } catch (WalletUnavailableException e) {
+            if (isNeeded) {
+                throw e;
+            }
+            session.terminal().note("The refunds were not checked, because the wallet gave no table. Try fewer days.");
             return Optional.empty();
         }
     }
