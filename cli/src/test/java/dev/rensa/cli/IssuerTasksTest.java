@@ -85,7 +85,7 @@ class IssuerTasksTest {
     void shouldFinishAnInterruptedMoveWithoutASecondCardOrBalance() throws IOException {
         Path cards = folder.resolve("cards.csv");
         String command = "move-in pom.xml --asset POINT --yes --public-url https://cafe.example --cards " + cards;
-        String card = "{'id':'k','code':'%s','link':'card#s'}";
+        String card = "{'id':'k','code':'%s','publicLink':'https://b.example','link':'card#s'}";
         wallet.on(PREVIEW, """
                         {'lines':[{'line':2,'recipient':'1','quantity':'5'},{'line':3,'recipient':'2','name':'Taro','quantity':'0'},
                         {'line':4,'recipient':'1','quantity':'9','lastDay':'2026-12-25'}]}""")

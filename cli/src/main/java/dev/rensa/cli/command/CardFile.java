@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The CSV file that gets the codes of new cards. The wallet service shows a code only once. So a row is begun before its
@@ -31,20 +32,20 @@ final class CardFile {
     private static final String END = "\r\n";
 
     private final Path file;
-    private final URI service;
+    private final Function<CustomerCard, Optional<URI>> links;
 
-    private CardFile(Path file, URI service) {
+    private CardFile(Path file, Function<CustomerCard, Optional<URI>> links) {
         this.file = file;
-        this.service = service;
+        this.links = links;
     }
 
     /**
      * Refuses a file that has anything else than cards.
      *
-     * @param service where customers reach the wallet service
+     * @param links gives the address of a card's page
      */
-    static CardFile checked(Path file, URI service) {
-        CardFile cards = new CardFile(file, service);
+    static CardFile checked(Path file, Function<CustomerCard, Optional<URI>> links) {
+        CardFile cards = new CardFile(file, links);
         String content = new String(cards.content(), StandardCharsets.UTF_8);
         if (!content.isEmpty() && !content.startsWith(HEADINGS)) {
             throw CommandFailure.usage(
@@ -120,7 +121,7 @@ final class CardFile {
 
     private String endOf(CustomerCard card) {
         return cell(card.code().orElseThrow()) + ","
-                + cell(card.publicLink().or(() -> card.link(service)).map(URI::toString).orElse("")) + END;
+                + cell(links.apply(card).map(URI::toString).orElse("")) + END;
     }
 
     /** An apostrophe keeps spreadsheets from taking a name for a formula. */

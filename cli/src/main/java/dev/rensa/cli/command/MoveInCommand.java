@@ -21,6 +21,7 @@ import dev.rensa.client.request.NewWallet;
 import dev.rensa.client.request.Operation;
 import dev.rensa.client.request.PayoutEntry;
 import dev.rensa.client.view.Asset;
+import dev.rensa.client.view.CustomerCard;
 import dev.rensa.client.view.PayoutSummary;
 import java.net.URI;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ public final class MoveInCommand {
     @Option(
             names = "--public-url",
             paramLabel = "URL",
-            description = "where customers reach the wallet service, for the cards' links (default: its URL)")
+            description = "where customers reach the wallet service, for the cards' links (default: its public URL)")
     @Nullable
     URI publicUrl;
 
@@ -108,8 +109,7 @@ public final class MoveInCommand {
         Terminal terminal = session.terminal();
         byte[] content = UserFiles.read(file, PayoutTable.MAX_BYTES, terminal);
         Optional<CardFile> cards = Optional.ofNullable(cardsFile)
-                .map(each -> CardFile.checked(
-                        each, publicUrl == null ? session.rensa().connection().url() : publicUrl));
+                .map(each -> CardFile.checked(each, card -> linkOf(card, session)));
         lastDay.check();
         Asset asset = session.asset(symbol);
         // A key that depends on the content would issue everything again after one line is corrected.
@@ -285,5 +285,11 @@ public final class MoveInCommand {
 
     private static String nameOf(Line line) {
         return line.json().findText("name").orElse(line.recipient());
+    }
+
+    private Optional<URI> linkOf(CustomerCard card, WalletSession session) {
+        return publicUrl == null
+                ? card.publicLink().or(() -> card.link(session.rensa().connection().url()))
+                : card.link(publicUrl);
     }
 }
