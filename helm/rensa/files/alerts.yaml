@@ -287,6 +287,17 @@ groups:
           summary: "{{ $value }} transfers of {{ $labels.namespace }} failed or expired within half an hour"
           description: That is more than three, and more than one of twenty accepted transfers.
           runbook: docs/operations.md, RensaTransfersFailing
+      - alert: RensaNodeUnproven
+        expr: >-
+          max by (namespace, rensa, url) (max_over_time(rensa_wallet_nodes_unproven[5m])) > 0
+          or max by (namespace, rensa, url) (max_over_time(rensa_explorer_nodes_unproven[5m])) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The node at {{ $labels.url }} has failed the proof of its blocks
+          description: Wallet and explorer do not use it. Their status and logs give the reason.
+          runbook: docs/operations.md, RensaNodeUnproven
       - alert: RensaExplorerLagging
         expr: >-
           max by (namespace, rensa) (rensa_explorer_index_lag_blocks) > 100

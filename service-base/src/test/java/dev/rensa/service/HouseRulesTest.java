@@ -19,6 +19,7 @@ class HouseRulesTest extends PackageRules {
                         Map.entry("batch", Set.of()),
                         Map.entry("database", Set.of("batch", "secret")),
                         Map.entry("node", Set.of("tls")),
+                        Map.entry("proof", Set.of("node")),
                         Map.entry("tls", Set.of("loop")),
                         Map.entry("limit", Set.of()),
                         Map.entry("output", Set.of()),

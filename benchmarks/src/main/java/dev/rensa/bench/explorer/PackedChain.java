@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A chain in memory as a node gives it out, which grows at its tip. Links, Merkle roots and balances hold; signatures and
- * work, which an explorer leaves to the nodes, do not. Safe for use by many threads.
+ * A chain in memory as a node gives it out, which grows at its tip. Links, Merkle roots, work and balances hold;
+ * signatures, which an explorer leaves to the nodes, do not. Safe for use by many threads.
  */
 final class PackedChain {
 
@@ -68,6 +68,9 @@ final class PackedChain {
                 tip.header().target(),
                 miner,
                 0);
+        while (!header.target().isMetBy(header.hash())) {
+            header = header.withNonce(header.nonce() + 1);
+        }
         return append(new Block(header, transactions), tip.work().plus(Work.ofTarget(header.target())));
     }
 

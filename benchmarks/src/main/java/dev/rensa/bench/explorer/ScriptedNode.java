@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** A node as an explorer sees it: the calls that it makes, over real HTTP, from a chain in memory. It does not check or mine. */
@@ -189,10 +190,11 @@ final class ScriptedNode implements AutoCloseable {
 
     private void headers(HttpExchange exchange) throws IOException {
         long from = number(exchange, "from");
-        List<HeadersPage.HeaderView> headers = chain
-                .find(from)
-                .map(entry -> new HeadersPage.HeaderView(from, entry.hash().toHex(), "", "", "", 0, "", "", 0, ""))
-                .stream()
+        List<HeadersPage.HeaderView> headers = LongStream.range(from, from + number(exchange, "limit"))
+                .mapToObj(chain::find)
+                .flatMap(Optional::stream)
+                .map(entry -> HeadersPage.HeaderView.of(
+                        entry.header(), entry.work(), chain.genesis().addressPrefix()))
                 .toList();
         send(exchange, json(new HeadersPage(head.header().height(), head.hash().toHex(), from, headers)));
     }

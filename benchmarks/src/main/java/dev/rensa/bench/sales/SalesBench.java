@@ -69,9 +69,13 @@ public final class SalesBench {
             Tills tills = new Tills(network.network().nodes());
             List<LocalWallet> one = List.of(wallet);
             warmUp(tills, one, shops);
+            ProofCost before = ProofCost.of(wallet, tills);
             atFullLoad("by card, " + database, tills, one, shops::charge);
+            report.add(ProofCost.of(wallet, tills).since(before, FULL_LOAD + " tills, " + database));
             atFullLoad("by redemption, " + database, tills, one, shops::redemption);
+            before = ProofCost.of(wallet, tills);
             inBusyShop("by card, " + database, tills, one, shops::charge);
+            report.add(ProofCost.of(wallet, tills).since(before, BUSY_SHOP + " tills, " + database));
             inBusyShop("by redemption, " + database, tills, one, shops::redemption);
             if (!server.isEmpty()) {
                 compareReplicas(tills, wallet, new LocalWallet(network.network(), "second-wallet", settings), shops);

@@ -29,6 +29,10 @@ final class Tills {
         this.nodes = nodes;
     }
 
+    int sold() {
+        return sold.get();
+    }
+
     /** Sells for a time. Each sale of a till goes to the next wallet, as a load balancer would send it. */
     Round sell(List<LocalWallet> wallets, IntFunction<Post> sale, int tills, Duration duration) {
         long walletsBefore = cpuNanos(wallets, LocalWallet::cpuTime);

@@ -49,8 +49,15 @@ public final class WalletStatusReport {
         terminal.result(status.json());
     }
 
-    /** Says why the wallet waits for its operator, if it does. */
+    /** Says why the wallet waits for its operator, if it does, and which nodes fail the proof. */
     public static void printProblem(JsonObject status, Terminal terminal) {
+        for (JsonObject node : status.has("nodes") ? status.list("nodes", each -> each) : List.<JsonObject>of()) {
+            if (node.text("state").equals("unproven")) {
+                terminal.say("");
+                terminal.say("The wallet does not use the node at " + node.text("url") + ": " + node.text("reason")
+                        + ". [unproven]");
+            }
+        }
         status.findObject("reconciliation")
                 .flatMap(it -> it.findObject("problem"))
                 .ifPresent(problem -> {

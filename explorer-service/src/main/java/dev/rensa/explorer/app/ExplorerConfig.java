@@ -29,6 +29,12 @@ public interface ExplorerConfig {
     /** Further names in the same form. They are used only while no other address answers. */
     Optional<List<String>> fallbackDnsNames();
 
+    /** A final block as {@code HEIGHT:HASH}, or the value that a restore prints. Nodes that contradict it are not used. */
+    Optional<String> trustedBlock();
+
+    /** The id of an epoch of the validators. Nodes whose chain lacks it are not used. */
+    Optional<String> trustedEpoch();
+
     /** Directory of the SQLite file, created if it is missing. Only one explorer may use it. */
     Path dataDir();
 

@@ -8,8 +8,11 @@ import dev.rensa.explorer.passport.PassportCache;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.tree.Agreement;
 import dev.rensa.explorer.tree.TreeTracker;
+import dev.rensa.service.proof.Proofs;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -17,6 +20,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What an operator would alert on. */
 @Singleton
@@ -37,7 +41,15 @@ class ExplorerMetrics {
             ChainIndexer indexer,
             PassportCache passports,
             LiveEvents live,
+            Proofs proofs,
             WriterLease lease) {
+        MultiGauge unproven = MultiGauge.builder("rensa.explorer.nodes.unproven")
+                .description("1 for each node that fails the proof of its blocks")
+                .register(registry);
+        proofs.onFailures(urls -> unproven.register(
+                Stream.concat(Stream.of(""), urls.stream())
+                        .<MultiGauge.Row<?>>map(url -> MultiGauge.Row.of(Tags.of("url", url), url.isEmpty() ? 0 : 1))
+                        .toList()));
         gauge(
                 "rensa.explorer.nodes.known",
                 "Nodes and addresses shown",

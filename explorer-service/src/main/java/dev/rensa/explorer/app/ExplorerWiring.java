@@ -21,6 +21,7 @@ import dev.rensa.explorer.observe.EventStreams;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeWatch;
 import dev.rensa.explorer.observe.ObservationListener;
+import dev.rensa.explorer.observe.ProvenObservedNode;
 import dev.rensa.explorer.observe.RestObservedNode;
 import dev.rensa.explorer.passport.PassportCache;
 import dev.rensa.explorer.quorum.ValidatorReports;
@@ -42,6 +43,9 @@ import dev.rensa.service.database.PoolerCheck;
 import dev.rensa.service.node.HttpEventStream;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeTls;
+import dev.rensa.service.proof.Proofs;
+import dev.rensa.service.proof.TrustAnchor;
+import dev.rensa.service.proof.WorkRule;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.flyway.FlywayDataSource;
@@ -254,8 +258,16 @@ class ExplorerWiring {
 
     @Produces
     @Singleton
+    Proofs proofs(ExplorerConfig config) {
+        TrustAnchor anchor = TrustAnchor.parse("rensa.explorer", config.trustedBlock(), config.trustedEpoch());
+        return new Proofs(anchor, WorkRule.PROTOCOL, System::currentTimeMillis);
+    }
+
+    @Produces
+    @Singleton
     NodeWatch watch(
             ExplorerConfig config,
+            Proofs proofs,
             NodeDirectory directory,
             TreeTracker tree,
             ReorganisationStore reorganisations,
@@ -267,6 +279,7 @@ class ExplorerWiring {
             HttpClient http,
             ObjectMapper json,
             @VirtualThreads ExecutorService executor) {
+        proofs.serve(directory::network);
         return new NodeWatch(
                 new NodeSources(
                         "rensa.explorer",
@@ -275,7 +288,8 @@ class ExplorerWiring {
                         config.fallbackDnsNames().orElse(List.of()),
                         InetAddress::getAllByName),
                 directory,
-                url -> new RestObservedNode(url, config.connectTimeout(), config.answerTimeout()),
+                url -> new ProvenObservedNode(
+                        new RestObservedNode(url, config.connectTimeout(), config.answerTimeout()), proofs),
                 url -> new EventStreams(
                         new HttpEventStream(http, url, "block,reorganisation", config.answerTimeout(), json),
                         config.passports() == 0

@@ -1,6 +1,7 @@
 package dev.rensa.explorer.observe;
 
 import dev.rensa.explorer.observe.NodeView.Report;
+import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.net.URI;
 import java.util.Collection;
@@ -35,10 +36,17 @@ public final class NodeDirectory {
      */
     static final long NETWORK_TIMEOUT_MILLIS = 60_000;
 
+    /** How far the own node may be behind and still be asked first: two seconds of the fastest chain. */
+    private static final long MAX_OWN_LAG_BLOCKS = 20;
+
     private final LongSupplier clock;
     private final Map<String, Entry> byIdentity = new LinkedHashMap<>();
     private @Nullable BlockHash network;
     private long networkSeenMillis;
+    private volatile Optional<URI> own = Optional.empty();
+
+    /** Whether another node has named the network before the own one has answered. */
+    private boolean isProvisional;
 
     private record Entry(NodeView view, ObservedNode client) {}
 
@@ -51,6 +59,7 @@ public final class NodeDirectory {
     public NodeDirectory(LongSupplier clock, @Nullable BlockHash network) {
         this.clock = clock;
         this.network = network;
+        this.isProvisional = network == null;
         this.networkSeenMillis = clock.getAsLong();
     }
 
@@ -96,6 +105,32 @@ public final class NodeDirectory {
         }
     }
 
+    /**
+     * A node's key is only a claim. An address that has less work later is another node, and must not hide the one of
+     * this earlier view.
+     */
+    synchronized void reclaim(NodeView earlier, ObservedNode client) {
+        Entry known = byIdentity.get(earlier.identity());
+        if (known == null || network == null || !earlier.isReachableOn(network)) {
+            return;
+        }
+        NodeView listed = known.view();
+        if (!listed.isReachableOn(network)
+                || (listed.lastSeenMillis() - listed.latencyMillis() > earlier.lastSeenMillis()
+                        && head(listed).work().compareTo(head(earlier).work()) < 0)) {
+            move(listed.url(), earlier, client);
+        }
+    }
+
+    /** Names the address of the operator's own node. */
+    void setOwn(URI url) {
+        own = Optional.of(url);
+    }
+
+    private boolean isOwn(NodeView view) {
+        return own.equals(Optional.of(view.url()));
+    }
+
     /** Records that an address is no longer followed. */
     synchronized void release(URI url, String reason) {
         byIdentity.remove(url.toString());
@@ -135,6 +170,10 @@ public final class NodeDirectory {
             Report report = entry.view().reported();
             if (entry.view().reachable() && report != null) {
                 reachable.merge(report.network(), 1, Integer::sum);
+                if (isProvisional && isOwn(entry.view())) {
+                    isProvisional = false;
+                    network = report.network();
+                }
             }
         }
         if (network != null && reachable.containsKey(network)) {
@@ -182,6 +221,21 @@ public final class NodeDirectory {
                 .sorted(Comparator.comparing(NodeDirectory::head, Head.BY_FORK_CHOICE)
                         .reversed())
                 .toList();
+    }
+
+    /** The same for answers that no proof covers. With validators, the own node comes first while it keeps up. */
+    public List<NodeView> ownFirst() {
+        List<NodeView> all = bestFirst();
+        return all.stream()
+                .sorted(Comparator.comparing(view -> !(isOwn(view) && keepsUp(view, all.getFirst()))))
+                .toList();
+    }
+
+    private static boolean keepsUp(NodeView view, NodeView best) {
+        StatusView status = view.report().orElseThrow().status();
+        return StatusView.QUORUM.equals(status.consensus())
+                && status.ready()
+                && head(best).height() - status.height() <= MAX_OWN_LAG_BLOCKS;
     }
 
     /** The best head that a reachable node of the followed network has. */

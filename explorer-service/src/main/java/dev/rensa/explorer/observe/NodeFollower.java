@@ -11,6 +11,7 @@ import dev.rensa.protocol.api.NodeEvent.ValidatorChanged;
 import dev.rensa.service.node.NodeSources.Contact;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.service.node.StreamReader;
+import dev.rensa.service.proof.UnprovenException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -123,6 +124,7 @@ final class NodeFollower implements AutoCloseable {
                 if (closed.get()) {
                     return;
                 }
+                directory.reclaim(previous, client);
                 elsewhere = directory.record(view, client).orElse(null);
             }
             if (view.reachable()) {
@@ -156,6 +158,8 @@ final class NodeFollower implements AutoCloseable {
             long first = known ? previous.firstSeenMillis() : askedMillis;
             return new NodeView(
                     url(), report, true, null, first, clock.getAsLong(), latencyMillis, offset, chainEvents.isOpen());
+        } catch (UnprovenException e) {
+            return previous.lost("it fails the proof and is not used: " + e.getMessage());
         } catch (NodeUnavailableException e) {
             return previous.lost(e.getMessage() == null ? "it does not answer" : e.getMessage());
         }
@@ -167,7 +171,10 @@ final class NodeFollower implements AutoCloseable {
         }
         switch (event) {
             case BlockConnected block -> {
-                listener.blockConnected(view, block);
+                // A node that catches up has no proofs yet, and thousands of events.
+                if (view.report().filter(it -> it.status().ready()).isPresent() && client.confirms(block)) {
+                    listener.blockConnected(view, block);
+                }
                 schedule(this::pollAfterGap);
             }
             case Reorganisation reorganisation -> {

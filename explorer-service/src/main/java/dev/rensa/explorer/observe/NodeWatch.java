@@ -33,6 +33,7 @@ public final class NodeWatch implements AutoCloseable {
             Executor executor,
             LongSupplier clock) {
         this.directory = directory;
+        sources.fixed().stream().findFirst().ifPresent(directory::setOwn);
         this.followers = new NodePool<>(
                 sources,
                 url -> new NodeFollower(

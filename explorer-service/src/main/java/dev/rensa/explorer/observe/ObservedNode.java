@@ -5,6 +5,7 @@ import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ForksView;
 import dev.rensa.protocol.api.member.MembersView;
 import dev.rensa.protocol.api.MempoolPage;
+import dev.rensa.protocol.api.NodeEvent.BlockConnected;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.SubmissionView;
 import dev.rensa.protocol.api.TransactionView;
@@ -46,6 +47,11 @@ public interface ObservedNode extends RemoteNode, RemoteAssets {
 
     /** The canonical block at a height with its cumulative work; empty if the chain is shorter. */
     Optional<Head> headAt(long height);
+
+    /** Whether the node has the block that its event describes. */
+    default boolean confirms(BlockConnected event) {
+        return true;
+    }
 
     ForksView forks();
 

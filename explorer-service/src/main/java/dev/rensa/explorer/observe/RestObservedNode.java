@@ -13,6 +13,7 @@ import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.receipt.ReceiptDocument;
@@ -33,7 +34,6 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
     private static final int MAX_MEMPOOL_PAGE = 1_000;
 
     private final URI url;
-    private final QuorumApi quorum;
 
     /**
      * Prepares a client; nothing is sent yet.
@@ -49,9 +49,9 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
         super(
                 calls,
                 calls.client(connectTimeout).build(NodeApi.class),
+                calls.client(connectTimeout).build(QuorumApi.class),
                 calls.client(connectTimeout).build(HistoryApi.class));
         this.url = url;
-        this.quorum = calls.client(connectTimeout).build(QuorumApi.class);
     }
 
     @Override
@@ -66,8 +66,8 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
 
     @Override
     public List<Block> blocksFrom(long height, int limit) {
-        Optional<byte[]> page = calls.find(() -> api.rawChain(height, limit));
-        return page.isEmpty() ? List.of() : BlockPages.decode(page.get(), height, url);
+        return calls.find(() -> readAll(new ByteReader(api.rawChain(height, limit)), Block::read))
+                .orElse(List.of());
     }
 
     @Override
@@ -149,9 +149,4 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
         return calls.find(() -> quorum.receipt(id.toHex()));
     }
 
-    @Override
-    public void close() {
-        super.close();
-        calls.close(quorum);
-    }
 }

@@ -122,4 +122,9 @@ public final class LocalWallet implements LocalService, AutoCloseable {
         }
         return process;
     }
+
+    /** A gauge or counter of its metrics page, summed over all series with this beginning. */
+    public double metric(String seriesPrefix) {
+        return running().metric(managementPort, seriesPrefix);
+    }
 }

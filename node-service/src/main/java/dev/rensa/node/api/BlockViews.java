@@ -54,18 +54,7 @@ class BlockViews {
     }
 
     HeaderView header(BlockEntry entry) {
-        BlockHeader header = entry.header();
-        return new HeaderView(
-                header.height(),
-                entry.hash().toHex(),
-                header.parent().toHex(),
-                header.transactionsRoot().toHex(),
-                header.stateRoot().toHex(),
-                header.timestampMillis(),
-                header.target().toHex(),
-                new Address(chain.genesis().addressPrefix(), header.miner()).toString(),
-                header.nonce(),
-                entry.work().toString());
+        return HeaderView.of(entry.header(), entry.work(), chain.genesis().addressPrefix());
     }
 
     private List<TransactionView> transactions(Block block, boolean canonical, long confirmations, String prefix) {

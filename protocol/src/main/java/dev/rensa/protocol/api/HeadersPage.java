@@ -1,5 +1,8 @@
 package dev.rensa.protocol.api;
 
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.work.Work;
 import java.util.List;
 
 /**
@@ -29,5 +32,20 @@ public record HeadersPage(long height, String tip, long from, List<HeaderView> h
             String targetBits,
             String miner,
             long nonce,
-            String work) {}
+            String work) {
+
+        public static HeaderView of(BlockHeader header, Work work, String addressPrefix) {
+            return new HeaderView(
+                    header.height(),
+                    header.hash().toHex(),
+                    header.parent().toHex(),
+                    header.transactionsRoot().toHex(),
+                    header.stateRoot().toHex(),
+                    header.timestampMillis(),
+                    header.target().toHex(),
+                    new Address(addressPrefix, header.miner()).toString(),
+                    header.nonce(),
+                    work.toString());
+        }
+    }
 }

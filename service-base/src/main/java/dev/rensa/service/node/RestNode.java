@@ -15,12 +15,20 @@ import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
+import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,13 +37,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls a node through the REST contract that the node itself implements. A service adds the calls that only it needs.
  */
-public class RestNode implements RemoteNode, RemoteAssets {
+public class RestNode implements ProofSource, RemoteAssets {
 
     protected final NodeCalls calls;
     protected final NodeApi api;
+    protected final QuorumApi quorum;
     private final HistoryApi history;
 
-    protected RestNode(NodeCalls calls, NodeApi api, HistoryApi history) {
+    protected RestNode(NodeCalls calls, NodeApi api, QuorumApi quorum, HistoryApi history) {
+        this.quorum = quorum;
         this.calls = calls;
         this.api = api;
         this.history = history;
@@ -64,6 +74,45 @@ public class RestNode implements RemoteNode, RemoteAssets {
     @Override
     public Optional<BlockHash> hashAt(long height) {
         return header(height, header -> BlockHash.fromHex(header.hash()));
+    }
+
+    @Override
+    public List<BlockHeader> headers(long from, int limit) {
+        return calls.require(() -> api.headers(from, limit).headers().stream()
+                .map(HeaderViews::read)
+                .toList());
+    }
+
+    @Override
+    public List<Certificate> certificates(long from) {
+        return calls.require(() -> readAll(
+                new ByteReader(Objects.requireNonNullElse(quorum.certificates(from), new byte[0])), Certificate::read));
+    }
+
+    @Override
+    public List<Receipt.Change> oldChanges() {
+        long tip = status().height();
+        return calls.attempt(() -> Receipt.Change.readAll(new ByteReader(history.baseProof(tip))))
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<CertifiedPage> certifiedBlocks(long from, int limit) {
+        return calls.attempt(() -> {
+            ByteReader page = new ByteReader(api.certifiedChain(from, limit));
+            return new CertifiedPage(
+                    page.readFlag() ? Optional.of(Certificate.read(page)) : Optional.empty(),
+                    readAll(page, Block::read));
+        });
+    }
+
+    /** Reads items up to the end of a packed page. */
+    protected static <T> List<T> readAll(ByteReader page, Function<ByteReader, T> item) {
+        List<T> items = new ArrayList<>();
+        while (page.remaining() > 0) {
+            items.add(item.apply(page));
+        }
+        return items;
     }
 
     @Override
@@ -156,6 +205,6 @@ public class RestNode implements RemoteNode, RemoteAssets {
 
     @Override
     public void close() {
-        calls.close(api, history);
+        calls.close(api, quorum, history);
     }
 }

@@ -41,6 +41,12 @@ public interface WalletConfig {
     /** The only network to serve, as the hash of block 0. The default is the network of the nodes. */
     Optional<String> networkHash();
 
+    /** A final block as {@code HEIGHT:HASH}, or the value that a restore prints. Nodes that contradict it are not used. */
+    Optional<String> trustedBlock();
+
+    /** The id of an epoch of the validators. Nodes whose chain lacks it are not used. */
+    Optional<String> trustedEpoch();
+
     /** URL of the explorer as a browser reaches it. With it, the page links payments to the explorer. */
     Optional<URI> explorerUrl();
 

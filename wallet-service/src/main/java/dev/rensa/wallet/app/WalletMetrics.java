@@ -1,5 +1,6 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.service.proof.Proofs;
 import dev.rensa.wallet.api.event.TransferStreams;
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.Nodes;
@@ -12,10 +13,13 @@ import dev.rensa.wallet.webhook.Dispatcher;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Registers the wallet's metrics. */
 @Singleton
@@ -58,6 +62,24 @@ class WalletMetrics {
                     .description("Known nodes, by state")
                     .register(registry);
         }
+    }
+
+    void registerProofs(@Observes StartupEvent event, MeterRegistry registry, Proofs proofs) {
+        MultiGauge unproven = MultiGauge.builder("rensa.wallet.nodes.unproven")
+                .description("1 for each node that fails the proof of its blocks")
+                .register(registry);
+        proofs.onFailures(urls -> unproven.register(
+                Stream.concat(Stream.of(""), urls.stream())
+                        .<MultiGauge.Row<?>>map(url -> MultiGauge.Row.of(Tags.of("url", url), url.isEmpty() ? 0 : 1))
+                        .toList()));
+        FunctionCounter.builder("rensa.wallet.proof.time", proofs, Proofs::seconds)
+                .baseUnit("seconds")
+                .description("Time spent checking the content, certificates and work of blocks")
+                .register(registry);
+        FunctionCounter.builder("rensa.wallet.proof.calls", proofs, Proofs::requestCount)
+                .baseUnit("requests")
+                .description("Requests to nodes that only proofs have needed")
+                .register(registry);
     }
 
     void registerReconciliation(@Observes StartupEvent event, MeterRegistry registry, Tracker tracker) {

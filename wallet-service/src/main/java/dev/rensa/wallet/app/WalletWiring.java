@@ -9,15 +9,20 @@ import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeTls;
+import dev.rensa.service.proof.Proofs;
+import dev.rensa.service.proof.TrustAnchor;
+import dev.rensa.service.proof.WorkRule;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.VaultStore;
 import dev.rensa.wallet.node.HttpNode;
+import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.ProvenNode;
 import dev.rensa.wallet.store.JdbcArchive;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.store.packed.HistoryPacker;
@@ -172,7 +177,7 @@ class WalletWiring {
 
     @Produces
     @Singleton
-    NodePool<Node> nodePool() {
+    NodePool<Node> nodePool(Proofs proofs) {
         List<String> names = config.dnsNames().orElse(List.of());
         List<URI> fixed = config.nodes().orElse(names.isEmpty() ? List.of(LOCAL_NODE) : List.of());
         return Nodes.pool(
@@ -182,18 +187,27 @@ class WalletWiring {
                         names,
                         config.fallbackDnsNames().orElse(List.of()),
                         InetAddress::getAllByName),
-                url -> new HttpNode(url, config.connectTimeout(), config.requestTimeout()),
+                url -> new ProvenNode(new HttpNode(url, config.connectTimeout(), config.requestTimeout()), proofs),
                 clock);
     }
 
     @Produces
     @Singleton
-    Nodes nodes(NodePool<Node> pool) {
-        return new Nodes(
+    Proofs proofs() {
+        TrustAnchor anchor = TrustAnchor.parse("rensa.wallet", config.trustedBlock(), config.trustedEpoch());
+        return new Proofs(anchor, WorkRule.PROTOCOL, clock::millis);
+    }
+
+    @Produces
+    @Singleton
+    Nodes nodes(NodePool<Node> pool, Proofs proofs) {
+        Nodes nodes = new Nodes(
                 pool::clients,
                 new NodesPolicy(
                         production, config.networkHash().map(BlockHash::fromHex).orElse(null)),
                 clock);
+        proofs.serve(() -> nodes.network().map(Network::hash));
+        return nodes;
     }
 
     @Produces

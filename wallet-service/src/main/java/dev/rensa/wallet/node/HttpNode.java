@@ -23,7 +23,6 @@ import dev.rensa.service.node.RestNode;
 import dev.rensa.wallet.node.Node.BlockPosition;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +38,7 @@ public final class HttpNode extends RestNode implements Node {
     private static final int MAX_ASSETS = 256;
 
     private final String url;
-    private final QuorumApi quorum;
+
     private final AccountReads<AccountView> accounts;
 
     /** By the asset that they ask for; empty for all assets. */
@@ -65,8 +64,7 @@ public final class HttpNode extends RestNode implements Node {
 
     /** With a client that exists already. */
     HttpNode(URI url, NodeCalls calls, NodeApi api, QuorumApi quorum, HistoryApi history) {
-        super(calls, api, history);
-        this.quorum = quorum;
+        super(calls, api, quorum, history);
         this.url = url.toString();
         this.accounts = new AccountReads<>(
                 calls, api::account, list -> api.accounts(list).accounts(), AccountView::address);
@@ -138,13 +136,7 @@ public final class HttpNode extends RestNode implements Node {
 
     @Override
     public List<Block> blocks(long from, int limit) {
-        return find(() -> ByteReader.decodeAll(api.rawChain(from, limit), reader -> {
-                    List<Block> page = new ArrayList<>();
-                    while (reader.remaining() > 0) {
-                        page.add(Block.read(reader));
-                    }
-                    return page;
-                }))
+        return find(() -> readAll(new ByteReader(api.rawChain(from, limit)), Block::read))
                 .orElse(List.of());
     }
 
@@ -156,12 +148,6 @@ public final class HttpNode extends RestNode implements Node {
     @Override
     public ReceiptDocument receipt(TransactionId transaction) throws NodeRefusalException {
         return calls.command(() -> quorum.receipt(transaction.toHex()));
-    }
-
-    @Override
-    public void close() {
-        super.close();
-        calls.close(quorum);
     }
 
     private static Optional<BlockPosition> position(TransactionView view) {

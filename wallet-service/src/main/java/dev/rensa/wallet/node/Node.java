@@ -31,6 +31,11 @@ public interface Node extends RemoteNode, RemoteAssets {
     /** Whether a call has timed out, and none has succeeded since. This costs no request. */
     boolean isSilent();
 
+    /** Whether it has lately failed to give a block or a proof. This costs no request. */
+    default boolean isWithholding() {
+        return false;
+    }
+
     /**
      * Up to {@link #MAX_BATCH} transactions that can be mined now, highest fee first.
      *

@@ -81,6 +81,7 @@ public record NodeHealth(
     private boolean isReporting() {
         return status != null
                 && state != NodeState.UNREACHABLE
+                && state != NodeState.UNPROVEN
                 && state != NodeState.OTHER_NETWORK
                 && state != NodeState.OTHER_LEDGER;
     }

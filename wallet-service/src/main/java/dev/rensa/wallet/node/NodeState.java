@@ -16,11 +16,18 @@ public enum NodeState {
     OTHER_NETWORK,
     /** The same node answers at another address already. */
     SAME_NODE,
+    /** It has failed the proof of its blocks. */
+    UNPROVEN,
     /** It does not respond, or its response is invalid. */
     UNREACHABLE;
 
     /** The name in API and metrics. */
     public String code() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether the wallet knows which chain the node has. */
+    boolean isAnswer() {
+        return this != UNREACHABLE && this != UNPROVEN;
     }
 }

@@ -2,14 +2,11 @@ package dev.rensa.wallet.node;
 
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.genesis.DevelopmentGenesis;
-import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeSources.Contact;
 import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.service.proof.UnprovenException;
 import dev.rensa.service.tls.TlsFailure;
 import java.net.URI;
 import java.time.Clock;
@@ -23,10 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -50,14 +43,12 @@ public final class Nodes {
 
     private final Supplier<List<Node>> source;
     private final NodeRanking ranking;
-    private final boolean isPinned;
+    private final ServedLedger served;
     private final Clock clock;
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
     private final TrackedBlocks trackedBlocks = new TrackedBlocks();
-    private volatile @Nullable Network network;
-    private volatile LedgerCheck ledgerCheck = (_, _, _) -> LedgerCheck.Verdict.ACCEPTED;
 
-    /** The nodes that failed that check at the last refresh, the best first. */
+    /** The nodes that had another ledger at the last refresh, the best first. */
     private volatile List<Node> strangers = List.of();
 
     /** Whether a node had a genesis at the last refresh that the wallet does not {@linkplain #admits admit}. */
@@ -87,28 +78,25 @@ public final class Nodes {
     public Nodes(Supplier<List<Node>> source, NodesPolicy policy, Clock clock) {
         this.source = source;
         this.ranking = new NodeRanking(policy);
-        this.isPinned = policy.pinnedNetwork() != null;
+        this.served = new ServedLedger(ranking, policy, node -> healthOf(node).usable());
         this.clock = clock;
     }
 
     /** Sets the check that a node must pass to be used. Call it before the first refresh. */
     public void require(LedgerCheck check) {
-        ledgerCheck = check;
+        served.require(check);
     }
 
     /** Checks all nodes concurrently; returns when the slowest has answered or timed out. */
     public synchronized void refresh() {
         List<Node> nodes = source.get();
         List<NodeRanking.Probe> seen =
-                inParallel(nodes, node -> new NodeRanking.Probe(node, checkGenesis(probe(node))));
-        List<NodeRanking.Probe> answered = seen.stream()
-                .filter(probe -> probe.health().usable())
-                .sorted(Comparator.comparing(NodeRanking.Probe::health, NodeHealth.BEST_FIRST))
-                .toList();
-        chooseNetwork(answered);
-        Network chosen = network;
+                ParallelCalls.map(nodes, node -> new NodeRanking.Probe(node, served.checkGenesis(probe(node))));
+        served.chooseNetwork(
+                seen.stream().filter(probe -> probe.health().usable()).toList());
+        Network chosen = network().orElse(null);
         // This comes before the ranking, because another ledger may have more work.
-        List<NodeRanking.Probe> checked = chosen == null ? seen : checkLedgers(chosen, seen);
+        List<NodeRanking.Probe> checked = chosen == null ? seen : served.checkLedgers(chosen, seen);
         List<NodeRanking.Probe> ranked = checked.stream()
                 .sorted(Comparator.comparing(NodeRanking.Probe::health, NodeHealth.BEST_FIRST))
                 .toList();
@@ -118,7 +106,7 @@ public final class Nodes {
                 .max(Comparator.comparing(probe -> probe.health().work()))
                 .orElse(null);
         long keepsUpFrom = chosen != null && chosen.isQuorum() ? heightBefore : Long.MAX_VALUE;
-        List<NodeHealth> judged = inParallel(
+        List<NodeHealth> judged = ParallelCalls.map(
                 checked,
                 probe -> probe.health().usable() ? ranking.judge(probe, chosen, best, keepsUpFrom) : probe.health());
         withoutDuplicates(judged).forEach(this::record);
@@ -126,7 +114,7 @@ public final class Nodes {
         heightBefore = best == null ? Long.MAX_VALUE : best.health().answer().height();
         prefer(keepsUpFrom);
         strangers = ranked.stream()
-                .filter(probe -> !probe.health().usable() && probe.health().state() != NodeState.UNREACHABLE)
+                .filter(probe -> !probe.health().usable() && probe.health().state().isAnswer())
                 .filter(probe -> probe.health().state() != NodeState.OTHER_NETWORK)
                 .map(NodeRanking.Probe::node)
                 .toList();
@@ -135,57 +123,12 @@ public final class Nodes {
 
     /** Whether the wallet may follow a genesis. With a pinned network, only the operator's choice counts. */
     public boolean admits(BlockHash genesis) {
-        return isPinned || ledgerCheck.admits(genesis);
-    }
-
-    private NodeHealth checkGenesis(NodeHealth seen) {
-        if (!seen.usable() || ranking.refusal(seen.answer()) != null) {
-            return seen;
-        }
-        BlockHash genesis = BlockHash.fromHex(seen.answer().networkHash());
-        String reason = "it is on network " + genesis + ", but this wallet's payments are on another one";
-        try {
-            return admits(genesis) ? seen : seen.left(NodeState.OTHER_NETWORK, reason);
-        } catch (DatabaseException e) {
-            return network().map(Network::hash).equals(Optional.of(genesis))
-                    ? seen
-                    : seen.left(NodeState.UNREACHABLE, "its network cannot be checked without the database");
-        }
+        return served.admits(genesis);
     }
 
     /** Whether no node is usable, and some have another genesis than the wallet's payments. */
     public boolean refusesGenesis() {
         return sawOtherGenesis && usable().isEmpty();
-    }
-
-    private List<NodeRanking.Probe> checkLedgers(Network chosen, List<NodeRanking.Probe> seen) {
-        LedgerWitnesses witnesses = new LedgerWitnesses();
-        List<NodeRanking.Probe> alone =
-                inParallel(seen, probe -> new NodeRanking.Probe(probe.node(), checkLedger(chosen, probe, witnesses)));
-        return inParallel(alone, probe -> new NodeRanking.Probe(probe.node(), witnesses.review(probe)));
-    }
-
-    private NodeHealth checkLedger(Network chosen, NodeRanking.Probe probe, LedgerWitnesses witnesses) {
-        NodeHealth seen = probe.health();
-        if (!seen.usable() || !seen.isOf(chosen.hash())) {
-            return seen;
-        }
-        try {
-            long height = seen.answer().height();
-            LedgerCheck.Verdict verdict = ledgerCheck.judge(chosen, probe.node(), height);
-            witnesses.add(probe.node(), verdict);
-            return switch (verdict) {
-                case ACCEPTED, PRESUMED -> seen;
-                case UNPROVEN -> seen.left(NodeState.LAGGING, "it has no block of this wallet's ledger");
-                case OTHER -> seen.left(NodeState.OTHER_LEDGER, "it has another ledger than this wallet's payments");
-            };
-        } catch (NodeUnavailableException e) {
-            return seen.left(NodeState.UNREACHABLE, "it does not report its blocks");
-        } catch (DatabaseException e) {
-            return healthOf(probe.node()).usable()
-                    ? seen
-                    : seen.left(NodeState.UNREACHABLE, "its blocks cannot be compared without the database");
-        }
     }
 
     /** The ledger that the nodes have in the place of the wallet's; empty while any node is usable. */
@@ -198,13 +141,19 @@ public final class Nodes {
 
     /**
      * With several blocks per second, the node that answers last has the most work. Changing to it at each refresh
-     * would show the wallet a chain that goes back and forth.
+     * would show the wallet a chain that goes back and forth. The own node comes first, because balances and nonces
+     * are unproven.
      */
     private void prefer(long keepsUpFrom) {
         List<NodeHealth> usable = health().stream().filter(NodeHealth::usable).toList();
-        Network chosen = network;
+        Optional<NodeHealth> own = health().stream()
+                .findFirst()
+                .filter(first -> first.usable() && first.keepsUp(Math.min(keepsUpFrom, heightBefore)));
+        Network chosen = network().orElse(null);
         if (chosen == null || !chosen.isQuorum()) {
             preferred = null;
+        } else if (own.isPresent()) {
+            preferred = own.get().url();
         } else if (usable.stream().noneMatch(each -> each.url().equals(preferred) && each.keepsUp(keepsUpFrom))) {
             preferred = usable.stream()
                     .min(NodeHealth.BEST_FIRST)
@@ -219,7 +168,7 @@ public final class Nodes {
 
     /** The network served, empty until a node has answered. */
     public Optional<Network> network() {
-        return Optional.ofNullable(network);
+        return served.network();
     }
 
     /**
@@ -243,7 +192,7 @@ public final class Nodes {
 
     /**
      * The usable nodes, the best first. A silent one comes last, because the next health check needs a timeout of its own
-     * to exclude it. It stays in the list, because it may be the only one.
+     * to exclude it. It stays in the list, because it may be the only one. So does one that withholds blocks.
      */
     public List<Node> usable() {
         String first = preferred;
@@ -255,7 +204,7 @@ public final class Nodes {
                 .filter(probe -> probe.health().usable())
                 .sorted(Comparator.comparing(NodeRanking.Probe::health, order))
                 .map(NodeRanking.Probe::node)
-                .collect(Collectors.partitioningBy(Node::isSilent));
+                .collect(Collectors.partitioningBy(node -> node.isSilent() || node.isWithholding()));
         return Stream.of(false, true).map(bySilence::get).flatMap(List::stream).toList();
     }
 
@@ -269,7 +218,7 @@ public final class Nodes {
         Stream<Node> behind = source.get().stream()
                 .filter(node -> switch (healthOf(node).state()) {
                     case LAGGING, OTHER_BRANCH -> true;
-                    case IN_USE, OTHER_LEDGER, OTHER_NETWORK, SAME_NODE, UNREACHABLE -> false;
+                    case IN_USE, OTHER_LEDGER, OTHER_NETWORK, SAME_NODE, UNPROVEN, UNREACHABLE -> false;
                 });
         List<Node> others = Stream.concat(usable.stream().skip(1), behind).toList();
         boolean hasEveryNode = source.get().stream()
@@ -277,6 +226,13 @@ public final class Nodes {
                 .map(node -> healthOf(node).state())
                 .allMatch(EnumSet.of(NodeState.OTHER_LEDGER, NodeState.OTHER_NETWORK, NodeState.SAME_NODE)::contains);
         return Optional.of(new CanonicalChain(usable.getFirst(), others, hasEveryNode));
+    }
+
+    /** The nodes that may have the wallet's ledger, for answers that no proof covers. */
+    public SecondOpinions secondOpinions() {
+        return new SecondOpinions(source.get().stream()
+                .map(node -> new NodeRanking.Probe(node, healthOf(node)))
+                .toList());
     }
 
     /** The highest block that no usable node has; 0 if one has all blocks, or none is usable. */
@@ -288,10 +244,10 @@ public final class Nodes {
                 .orElse(0);
     }
 
-    /** Whether no known node is unreachable or silent. */
+    /** Whether no known node is unreachable, unproven or silent. */
     public boolean allAnswer() {
         return source.get().stream()
-                .noneMatch(node -> node.isSilent() || healthOf(node).state() == NodeState.UNREACHABLE);
+                .noneMatch(node -> node.isSilent() || !healthOf(node).state().isAnswer());
     }
 
     /** The result of the last request to a node. */
@@ -300,7 +256,7 @@ public final class Nodes {
         if (known == null) {
             return Contact.NOT_ASKED;
         }
-        return known.state() == NodeState.UNREACHABLE ? Contact.FAILED : Contact.ANSWERED;
+        return known.state().isAnswer() ? Contact.ANSWERED : Contact.FAILED;
     }
 
     /** What is known of every node, those of the configuration first. */
@@ -349,7 +305,7 @@ public final class Nodes {
         List<T> answers = new ArrayList<>();
         for (int next = 0; next < candidates.size() && answers.size() < SUBMISSION_COPIES; ) {
             int end = Math.min(candidates.size(), next + SUBMISSION_COPIES - answers.size());
-            inParallel(candidates.subList(next, end), node -> callOne(node, request))
+            ParallelCalls.map(candidates.subList(next, end), node -> callOne(node, request))
                     .forEach(answer -> answer.ifPresent(answers::add));
             next = end;
         }
@@ -397,6 +353,8 @@ public final class Nodes {
     private NodeHealth probe(Node node) {
         try {
             return NodeHealth.answered(node.url(), node.status(), clock.millis());
+        } catch (UnprovenException e) {
+            return healthOf(node).left(NodeState.UNPROVEN, String.valueOf(e.getMessage()));
         } catch (NodeUnavailableException e) {
             return healthOf(node)
                     .left(NodeState.UNREACHABLE, TlsFailure.reason(e).orElse("it does not answer"));
@@ -427,75 +385,8 @@ public final class Nodes {
         return all;
     }
 
-    /** Keeps the network while any of its nodes responds. Switches only when all responding nodes have left it. */
-    private void chooseNetwork(List<NodeRanking.Probe> answered) {
-        Network current = network;
-        List<NodeRanking.Probe> candidates = answered.stream()
-                .filter(probe -> ranking.refusal(probe.health().answer()) == null)
-                .toList();
-        if (current != null
-                && candidates.stream().anyMatch(probe -> probe.health().isOf(current.hash()))) {
-            return;
-        }
-        for (NodeRanking.Probe candidate : candidates) {
-            Optional<Network> found = describeNetwork(candidate);
-            if (found.isPresent()) {
-                network = found.get();
-                LOG.infof(
-                        "the network is %s, %s", found.get().name(), found.get().hash());
-                return;
-            }
-        }
-    }
-
-    private static Optional<Network> describeNetwork(NodeRanking.Probe candidate) {
-        StatusView status = candidate.health().answer();
-        BlockHash hash = BlockHash.fromHex(status.networkHash());
-        try {
-            Genesis genesis = candidate.node().genesis();
-            return Optional.of(new Network(
-                    hash,
-                    status.network(),
-                    status.addressPrefix(),
-                    status.coinSymbol(),
-                    DevelopmentGenesis.isOpenToAll(genesis),
-                    genesis.minimumFee(),
-                    genesis.subsidy(),
-                    genesis.halvingInterval(),
-                    genesis.spacingMillis(),
-                    genesis.quorum().isPresent(),
-                    Math.min(genesis.maxBlockBytes(), Transaction.LARGEST_BYTES),
-                    genesis.checkpointInterval()));
-        } catch (NodeUnavailableException e) {
-            return Optional.empty();
-        }
-    }
-
     private NodeHealth healthOf(Node node) {
         return health.getOrDefault(node.url(), NodeHealth.unseen(node.url()));
     }
 
-    /**
-     * Uses one virtual thread per node, so that a slow node does not delay the others. An interrupt ends all calls,
-     * which a stop of the wallet relies on. {@code Gatherers.mapConcurrent} would wait for them.
-     */
-    private static <Q, A> List<A> inParallel(List<Q> items, Function<Q, A> call) {
-        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<A>> answers = items.stream()
-                    .map(each -> executor.submit(() -> call.apply(each)))
-                    .toList();
-            return answers.stream().map(Nodes::join).toList();
-        }
-    }
-
-    private static <T> T join(Future<T> answer) {
-        try {
-            return answer.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new NodeUnavailableException("interrupted while waiting for a node", e);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a call to a node failed unexpectedly", e.getCause());
-        }
-    }
 }

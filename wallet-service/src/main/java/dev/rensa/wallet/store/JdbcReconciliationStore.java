@@ -232,6 +232,15 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
+    public List<Transaction> unknown(BlockHash network, PublicKey sender) {
+        return database.query(
+                "SELECT raw FROM unknown_transaction WHERE network = ? AND sender = ?",
+                row -> TransferRows.decode(row.getString(1)),
+                network.toHex(),
+                sender.toHex());
+    }
+
+    @Override
     public Optional<DivergenceNotice> lastDivergence(BlockHash network) {
         return database.first(
                 SELECT_DIVERGENCE + " WHERE network = ? ORDER BY seq DESC LIMIT 1",

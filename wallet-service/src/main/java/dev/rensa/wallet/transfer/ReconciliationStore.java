@@ -53,6 +53,9 @@ public interface ReconciliationStore {
     /** The unknown transactions from a sender to any of the recipients. */
     List<Transaction> unknown(BlockHash network, PublicKey sender, Set<PublicKey> recipients);
 
+    /** All unknown transactions of a sender. */
+    List<Transaction> unknown(BlockHash network, PublicKey sender);
+
     /** The latest disagreement. It changes whenever unknown transactions are added. */
     Optional<DivergenceNotice> lastDivergence(BlockHash network);
 

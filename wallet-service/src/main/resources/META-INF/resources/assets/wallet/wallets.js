@@ -20,6 +20,7 @@ const NODE_STATES = {
   "in-use": "nodeUsable",
   lagging: "nodeLagging",
   "other-branch": "nodeOtherBranch",
+  unproven: "nodeUnproven",
   "other-ledger": "nodeOtherLedger",
   "other-network": "nodeOtherNetwork",
   "same-node": "nodeDuplicate",

@@ -117,7 +117,8 @@ class NodesTest {
         FakeChain early = FakeChain.quorum();
         FakeChain late = FakeChain.quorum();
         early.mine(1);
-        Nodes nodes = nodes(new FakeNode("http://late", late), new FakeNode("http://early", early));
+        first.setDown(true);
+        Nodes nodes = nodes(first, new FakeNode("http://late", late), new FakeNode("http://early", early));
 
         early.mine(10);
         late.mine(20);

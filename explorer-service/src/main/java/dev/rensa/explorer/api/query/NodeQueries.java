@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Requests that only a node can answer. They go to a few nodes, best chain first, until one knows. */
+/** Requests that only a node can answer. They go to a few nodes, the own or best one first, until one knows. */
 @ApplicationScoped
 public class NodeQueries {
 
@@ -185,7 +185,7 @@ public class NodeQueries {
 
     /** The best few nodes, and the one with the oldest blocks. */
     private List<NodeView> asked() {
-        List<NodeView> all = directory.bestFirst();
+        List<NodeView> all = directory.ownFirst();
         Optional<NodeView> oldest = all.stream()
                 .min(Comparator.comparingLong(
                         node -> node.report().orElseThrow().baseHeight()));

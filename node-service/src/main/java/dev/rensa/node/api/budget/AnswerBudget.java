@@ -38,7 +38,7 @@ class AnswerBudget {
     private static final long LOW_BYTES = 64 << 10;
 
     private static final Pattern LARGE_RESPONSES = Pattern.compile(
-            "/chain(/raw|/certificates)?|/headers|/history/(base|state)|/blocks/.*|/accounts/.+/proof|/assets/[^/]+/.+");
+            "/chain(/raw|/certified|/certificates)?|/headers|/history/(base|state)|/blocks/.*|/accounts/.+/proof|/assets/[^/]+/.+");
 
     /** Runs before any work on the response. */
     private static final int BEFORE_ALL_OTHERS = -9_998;

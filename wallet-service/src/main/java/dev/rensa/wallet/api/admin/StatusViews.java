@@ -90,7 +90,7 @@ public final class StatusViews {
      *
      * @param usable whether requests go to it
      * @param state {@code in-use}, {@code lagging}, {@code other-branch}, {@code other-ledger}, {@code other-network},
-     *     {@code same-node} or {@code unreachable}
+     *     {@code same-node}, {@code unproven} or {@code unreachable}
      * @param reason why no request goes to it
      * @param work cumulative work of its chain, a decimal number: what nodes are compared by
      * @param miner address that receives its mining rewards

@@ -193,8 +193,8 @@ final class ChainFollower {
      */
     boolean follow(CanonicalChain chain, boolean allNodesAnswer) {
         StatusView status = chain.status();
-        if (!status.ready()) {
-            // The node is syncing, so blocks that it lacks may still exist.
+        if (!status.ready() || !network.toHex().equals(status.networkHash())) {
+            // The node is syncing or has just left the network, so blocks that it lacks may still exist.
             return false;
         }
         recorded.resume();
@@ -292,8 +292,7 @@ final class ChainFollower {
             return;
         }
         long target = Math.min(tipHeight, height() + MAX_BLOCKS_PER_ROUND);
-        // The work of each of these blocks is 1.
-        BigInteger work = new BigInteger(status.work()).add(BigInteger.valueOf(target - status.height()));
+        BigInteger work = new BigInteger(status.work());
         try {
             connect(chain, new FollowedBlock(height(), followed.lastEntry().getValue()), target, work);
         } catch (UnknownHistoryException e) {
@@ -346,7 +345,6 @@ final class ChainFollower {
     }
 
     private void connect(CanonicalChain chain, FollowedBlock shared, long tipHeight, BigInteger tipWork) {
-        BigInteger work = recorded.bestWork().max(tipWork);
         long target = Math.min(tipHeight, shared.height() + MAX_BLOCKS_PER_ROUND);
         FollowedBlock last = shared;
         List<Block> blocks = reader.after(chain, shared, target);
@@ -356,6 +354,9 @@ final class ChainFollower {
             List<FollowedBlock> connected = blocks.stream()
                     .map(block -> new FollowedBlock(block.height(), block.hash()))
                     .toList();
+            // An announced height is unproven, so only blocks that were read add to the work of the status.
+            BigInteger read = BigInteger.valueOf(isQuorum ? blocks.getLast().height() + 1 : 0);
+            BigInteger work = recorded.bestWork().max(tipWork).max(read);
             if (!recorded.commit(last, connected, blocks, work) || blocks.size() < MAX_BLOCKS_PER_COMMIT) {
                 // The next round handles whatever has ended a run early.
                 return;
@@ -395,6 +396,7 @@ final class ChainFollower {
         if (writer.call(network, state -> state.leases().holdsChain())) {
             requestHistorySearch();
         }
+        writer.run(network, state -> state.open().all().forEach(state.unchecked()::addUnwatched));
         List<FollowedBlock> passed = new ArrayList<>();
         if (fork < FIRST_MINED && last > FIRST_MINED) {
             chain.hashAt(FIRST_MINED).ifPresent(first -> passed.add(new FollowedBlock(FIRST_MINED, first)));

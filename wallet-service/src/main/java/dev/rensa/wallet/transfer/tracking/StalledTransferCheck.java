@@ -33,9 +33,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Handles transfers that make no progress. It resumes interrupted work, resubmits lost transactions, fills nonce gaps,
@@ -65,17 +67,20 @@ final class StalledTransferCheck {
     private final AssetReview review;
     private final OverdueTransfers overdue;
     private final Repayments repayments;
+    private final UnpaidEvidence evidence;
 
     StalledTransferCheck(
             TransferWriter writer,
             Assets assets,
             OverdueTransfers overdue,
             Repayments repayments,
+            UnpaidEvidence evidence,
             Outbox outbox,
             int confirmations,
             ProgressMonitor monitor) {
         this.review = new AssetReview(writer, assets, repayments::isOwed, monitor);
         this.repayments = repayments;
+        this.evidence = evidence;
         this.overdue = overdue;
         this.writer = writer;
         this.outbox = outbox;
@@ -91,9 +96,14 @@ final class StalledTransferCheck {
         SendersToCheck senders =
                 new SendersToCheck(writer, network.hash(), follower.height(), OpenTransfers::busySenders);
         checkEach(network, chain, follower, senders);
-        Set<TransferId> open = writer.call(network.hash(), state -> state.open().ids());
+        Set<TransferId> open = writer.call(network.hash(), state -> {
+            Set<TransferId> ids = state.open().ids();
+            state.unchecked().retainUnwatched(ids);
+            return ids;
+        });
         displacedAt.keySet().retainAll(open);
         undecided.retainAll(displacedAt.keySet());
+        evidence.endCheck(open);
         gapFiller.retain(senders.taken(), open);
     }
 
@@ -144,17 +154,56 @@ final class StalledTransferCheck {
 
     private void check(
             Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender, AccountView view) {
-        List<Transfer> displaced = new ArrayList<>();
-        outbox.add(writer.call(network.hash(), state -> checkQueue(state, network, sender, view, follower, displaced)));
+        Endings endings = new Endings(new ArrayList<>(), new ArrayList<>());
+        outbox.add(writer.call(network.hash(), state -> checkQueue(state, network, sender, view, follower, endings)));
+        if (!endings.unwatched().isEmpty()) {
+            expireUnwatched(network, chain, sender, view, endings.unwatched());
+        }
         // On a shorter chain a gap may be the nonce of a final transfer, which must be paid again instead.
         if (follower.missingBlocks() == 0 && view.height() >= follower.height() && isChecked(network, sender)) {
             unblock(network, chain, sender, view);
         }
-        displaced.forEach(transfer -> conclude(network, chain, transfer));
+        endings.displaced().forEach(transfer -> conclude(network, chain, transfer));
         if (view.height() >= follower.height()) {
             outbox.add(review.review(network.hash(), sender, view, chain::fees));
             repayments.review(network.hash(), sender);
         }
+    }
+
+    /**
+     * Transfers whose end needs further answers of nodes.
+     *
+     * @param displaced their nonces are reported as used
+     * @param unwatched their deadlines have passed, but a block that was not compared with them may have paid them
+     */
+    private record Endings(List<Transfer> displaced, List<Transfer> unwatched) {}
+
+    private void expireUnwatched(
+            Network network, CanonicalChain chain, PublicKey sender, AccountView view, List<Transfer> overdue) {
+        long unusedFrom = evidence.unusedFrom(sender, view.height());
+        Predicate<Transfer> isUnused = transfer -> Objects.requireNonNull(transfer.nonce()) >= unusedFrom;
+        outbox.add(writer.call(network.hash(), state -> {
+            List<Transfer> expired = new ArrayList<>();
+            for (Transfer seen : overdue) {
+                Transfer current = state.open().current(seen.id());
+                if (isUnused.test(seen)
+                        && current != null
+                        && seen.transactions().equals(current.transactions())
+                        && isUnpaid(state, current)) {
+                    expired.add(expire(state, current, view));
+                }
+            }
+            expired.removeIf(transfer -> !needsRecord(transfer));
+            List<Transfer> records = NonceGapFiller.recordEnds(state, expired, network.minimumFee());
+            state.journal().commit();
+            return records;
+        }));
+        overdue.stream().filter(isUnused.negate()).forEach(transfer -> conclude(network, chain, transfer));
+    }
+
+    private static Transfer expire(WriterState state, Transfer transfer, AccountView view) {
+        String why = "it was valid up to " + deadline(transfer) + "; the chain is at height " + view.height();
+        return state.journal().end(transfer, TransferState.EXPIRED, "expired", why);
     }
 
     private boolean isChecked(Network network, PublicKey sender) {
@@ -176,7 +225,10 @@ final class StalledTransferCheck {
     private void conclude(Network network, CanonicalChain chain, Transfer displaced) {
         Optional<MinedPosition> place;
         try {
-            place = MinedPosition.of(displaced, chain);
+            place = MinedPosition.of(displaced, chain).or(() -> evidence.payment(displaced));
+            if (place.isEmpty() && !evidence.isDisplaced(displaced, chain)) {
+                return;
+            }
         } catch (UnknownHistoryException e) {
             undecided.add(displaced.id());
             writer.run(network.hash(), state -> markUndecided(state.journal(), displaced.id()));
@@ -251,7 +303,7 @@ final class StalledTransferCheck {
             PublicKey sender,
             AccountView view,
             ChainFollower follower,
-            List<Transfer> displaced) {
+            Endings endings) {
         AccountQueue queue = state.open().queue(sender);
         if (!state.leases().holds(sender)) {
             return List.of();
@@ -269,7 +321,7 @@ final class StalledTransferCheck {
         if (queue.isReconciled() && follower.hasFollowed(view.height(), view.block())) {
             List<Transfer> expired = new ArrayList<>();
             for (Transfer transfer : queue.underWay()) {
-                endIfUnminable(state, transfer, view, follower, displaced)
+                endIfUnminable(state, transfer, view, follower, endings)
                         .filter(StalledTransferCheck::needsRecord)
                         .ifPresent(expired::add);
             }
@@ -320,7 +372,7 @@ final class StalledTransferCheck {
      * @return the transfer if it has expired now
      */
     private Optional<Transfer> endIfUnminable(
-            WriterState state, Transfer transfer, AccountView view, ChainFollower follower, List<Transfer> displaced) {
+            WriterState state, Transfer transfer, AccountView view, ChainFollower follower, Endings endings) {
         Long nonce = transfer.nonce();
         if (nonce == null) {
             return Optional.empty();
@@ -332,12 +384,15 @@ final class StalledTransferCheck {
                     || !isUnpaid(state, transfer)) {
                 return Optional.empty();
             }
-            String why = "it was valid up to " + deadline(transfer) + "; the chain is at height " + view.height();
-            return Optional.of(state.journal().end(transfer, TransferState.EXPIRED, "expired", why));
+            if (state.unchecked().isUnwatched(transfer)) {
+                endings.unwatched().add(transfer);
+                return Optional.empty();
+            }
+            return Optional.of(expire(state, transfer, view));
         }
         long since = displacedAt.computeIfAbsent(transfer.id(), id -> view.height());
         if (view.height() - since + 1 >= confirmations && state.recognition().covers(since)) {
-            displaced.add(transfer);
+            endings.displaced().add(transfer);
         }
         return Optional.empty();
     }

@@ -317,9 +317,12 @@ public final class Tracker {
             Repayments repayments =
                     new Repayments(store, new RefundedSales(store, reconciliationStore), writer, assets, clock);
             OverdueTransfers overdue = new OverdueTransfers(store, network.minimumFee());
+            UnpaidEvidence evidence =
+                    new UnpaidEvidence(network, nodes, new NonceSearch(monitor), reconciliationStore, follower);
             session = new Session(
                     follower,
-                    new StalledTransferCheck(writer, assets, overdue, repayments, outbox, confirmations, monitor),
+                    new StalledTransferCheck(
+                            writer, assets, overdue, repayments, evidence, outbox, confirmations, monitor),
                     repayments,
                     new HistorySearch(network, store, received, assets, writer, confirmations, monitor));
         }

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.transfer.writer;
 
-import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.util.Objects;
@@ -45,12 +44,9 @@ public final class SubmissionResults {
         if (current == null || !isPresent(current, refusal.transfer())) {
             return;
         }
-        // A node without assets refuses their transactions for good, but another node may mine them. A transfer of
-        // assets
-        // therefore ends only when its nonce is used or its deadline has passed.
-        if (refusal.permanent() && current.signing().former().isEmpty() && current.order() instanceof Order.Coins) {
-            journal.end(current, TransferState.FAILED, refusal.code(), refusal.detail());
-        } else if (!Objects.equals(current.reasonCode(), refusal.code())) {
+        // A node can refuse a transaction and still pass it on. A transfer therefore ends only when its nonce is used
+        // or its deadline has passed.
+        if (!Objects.equals(current.reasonCode(), refusal.code())) {
             // Recorded once per reason, not per attempt, so that the audit log does not grow while a node is full.
             journal.step(
                     current,

@@ -3,7 +3,6 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Network;
@@ -13,7 +12,6 @@ import dev.rensa.wallet.node.SubmissionRefusedException;
 import dev.rensa.wallet.transfer.Transfer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,23 +42,6 @@ public final class TransactionBroadcaster implements AutoCloseable {
 
     /** The reason of a transfer whose submission failed without a reason of a node. */
     private static final String NODES_FAILED = "nodes-failed";
-
-    /** Rejections that are permanent. */
-    private static final Set<String> PERMANENT = EnumSet.of(
-                    RejectionReason.MALFORMED,
-                    RejectionReason.TRAILING_BYTES,
-                    RejectionReason.UNKNOWN_VERSION,
-                    RejectionReason.NOT_CANONICAL,
-                    RejectionReason.WRONG_NETWORK,
-                    RejectionReason.INVALID_ADDRESS,
-                    RejectionReason.AMOUNT_NOT_POSITIVE,
-                    RejectionReason.AMOUNT_OUT_OF_RANGE,
-                    RejectionReason.MEMO_TOO_LONG,
-                    RejectionReason.MEMO_NOT_UTF8,
-                    RejectionReason.INVALID_SIGNATURE)
-            .stream()
-            .map(RejectionReason::code)
-            .collect(Collectors.toUnmodifiableSet());
 
     private final Nodes nodes;
     private final SubmissionResults results;
@@ -149,7 +130,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
         }
     }
 
-    /** No node checked the transactions, so no refusal is permanent. */
+    /** No node checked the transactions. */
     private Report report(List<Transfer> transfers, NodeUnavailableException why) {
         String code = why instanceof SubmissionRefusedException refusal ? refusal.code() : NODES_FAILED;
         String detail = String.valueOf(why.getMessage());
@@ -159,7 +140,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
                 0,
                 List.of(),
                 transfers.stream()
-                        .map(each -> new Refusal(each, code, detail, false))
+                        .map(each -> new Refusal(each, code, detail))
                         .toList());
     }
 
@@ -184,8 +165,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
             if (rejection == null) {
                 taken.add(transfers.get(i));
             } else {
-                refusals.add(new Refusal(
-                        transfers.get(i), rejection.code(), rejection.detail(), PERMANENT.contains(rejection.code())));
+                refusals.add(new Refusal(transfers.get(i), rejection.code(), rejection.detail()));
             }
         }
         return new Report(transfers.getFirst().network(), answers.size(), taken, refusals);
@@ -205,12 +185,8 @@ public final class TransactionBroadcaster implements AutoCloseable {
      */
     public record Report(BlockHash network, int nodes, List<Transfer> taken, List<Refusal> refused) {}
 
-    /**
-     * A transfer that no node took.
-     *
-     * @param permanent whether the rejection is permanent
-     */
-    public record Refusal(Transfer transfer, String code, String detail, boolean permanent) {
+    /** A transfer that no node took. */
+    public record Refusal(Transfer transfer, String code, String detail) {
 
         /** The length of the column for reason codes. */
         private static final int MAX_CODE_LENGTH = 64;

@@ -68,6 +68,8 @@ public final class TransferLoader {
 
     private void load(Transfer transfer) {
         journal.open().add(transfer);
+        // An earlier process may have skipped blocks.
+        journal.unchecked().addUnwatched(transfer);
         if (leases.isShared()) {
             journal.unchecked().add(transfer);
             journal.unchecked().addSender(transfer.sender());

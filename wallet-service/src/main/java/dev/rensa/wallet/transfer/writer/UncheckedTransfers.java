@@ -21,6 +21,21 @@ public final class UncheckedTransfers {
     /** Senders whose final transfers are to be compared with the chain. */
     private final Set<PublicKey> senders = new HashSet<>();
 
+    /** Transfers that this process has not compared with every block. A lookup at one node does not make up for that. */
+    private final Set<TransferId> unwatched = new HashSet<>();
+
+    public void addUnwatched(Transfer transfer) {
+        unwatched.add(transfer.id());
+    }
+
+    public boolean isUnwatched(Transfer transfer) {
+        return unwatched.contains(transfer.id());
+    }
+
+    public void retainUnwatched(Set<TransferId> open) {
+        unwatched.retainAll(open);
+    }
+
     public void addSender(PublicKey sender) {
         senders.add(sender);
     }
@@ -41,6 +56,7 @@ public final class UncheckedTransfers {
     public void add(Transfer transfer) {
         if (transfer.transaction() != null) {
             unconfirmed.put(transfer.id(), transfer);
+            addUnwatched(transfer);
         }
     }
 

@@ -17,6 +17,7 @@ import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.received.SearchProgress;
@@ -119,7 +120,7 @@ class SecondLedgerTest {
 
         assertThat(tracker().adopt(payAgain, () -> {})).isTrue();
 
-        assertThat(wallet.nodes().usable()).containsExactly(node);
+        assertThat(wallet.nodes().usable()).map(Node::url).containsExactly(node.url());
     }
 
     @Test
@@ -144,7 +145,7 @@ class SecondLedgerTest {
         chain.addWork(10_000_000);
         FakeNode own = new FakeNode("own", first);
         restart(node, own);
-        assertThat(wallet.nodes().usable()).containsExactly(own);
+        assertThat(wallet.nodes().usable()).map(Node::url).containsExactly(own.url());
     }
 
     @Test
@@ -157,7 +158,7 @@ class SecondLedgerTest {
 
         restart(new FakeNode("other", other), node);
 
-        assertThat(wallet.nodes().usable()).containsExactly(node);
+        assertThat(wallet.nodes().usable()).map(Node::url).containsExactly(node.url());
     }
 
     @Test
@@ -274,10 +275,10 @@ class SecondLedgerTest {
         Transfer moved = wallet.pay(cafe, customer, 3, "moved").join().transfer();
         wallet.runUntil(() -> wallet.isIn(moved, TransferState.FINAL));
         restart(foreign);
-        assertThat(wallet.nodes().usable()).containsExactly(foreign);
+        assertThat(wallet.nodes().usable()).map(Node::url).containsExactly(foreign.url());
 
         restart(node);
-        assertThat(wallet.nodes().usable()).as("it leaves a test network").containsExactly(node);
+        assertThat(wallet.nodes().usable()).as("it leaves a test network").map(Node::url).containsExactly(node.url());
     }
 
     @Test

@@ -1,0 +1,70 @@
+package dev.rensa.wallet.node;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.node.NodeUnavailableException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Asks all nodes about blocks that this process has not compared with a transfer. No node can prove that a transaction
+ * is in none of them. Use an instance on one thread, for one check of an account.
+ */
+public final class SecondOpinions {
+
+    private final List<NodeRanking.Probe> nodes;
+
+    /** Takes all nodes, the own one first. */
+    SecondOpinions(List<NodeRanking.Probe> nodes) {
+        this.nodes = nodes;
+    }
+
+    /**
+     * The highest next nonce that any node reports for an account. Empty unless the own node has answered from a height
+     * on, or all nodes have.
+     */
+    public OptionalLong highestNonce(String address, long height) {
+        return views(address, height).stream().mapToLong(AccountView::nextNonce).max();
+    }
+
+    /** Where any node proves a transaction to be. It may be on a branch that the wallet does not follow. */
+    public Stream<Node.BlockPosition> positionsOf(TransactionId transaction) {
+        return nodes.stream()
+                .flatMap(probe -> ask(probe, node -> node.blockOf(transaction)).stream())
+                .flatMap(Optional::stream);
+    }
+
+    private List<AccountView> views(String address, long height) {
+        List<NodeRanking.Probe> asked =
+                nodes.stream().filter(SecondOpinions::mayKnow).toList();
+        List<Optional<AccountView>> answers = ParallelCalls.map(
+                asked, probe -> ask(probe, node -> node.account(address)).filter(view -> view.height() >= height));
+        boolean hasOwn = !asked.isEmpty()
+                && mayKnow(nodes.getFirst())
+                && answers.getFirst().isPresent();
+        return hasOwn || answers.stream().allMatch(Optional::isPresent)
+                ? answers.stream().flatMap(Optional::stream).toList()
+                : List.of();
+    }
+
+    /** A node's key is only a claim, so a second address of the same node counts too. */
+    private static boolean mayKnow(NodeRanking.Probe probe) {
+        return switch (probe.health().state()) {
+            case IN_USE, LAGGING, SAME_NODE, UNREACHABLE -> true;
+            case OTHER_BRANCH, OTHER_LEDGER, OTHER_NETWORK, UNPROVEN -> false;
+        };
+    }
+
+    private static <T> Optional<T> ask(NodeRanking.Probe probe, Function<Node, T> request) {
+        try {
+            return mayKnow(probe) && probe.health().state().isAnswer() && !probe.node().isSilent()
+                    ? Optional.of(request.apply(probe.node()))
+                    : Optional.empty();
+        } catch (NodeUnavailableException e) {
+            return Optional.empty();
+        }
+    }
+}

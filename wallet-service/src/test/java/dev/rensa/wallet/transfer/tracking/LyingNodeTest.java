@@ -1,0 +1,242 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.fixture.FalseAnswers;
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.BatchView;
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.FakeProofs;
+import dev.rensa.wallet.fixture.OutsideIssuer;
+import dev.rensa.wallet.fixture.TestClock;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.NodeHealth;
+import dev.rensa.wallet.node.NodeState;
+import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A wallet pays coins and points through an honest node and one that changes its answers. */
+@Tag("simulation")
+class LyingNodeTest {
+
+    private static final int ROUNDS = 30;
+
+    @TempDir
+    Path directory;
+
+    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final FakeChain chain = FakeChain.production();
+    private final TestClock clock = new TestClock();
+    private final FakeNode honest = new FakeNode("honest", chain);
+    private final FakeNode disguised = new FakeNode("liar", chain);
+    private volatile BiFunction<String, Object, Object> lie = (_, answer) -> answer;
+    private final FakeProofs liar = FalseAnswers.of(
+            FakeProofs.class, disguised, (call, answer) -> call.equals("url") ? answer : lie.apply(call, answer));
+    private WalletBench wallet;
+    private Account cafe;
+    private Account customer;
+    private AssetDefinition points;
+
+    @AfterEach
+    void close() {
+        wallet.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldMakeOnlyTruePaymentsFinalWhateverFieldIsChanged(boolean prefersLiar) {
+        start(prefersLiar ? List.of(liar, honest) : List.of(honest, liar));
+        AssetClient client = new AssetClient(wallet, cafe);
+        List<TransferRequest> issues = IntStream.range(0, ROUNDS)
+                .mapToObj(round -> client.prepare("points " + round, 0, issue()))
+                .toList();
+        Random random = new Random(seed);
+        lie = (call, answer) -> call.equals("isSilent") || random.nextInt(3) > 0 ? answer : FalseAnswers.changed(answer, random);
+
+        List<Transfer> transfers = new ArrayList<>();
+        for (TransferRequest issue : issues) {
+            transfers.add(wallet.pay(cafe, customer.key(), 1, null).join().transfer());
+            transfers.add(client.accept(issue));
+            chain.mine();
+            // The liar gets a new chance.
+            clock.pass(Duration.ofMinutes(1));
+            wallet.round();
+            assertNothingFalse(transfers);
+        }
+        wallet.runUntil(() -> {
+            clock.pass(Duration.ofMinutes(1));
+            assertNothingFalse(transfers);
+            return areFinal(transfers);
+        });
+
+        assertThat(chain.balance(customer.key())).as("seed %d", seed).isEqualTo(ROUNDS);
+        assertThat(wallet.received(customer.wallet(), null, null, 1_000)).hasSize(ROUNDS);
+        lie = (_, answer) -> answer;
+        assertThat(client.lots(customer.key())).as("seed %d", seed).containsExactly((long) ROUNDS);
+    }
+
+    @Test
+    void shouldNameANodeThatClaimsBlocksAndKeepTheOtherOne() {
+        start(List.of(liar, honest));
+        FakeChain invented = FakeChain.production();
+        invented.mine(50);
+        StatusView claim = new FakeNode("liar", invented).status();
+        lie = (call, answer) -> call.equals("status") ? claim : answer;
+
+        wallet.round();
+        wallet.round();
+        assertThat(wallet.nodes().usable()).map(Node::url).startsWith("honest");
+        clock.pass(Duration.ofSeconds(10));
+        wallet.round();
+
+        assertThat(wallet.nodes().health()).map(NodeHealth::state).containsExactly(NodeState.UNPROVEN, NodeState.IN_USE);
+    }
+
+    @Test
+    void shouldReturnToTheOwnNode() {
+        honest.setDown(true);
+        start(List.of(honest, liar));
+
+        honest.setDown(false);
+        wallet.round();
+
+        assertThat(wallet.nodes().usable()).map(Node::url).containsExactly("honest", "liar");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"refused", "nonce used", "mined"})
+    void shouldEndNoPaymentOnTheWordOfItsOnlyNode(String claim) {
+        start(List.of(liar));
+        lie = (_, answer) -> answer instanceof BatchView && claim.equals("refused")
+                ? new BatchView(0, 1, List.of(new BatchView.RejectedView(0, "", "invalid-signature", "no")))
+                : answer;
+        List<Transfer> transfers = submitted(0);
+        if (!claim.equals("refused")) {
+            lie = (call, answer) -> call.equals("blockOf") && claim.equals("mined")
+                    ? Optional.of(new Node.BlockPosition(chain.height(), chain.tip().hash()))
+                    : withNonce(answer, 3);
+        }
+
+        IntStream.range(0, 5).forEach(_ -> wallet.round());
+
+        assertThat(transfers).allMatch(each -> wallet.current(each).state().isUnderWay());
+        wallet.runUntil(() -> areFinal(transfers));
+    }
+
+    @Test
+    void shouldNotLetAPaymentExpireWhoseBlockAnotherNodeHides() {
+        start(List.of(honest, liar));
+        List<Transfer> transfers = submitted(chain.timeMillis() + 10_000);
+        honest.setDown(true);
+        chain.mine(5);
+        disguised.joinFromSnapshot();
+        chain.mine(5);
+        lie = (_, answer) -> withNonce(answer, 1);
+
+        IntStream.range(0, 5).forEach(_ -> wallet.round());
+
+        assertThat(wallet.engine().tracker().height()).isEqualTo(chain.height());
+        assertNothingFalse(transfers);
+        honest.setDown(false);
+        wallet.runUntil(() -> areFinal(transfers));
+    }
+
+    @Test
+    void shouldEndAPaymentThatGotANonceFromBeforeItsFirstBlock(@TempDir Path home) {
+        start(List.of(honest));
+        chain.mine(300);
+        wallet.close();
+        wallet = new WalletBench(home, chain, List.of(honest));
+        wallet.round();
+        TransferRequest request = new TransferRequest(
+                chain.network(), wallet.faucet(), Order.of(customer.key(), Amount.ofMon(1)), null, "", Transition.CLIENT);
+
+        Transfer transfer = WriterReplies.await(
+                        wallet.engine().writer().accept(request, (AccountView) withNonce(wallet.account(cafe.key()), 0)))
+                .transfer();
+
+        wallet.lookUntil(() -> wallet.isIn(transfer, TransferState.REPLACED));
+    }
+
+    private void assertNothingFalse(List<Transfer> transfers) {
+        assertThat(transfers)
+                .map(wallet::current)
+                .as("seed %d", seed)
+                .allMatch(each -> each.state().isOpen()
+                        || (each.state() == TransferState.FINAL
+                                && chain.blockOf(each.transaction().id())
+                                        .filter(block -> block.hash().equals(each.block()))
+                                        .isPresent()));
+        assertThat(wallet.received(customer.wallet(), null, null, 1_000))
+                .as("seed %d", seed)
+                .allMatch(each -> each.amount().mon() == 1
+                        && chain.blocks().stream().anyMatch(block -> block.hash().equals(each.block())));
+        assertThat(wallet.events(NoticeType.CHAIN_BEHIND)).as("seed %d", seed).isEmpty();
+    }
+
+    private static Object withNonce(Object answer, long nonce) {
+        return answer instanceof AccountView it
+                ? new AccountView(it.address(), it.balance(), nonce, it.balance(), nonce, 0, it.height(), it.block())
+                : answer;
+    }
+
+    /** Coins and points that wait in the mempool, with or without deadlines. */
+    private List<Transfer> submitted(long validUntilMillis) {
+        Order coins = Order.of(customer.key(), Amount.ofMon(1)).withValidUntil(validUntilMillis == 0 ? 0 : chain.height() + 2);
+        List<Transfer> transfers = List.of(
+                wallet.pay(cafe, coins, null).join().transfer(),
+                new AssetClient(wallet, cafe).request("points", validUntilMillis, issue()));
+        wallet.lookUntil(() -> transfers.stream()
+                .map(wallet::current)
+                .allMatch(each -> each.state() == TransferState.SUBMITTED || each.reasonCode() != null));
+        return transfers;
+    }
+
+    private AssetOperation issue() {
+        return new AssetOperation.Issue(points.id(), customer.key(), Day.NEVER, 1, "");
+    }
+
+    private boolean areFinal(List<Transfer> transfers) {
+        return transfers.stream().allMatch(each -> wallet.isIn(each, TransferState.FINAL));
+    }
+
+    private void start(List<FakeProofs> nodes) {
+        wallet = new WalletBench(TestDatabase.sqlite(directory), directory, chain, nodes, store -> store, clock);
+        cafe = wallet.faucet();
+        customer = wallet.wallets().create("hanako").wallet().accounts().getFirst();
+        points = OutsideIssuer.definition(cafe.key(), "BONUS");
+        chain.fund(cafe.key(), Amount.ofCoins(100).mon());
+        wallet.round();
+        Transfer define = new AssetClient(wallet, cafe).request("define", new AssetOperation.Define(points, ""));
+        wallet.runUntil(() -> wallet.isIn(define, TransferState.FINAL));
+    }
+}
