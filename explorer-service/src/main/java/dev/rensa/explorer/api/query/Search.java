@@ -2,7 +2,7 @@ package dev.rensa.explorer.api.query;
 
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.view.NodeRef;
-import dev.rensa.explorer.api.view.PeerInfo;
+import dev.rensa.explorer.api.view.OtherNodeInfo;
 import dev.rensa.explorer.api.view.SearchInfo;
 import dev.rensa.explorer.api.view.SearchInfo.Match;
 import dev.rensa.explorer.api.view.TransactionInfo;
@@ -196,7 +196,7 @@ public class Search {
                         .flatMap(view -> view.report().stream())
                         .map(report -> new NodeRef(
                                 report.status().nodeKey(), report.status().name(), false)),
-                peers.others().stream().map(PeerInfo::node));
+                peers.others().stream().map(OtherNodeInfo::node));
     }
 
     /** A result cannot mark a name as a claim, so such a node is found only by its key. */
