@@ -2,6 +2,7 @@ package dev.rensa.cli.local.up;
 
 import dev.rensa.cli.local.CommandFolders;
 import dev.rensa.cli.local.DurableFiles;
+import dev.rensa.cli.local.FirstNode;
 import dev.rensa.cli.local.FolderGroup;
 import dev.rensa.cli.local.HomeProcesses;
 import dev.rensa.cli.local.LaunchSettings;
@@ -101,7 +102,7 @@ final class Joining {
 
     /** Plans the rest with the peer's answer. A repeated line needs no peer. */
     void askPeer(StartPlan plan, NetworkSettings network) throws IOException {
-        if (!isFirst && !isNewInviter()) {
+        if (!isFirst && (!isNewInviter() || isLinked(network))) {
             return;
         }
         terminal.announce("Asking " + text.peer() + " for its network …");
@@ -121,6 +122,13 @@ final class Joining {
                 }
             }
         }
+    }
+
+    /** The peer would refuse a second connection with the same key. */
+    private boolean isLinked(NetworkSettings network) {
+        return FirstNode.ask(network, "/peers").stream()
+                .flatMap(view -> view.list("peers", peer -> peer.text("nodeKey")).stream())
+                .anyMatch(text.nodeKey().toHex()::equals);
     }
 
     private JsonObject fetch(Path answer, NetworkSettings network) throws IOException {
