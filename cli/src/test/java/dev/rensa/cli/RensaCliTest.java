@@ -363,6 +363,18 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldAskTheFaucetAgainIfAnotherWalletTookItsNonce() {
+        wallet.on("GET /status", "{'network':{'coinSymbol':'RNS'},'faucetAddress':'f'}")
+                .after(
+                        "POST /faucet",
+                        _ -> wallet.on("POST /faucet", PAYMENT.formatted(wallet.sent.isEmpty() ? "replaced" : "final")));
+
+        run("faucet 10 --to cafe --idempotency-key k");
+
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::idempotencyKey).containsExactly("k", "k-attempt-2");
+    }
+
+    @Test
     void shouldPayThePreviewedLinesOnlyAfterAYes() {
         wallet.on(
                         "POST /wallets/c/previews/payouts",

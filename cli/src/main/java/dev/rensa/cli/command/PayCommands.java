@@ -113,9 +113,10 @@ public final class PayCommands {
             @Mixin Sending sending) {
         WalletSession session = sending.session();
         Coins coins = testCoins(amount, session);
-        sending.perform(
-                session.rensa().faucet(coins, session.names().address(to)),
-                "the faucet pays " + Display.amount(session.quantity(coins)) + " to " + to);
+        var payment = sending.sendFromFaucet(
+                session.rensa().faucet(coins, session.names().address(to)));
+        session.terminal().result(payment.json());
+        sending.tell(payment, "the faucet pays " + Display.amount(session.quantity(coins)) + " to " + to);
     }
 
     static Coins testCoins(BigDecimal amount, WalletSession session) {

@@ -79,7 +79,7 @@ public final class WalletCommands {
         JsonObject result = wallet.json().with("mnemonic", null).with("created", !exists);
         if (coins != null) {
             sending.defaultKey("first-coins-" + wallet.id() + "-" + coins.mon());
-            Payment payment = sending.send(session.rensa().faucet(coins, wallet.address()));
+            Payment payment = sending.sendFromFaucet(session.rensa().faucet(coins, wallet.address()));
             sending.tell(payment, "the faucet's first " + Display.amount(session.quantity(coins)) + " for " + name);
             result = result.with("faucet", payment.json());
         }

@@ -12,6 +12,7 @@ import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.Payment;
+import dev.rensa.client.view.PaymentState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -24,6 +25,8 @@ import picocli.CommandLine.Option;
 
 /** The options of every command that sends something, and the wait for its end. */
 public final class Sending {
+
+    private static final int FAUCET_ATTEMPTS = 5;
 
     @Option(
             names = "--idempotency-key",
@@ -104,12 +107,32 @@ public final class Sending {
 
     /** Returns the final payment, or with {@code --no-wait} the accepted one. */
     public Payment send(PaymentOrder order) {
-        PaymentOrder keyed = order.idempotencyKey(key());
+        return send(order, key());
+    }
+
+    private Payment send(PaymentOrder order, String ofAttempt) {
+        PaymentOrder keyed = order.idempotencyKey(ofAttempt);
         Payment payment = guarded(_ -> noWait ? keyed.send() : keyed.sendAndWait(timeout()));
         if (payment.state().isUnpaid()) {
             throw new PaymentFailedException(payment);
         }
         return payment;
+    }
+
+    /**
+     * All wallets of a test network share the faucet's account, so another one may take the nonce. The keys of further
+     * attempts follow from the first, so that a repeated command pays nothing again.
+     */
+    public Payment sendFromFaucet(PaymentOrder order) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return send(order, attempt == 1 ? key() : key() + "-attempt-" + attempt);
+            } catch (PaymentFailedException e) {
+                if (e.payment().state() != PaymentState.REPLACED || attempt == FAUCET_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
     }
 
     public void tell(Payment payment, String what) {

@@ -33,6 +33,11 @@ public final class DevelopmentGenesis {
         return GENESIS;
     }
 
+    /** The account of the public faucet key. */
+    public static PublicKey faucet() {
+        return GENESIS.allocations().getFirst().account();
+    }
+
     /** Whether a network with this block 0 is the development network. */
     public static boolean is(BlockHash networkHash) {
         return NETWORK_HASH.equals(networkHash);
@@ -43,8 +48,7 @@ public final class DevelopmentGenesis {
      * made for trying things out.
      */
     public static boolean isOpenToAll(Genesis genesis) {
-        PublicKey faucet = GENESIS.allocations().getFirst().account();
-        return genesis.allocatesTo(faucet) && (genesis.quorum().isPresent() || is(genesis.networkHash()));
+        return genesis.allocatesTo(faucet()) && (genesis.quorum().isPresent() || is(genesis.networkHash()));
     }
 
     private static String read() {

@@ -53,7 +53,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     /** Runs in the transaction that writes the blocks from a fork to a tip. */
     static void write(Sql sql, BlockHash network, long forkHeight, long tipHeight, Findings findings)
             throws SQLException {
-        if (findings.divergences().isEmpty()) {
+        if (findings.divergences().isEmpty() && findings.unknown().isEmpty()) {
             return;
         }
         if (findings.divergences().stream().anyMatch(each -> each.type() == NoticeType.CHAIN_BEHIND)) {

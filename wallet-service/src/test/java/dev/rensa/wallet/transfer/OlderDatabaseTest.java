@@ -61,6 +61,21 @@ class OlderDatabaseTest {
     }
 
     @Test
+    void shouldShareTheFaucetWithOtherWalletsWithoutAnAlarm() {
+        payer = bench.faucet();
+        bench.round();
+        TestDatabase snapshot = snapshot();
+        Transfer unknown = bench.pay(payer, FIVE, "forgotten").join().transfer();
+        bench.runUntil(() -> bench.isIn(unknown, TransferState.FINAL));
+
+        putBack(snapshot);
+        bench.round();
+
+        requireRepeatedAndPaidOnce();
+        assertThat(bench.events(NoticeType.CHAIN_AHEAD)).isEmpty();
+    }
+
+    @Test
     void shouldNotPayAnApprovalAgainEvenIfItEmptiedTheAccount() {
         JdbcApprovalStore approvals = new JdbcApprovalStore(bench.database());
         approvals.add(

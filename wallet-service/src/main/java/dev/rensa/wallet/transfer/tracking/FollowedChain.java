@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.IncomeReader;
@@ -201,12 +202,16 @@ final class FollowedChain {
                     new FollowedBlock(lost.lastKey(), lost.lastEntry().getValue());
             divergences.add(Divergence.behind(network, fork, tip, now));
         }
-        if (!unknown.isEmpty()) {
+        // All wallets of a test network pay from the faucet's account.
+        List<Transaction> unexpected = unknown.stream()
+                .filter(each -> !each.sender().equals(DevelopmentGenesis.faucet()))
+                .toList();
+        if (!unexpected.isEmpty()) {
             Block first = blocks.stream()
-                    .filter(block -> block.transactions().contains(unknown.getFirst()))
+                    .filter(block -> block.transactions().contains(unexpected.getFirst()))
                     .findFirst()
                     .orElseThrow();
-            divergences.add(Divergence.ahead(network, first, unknown, now));
+            divergences.add(Divergence.ahead(network, first, unexpected, now));
         }
         return new Findings(unknown, divergences);
     }

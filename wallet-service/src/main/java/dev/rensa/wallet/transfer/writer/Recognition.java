@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.VaultException;
@@ -119,9 +120,11 @@ public final class Recognition {
         return matches;
     }
 
+    /** No divergence announces the faucet's unknown transactions, so they are always searched. */
     private Map<PublicKey, List<Transfer>> bySenderOfUnknown(List<Transfer> transfers) {
         return transfers.stream()
-                .filter(transfer -> senders.contains(transfer.sender()))
+                .filter(transfer -> senders.contains(transfer.sender())
+                        || transfer.sender().equals(DevelopmentGenesis.faucet()))
                 .collect(Collectors.groupingBy(Transfer::sender));
     }
 
