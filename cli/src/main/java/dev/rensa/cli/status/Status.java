@@ -35,7 +35,7 @@ public final class Status {
     /** Prints one line a node, how the nodes found each other, and the verdict. */
     public static void print(List<URI> nodes, Terminal terminal) {
         PrintStream out = terminal.out();
-        List<StatusView> answers = new ArrayList<>();
+        Map<NodeClient, StatusView> answers = new LinkedHashMap<>();
         StandstillReport standstills = new StandstillReport();
         List<String> down = new ArrayList<>();
         Map<String, Long> clocks = new LinkedHashMap<>();
@@ -52,7 +52,7 @@ public final class Status {
                 keys.add(name + " is " + status.nodeKey().substring(0, KEY_DIGITS));
                 peers.put(name, node.peers().peers());
                 memberNotes.addAll(MemberNotes.of(node, status));
-                answers.add(status);
+                answers.put(node, status);
                 out.printf("  %-10s %s%n", name, line(status));
             } catch (UnansweredException e) {
                 down.add(name);
@@ -61,14 +61,15 @@ public final class Status {
                 out.printf("  %-10s answers with an error: %s%n", name, e.getMessage());
             }
         }
-        Set<String> localKeys = answers.stream().map(StatusView::nodeKey).collect(Collectors.toSet());
+        Set<String> localKeys =
+                answers.values().stream().map(StatusView::nodeKey).collect(Collectors.toSet());
         List<String> discoveries = new ArrayList<>();
         peers.forEach((name, found) -> discoveries.addAll(PeerSources.sentences(name, found, localKeys)));
         if (!discoveries.isEmpty()) {
             out.println();
             discoveries.forEach(sentence -> out.printf("  %s%n", sentence));
         }
-        out.printf("%n  %s%n", verdict(answers));
+        out.printf("%n  %s%n", TipVerdict.of(answers));
         memberNotes.forEach(note -> terminal.say("  " + note));
         if (!standstills.lines().isEmpty()) {
             terminal.say("");
@@ -164,16 +165,5 @@ public final class Status {
                         status.mempoolTransactions(),
                         Objects.requireNonNullElse(
                                 status.role(), status.mining().running() ? "mines" : "does not mine"));
-    }
-
-    /** What the answers say together; nodes on the way to the same tip differ for a moment, so this is no alarm. */
-    static String verdict(List<StatusView> answers) {
-        long tips = answers.stream().map(StatusView::tip).distinct().count();
-        if (tips == 0) {
-            return "No node answers.";
-        }
-        return tips == 1
-                ? "All nodes that answer agree on the same tip."
-                : "The nodes that answer have %d different tips. If this lasts, check their peers.".formatted(tips);
     }
 }

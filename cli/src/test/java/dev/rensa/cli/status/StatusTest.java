@@ -12,8 +12,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +77,20 @@ class StatusTest {
         assertThat(output.toString(StandardCharsets.UTF_8).lines()).endsWith("It waits. [other-ledger]", "Restore.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"98, aa, on the same chain", "98, bb, 2 different tips", "50, aa, 2 different tips"})
+    void shouldTellANodeThatIsAFewBlocksBehindFromASplit(int height, String tip, String verdict) throws IOException {
+        HttpServer nodes = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        String status = "{\"height\":%d,\"tip\":\"%s\",\"nodeKey\":\"fedcba98\",\"mining\":{}}";
+        answer(nodes, "/", "{\"peers\":[]}");
+        answer(nodes, "/behind/status", status.formatted(height, tip.repeat(32)));
+        answer(nodes, "/ahead/status", status.formatted(100, "cc".repeat(32)));
+        answer(nodes, "/ahead/blocks/100", "{\"hash\":\"" + "cc".repeat(32) + "\",\"transactions\":[]}");
+        answer(nodes, "/ahead/blocks/" + height, "{\"hash\":\"" + "aa".repeat(32) + "\",\"transactions\":[]}");
+
+        assertThat(print(nodes, "/behind", "/ahead")).contains(verdict);
+    }
+
     private static String statusWithPeers(String peers) throws IOException {
         return status(peers, "{\"problem\":\"It reaches 2 of 4 validators.\"}");
     }
@@ -99,12 +113,17 @@ class StatusTest {
         });
         answer(node, "/validators", validators);
         answer(node, "/peers", "{\"peers\":[" + peers + "]}");
+        return print(node, "");
+    }
+
+    private static String print(HttpServer node, String... paths) {
         node.start();
+        String base = "http://127.0.0.1:" + node.getAddress().getPort();
         ByteArrayOutputStream output = new ByteArrayOutputStream();
 
         try {
             Status.print(
-                    List.of(URI.create("http://127.0.0.1:" + node.getAddress().getPort())),
+                    Stream.of(paths).map(path -> URI.create(base + path)).toList(),
                     new Terminal(System.in, new PrintStream(output), System.err, Map.of(), false));
         } finally {
             node.stop(0);
