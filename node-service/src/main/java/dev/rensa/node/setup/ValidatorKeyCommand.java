@@ -74,7 +74,8 @@ final class ValidatorKeyCommand implements Callable<Integer> {
         member.ifPresent(line -> folder.write(MEMBER, line + "\n", "your member line, which is public"));
 
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        out.println("Created a validator's key. The genesis document must list it as " + key.toHex() + ".");
+        out.println(member.map(line -> "Created the key of the member " + line.name() + ".")
+                .orElse("Created a validator's key. The genesis document must list it as " + key.toHex() + "."));
         out.println();
         folder.describe().forEach(line -> out.println("  " + line));
         out.println();

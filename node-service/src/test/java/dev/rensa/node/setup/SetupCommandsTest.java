@@ -60,6 +60,7 @@ class SetupCommandsTest {
     @Test
     void shouldFoundANetworkFromMemberLinesAndAnOwnersAddress() throws IOException {
         run("validator-key", "--name", "bank", "--address", "[2001:db8::7]:7400", "--directory", path("bank"));
+        assertThat(text()).doesNotContain(keys("bank").getFirst().toHex());
         run("owner-key", "--directory", path("owner"));
         String line = read("bank/member.txt").strip();
         String owner = read("owner/address.txt").strip();
