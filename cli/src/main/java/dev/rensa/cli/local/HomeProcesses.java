@@ -135,7 +135,8 @@ public final class HomeProcesses {
 
     /** Completes what an interrupted command has left half done. */
     private void completeFolder() throws IOException {
-        home.requireInstalled();
+        home.requireNetworkFiles();
+        home.requireOwnKey();
         ValidatorSecrets.handOutKeys(home);
         ChainSwap.recover(home, terminal);
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum LinkEntry {
     /** The hash of the network that this folder has joined, or has founded with others. */
     NETWORK,
-    /** Present if the network has come with a list of members. */
+    /** Present if the folder has had a list of members. */
     CLOSED,
     /** The name of node-1. A node with a name has its key in {@link NetworkHome#ownKeyFile}. */
     NAME,

@@ -141,17 +141,21 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         return Files.exists(genesis());
     }
 
-    /** Without its files, a node would silently run another network, or under a new key. */
-    public void requireInstalled() {
+    /** Without its key, a node would silently create a new one. */
+    public void requireOwnKey() {
+        if (settings().links().has(LinkEntry.NAME) && !Files.exists(ownKeyFile())) {
+            throw CommandFailure.refused(
+                    "no-key", ownKeyFile() + " is missing. Give the node its key: ./rensa up --validator FOLDER.");
+        }
+    }
+
+    /** Without these files, a node would silently run another network, or an open one. */
+    public void requireNetworkFiles() {
         OutsideLinks links = settings().links();
         Optional<String> hash = links.find(LinkEntry.NETWORK);
         if (hash.isPresent() && !hasGenesis() && !DevelopmentGenesis.is(BlockHash.fromHex(hash.get()))) {
             throw CommandFailure.refused(
                     "start-unfinished", genesis() + " is missing. Repeat ./rensa up with --join or --genesis.");
-        }
-        if (links.has(LinkEntry.NAME) && !Files.exists(ownKeyFile())) {
-            throw CommandFailure.refused(
-                    "no-key", ownKeyFile() + " is missing. Give the node its key: ./rensa up --validator FOLDER.");
         }
         if (links.has(LinkEntry.CLOSED) && !hasMembers()) {
             throw CommandFailure.refused(

@@ -318,11 +318,19 @@ final class MaintenanceCommands {
     private ChainRestore.Restored restore(MaintenanceArguments.Restore command) {
         NodeConfig config = settings.get();
         boolean prunes = config.history().window().isPresent();
-        return restorer(command.folder, Optional.of(GenesisChoice.of(config)))
+        ChainRestore.Restored restored = restorer(command.folder, Optional.of(GenesisChoice.of(config)))
                 .to(QuorumStart.trustedBlock(Optional.ofNullable(command.agreed), Instant.now()))
                 .inLab(config.lab().enabled())
                 .withAllBlocks(command.all || (!command.newestState && !prunes))
                 .restore(OpenedChain.directory(config));
+        // A program that reads the result passes the setting on, and gives its own advice.
+        if (command.resultFile == null) {
+            out.println("Start all nodes with the setting below, and give it to the command backup. When the backup"
+                    + " has new blocks, replace it everywhere with HEIGHT:HASH of its last block.");
+            out.println("Save this first value, because verifiers of receipts need it (docs/backup.md):");
+        }
+        out.println("rensa.trusted-block=" + restored.trustedBlock());
+        return restored;
     }
 
     private ChainRestore restorer(Path folder, Optional<Genesis> expected) {

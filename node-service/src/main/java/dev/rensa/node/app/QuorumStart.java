@@ -26,9 +26,6 @@ final class QuorumStart {
     /** A file in the data directory. It says that the node's key has never voted on this network. */
     static final String FIRST_START_FILE = "first-start";
 
-    /** How far the clock of the restoring machine may be ahead of a node's. */
-    private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
-
     /** How long after the genesis {@code rensa.new-network} counts. */
     private static final Duration INSTALLATION_TIME = Duration.ofHours(1);
 
@@ -65,8 +62,7 @@ final class QuorumStart {
                 .orElseThrow(() -> new CannotStartException("rensa.trusted-block must be a block's height and hash"
                         + " with a colon between them, or the value that the command restore has printed.")));
         // A stored slot never goes back, and no later restore could exceed it.
-        if (trusted.filter(block -> block.restoreTime().isAfter(now.plus(CLOCK_TOLERANCE)))
-                .isPresent()) {
+        if (trusted.filter(block -> block.liesInFuture(now)).isPresent()) {
             throw new CannotStartException("The slot in rensa.trusted-block is the time of the restore, but it lies in"
                     + " the future. Correct the setting, or this machine's clock, which shows " + now + ".");
         }

@@ -131,10 +131,6 @@ public final class ChainRestore {
                             ? "The node will fetch the blocks up to " + restored.height()
                                     + ", and is ready only if they continue this backup. Later payments are lost."
                             : "The chain is restored. Payments that became final after that block are lost.");
-            progress.say("Start all nodes with the setting below, and give it to the command backup. When the backup"
-                    + " has new blocks, replace it everywhere with HEIGHT:HASH of its last block.");
-            progress.say("Save this first value, because verifiers of receipts need it (docs/backup.md):");
-            progress.say("rensa.trusted-block=" + restored);
             return new Restored(restored, built.baseHeight());
         });
     }

@@ -62,6 +62,7 @@ class BackupCommandsTest {
         assertThat(result().get("baseHeight").asLong()).isEqualTo(base);
         assertThat(result().get("height").asLong()).isEqualTo(12);
         assertThat(said.toString(StandardCharsets.UTF_8))
+                .doesNotContain("Start all nodes")
                 .endsWith(
                         "\nrensa.trusted-block=" + result().get("trustedBlock").asText() + "\n");
     }

@@ -55,12 +55,12 @@ class BackupTest {
         assertThat(new BackupFolder(folder()).files()).containsExactly(file(1), file(8));
         assertThat(file(1)).hasBinaryContent(first);
 
-        restorer(LATER).restore(store());
+        TrustedBlock value = restorer(LATER).restore(store()).trustedBlock();
 
         TrustedBlock point = new TrustedBlock(10, node.chain().head().hash(), 1_767_229_200_000_000L);
         assertThat(text())
-                .contains("ends with block 10 (" + point.hash().toHex() + ") of 2026-01-01T00:00:10Z")
-                .endsWith("rensa.trusted-block=" + point + "\n");
+                .contains("ends with block 10 (" + point.hash().toHex() + ") of 2026-01-01T00:00:10Z");
+        assertThat(value).isEqualTo(point);
         try (RocksStorage storage = RocksStorage.open(store())) {
             Genesis genesis = node.chain().genesis();
             VotingConsensus votes = new VotingConsensus(genesis, genesis.networkHash(), storage);

@@ -49,7 +49,7 @@ class ReleasedBackupTest {
             Files.copy(RESOURCES.resolve("released-backup").resolve(name), folder.resolve(name));
         }
         restorer(folder, Optional.empty()).verify(data.resolve("scratch"));
-        restorer(folder, Optional.empty()).restore(data.resolve("chain"));
+        var restored = restorer(folder, Optional.empty()).restore(data.resolve("chain"));
 
         Genesis genesis = new BackupFolder(folder).genesis();
         TrustedBlock point;
@@ -60,7 +60,8 @@ class ReleasedBackupTest {
             addBlock(chain, votes);
             ChainBackup.run(BackupSource.of(chain, votes), folder, Optional.of(point), progress);
         }
-        assertThat(said.toString(StandardCharsets.UTF_8)).contains("rensa.trusted-block=" + point, "Added 1 blocks");
+        assertThat(restored.trustedBlock()).isEqualTo(point);
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("Added 1 blocks");
 
         said.reset();
         restorer(folder, Optional.of(point)).verify(data.resolve("scratch"));

@@ -2,6 +2,7 @@ package dev.rensa.protocol.quorum;
 
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,6 +26,9 @@ public record TrustedBlock(long height, BlockHash hash, long slot) {
     /** More than a block takes on average, even if the most validators fail in their turns. */
     private static final long SLOTS_PER_BLOCK = 100;
 
+    /** How far the clock of the restoring machine may be ahead of a node's. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
+
     private static final Pattern FORM = Pattern.compile("([0-9]{1,18}):([0-9a-fA-F]{64})(?::([0-9]{1,18}))?");
 
     public TrustedBlock(long height, BlockHash hash) {
@@ -39,6 +43,11 @@ public record TrustedBlock(long height, BlockHash hash, long slot) {
     /** When the ledger was restored; 1970 if it was not. */
     public Instant restoreTime() {
         return Instant.ofEpochSecond(slot / SLOTS_PER_SECOND);
+    }
+
+    /** Whether the restore cannot have happened yet. */
+    public boolean liesInFuture(Instant now) {
+        return restoreTime().isAfter(now.plus(CLOCK_TOLERANCE));
     }
 
     /**

@@ -189,13 +189,22 @@ public final class NetworkRestore {
             terminal.say("The restored chain lacks older blocks, so their sales have no receipts and no refunds."
                     + (allBlocks ? " The backup begins after them." : " --all restores every block of the backup."));
         }
-        terminal.announce("./rensa up gives this setting to the nodes of " + home.folder() + ".");
-        terminal.announce("You need not copy it. It is kept in " + home.trustedBlockFile() + ".");
-        if (agreed.isEmpty() && home.settings().links().isShared()) {
-            terminal.announce("Send this line to all other members. Each runs it on its own backup:");
-            terminal.announce("./rensa restore ledger-backup --to " + built.result().text("trustedBlock"));
-        }
+        announceNextSteps(built.result().text("trustedBlock"));
         return built.result();
+    }
+
+    private void announceNextSteps(String value) {
+        boolean isShared = home.settings().links().isShared();
+        terminal.announce("The services of this folder take that setting from " + home.trustedBlockFile() + ".");
+        terminal.announce("");
+        if (isShared && agreed.isEmpty()) {
+            terminal.announce("Send this line to all other members. Each runs it on its own backup:");
+            terminal.announce("./rensa restore ledger-backup --to " + value);
+        }
+        if (!Files.exists(home.restartMark())) {
+            terminal.announce(isShared ? "Run ./rensa up when all members have restored." : "Run ./rensa up now.");
+        }
+        terminal.announce("When payments work again, follow docs/backup.md#after-the-restore.");
     }
 
     /** A finished file of a backup never changes, so the names identify the content. */

@@ -105,6 +105,8 @@ final class Founding {
         describeBalances(genesis);
         if (!validators.contains(own)) {
             terms.add("Your key is not among the validators, so your node does not vote.");
+        } else {
+            terms.add("Your node votes with this key, so the key must run nowhere else.");
         }
         terms.add("");
     }

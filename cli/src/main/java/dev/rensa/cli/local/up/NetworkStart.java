@@ -102,15 +102,29 @@ public final class NetworkStart {
         }
         if (joining != null && !options.onlyChecks) {
             joining.askPeer(plan, network);
-            return check(plan);
         }
-        return network;
+        if (!options.onlyChecks) {
+            openOnlyOnRequest(plan);
+        }
+        return check(plan);
+    }
+
+    /** The address of a member line is meant for members. Without their list, the port would admit everybody. */
+    private void openOnlyOnRequest(StartPlan plan) {
+        boolean isRequested =
+                options.addresses.listen != null || home.settings().links().has(LinkEntry.LISTEN);
+        if (plan.links().has(LinkEntry.LISTEN) && !plan.isClosed() && !isRequested) {
+            plan.set(LinkEntry.LISTEN, null);
+            terminal.note("This network has no list of members, so your node only dials others. ./rensa up --listen"
+                    + " ADDRESS opens its port to everybody.");
+        }
     }
 
     private void planKey(StartPlan plan) throws IOException {
         boolean isJoined = plan.links().has(LinkEntry.NETWORK);
+        home.requireNetworkFiles();
         if (options.validator == null) {
-            home.requireInstalled();
+            home.requireOwnKey();
         } else if (!home.hasGenesis() && !isJoined) {
             throw CommandFailure.usage("At the first start, --validator needs --genesis or --join.");
         }

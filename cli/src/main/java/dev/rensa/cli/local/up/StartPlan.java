@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What a start will write into the folder for a network with other machines. Only {@link #write} changes a file. */
 final class StartPlan {
@@ -26,14 +27,15 @@ final class StartPlan {
 
     StartPlan(NetworkHome home) {
         this.home = home;
-        this.links = home.settings().links();
+        OutsideLinks last = home.settings().links();
+        this.links = home.hasMembers() ? last.with(LinkEntry.CLOSED, true) : last;
     }
 
     OutsideLinks links() {
         return links;
     }
 
-    void set(LinkEntry entry, Object value) {
+    void set(LinkEntry entry, @Nullable Object value) {
         links = links.with(entry, value);
     }
 
@@ -43,6 +45,10 @@ final class StartPlan {
 
     /** Makes a folder without a ledger a part of a network. */
     void enter(BlockHash network, Optional<String> group) {
+        if (!links.find(LinkEntry.NETWORK).orElse(network.toHex()).equals(network.toHex())) {
+            // Its list of members and its trusted block may be there already.
+            throw NetworkGenesis.occupied(home, "the unfinished start of another network");
+        }
         entersNetwork = true;
         set(LinkEntry.NETWORK, network.toHex());
         set(LinkEntry.GROUP, group.orElse(""));

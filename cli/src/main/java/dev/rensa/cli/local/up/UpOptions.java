@@ -4,9 +4,11 @@ import dev.rensa.cli.local.LinkEntry;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.ProcessName;
+import dev.rensa.cli.local.ValidatorSecrets;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.member.MemberLine;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -115,7 +117,7 @@ public final class UpOptions {
     @Option(names = "--check", description = "only check the options, the settings and the ports")
     boolean onlyChecks;
 
-    void requireConsistent() {
+    void requireConsistent() throws IOException {
         requireUpTo("--nodes", nodes, ProcessName.MAX_NODES);
         requireUpTo("--quorum", quorum, ProcessName.MAX_NODES);
         requireUpTo("--rules", rules, RulesVersion.NEWEST);
@@ -134,6 +136,12 @@ public final class UpOptions {
         if (name != null && !MemberLine.isName(name)) {
             throw CommandFailure.usage("--name takes up to " + MemberLine.MAX_NAME_LENGTH
                     + " lower-case letters, digits, dots and hyphens, such as hanako.");
+        }
+        if (validator != null
+                && ValidatorSecrets.beside(validator.resolve(ValidatorSecrets.FILE)).size() > 1) {
+            // Every machine with a copy of that folder would run its first key.
+            throw CommandFailure.usage(validator + " holds the keys of several validators. --validator takes a folder"
+                    + " from ./rensa validator-key.");
         }
         if (rules != null && quorum == null) {
             throw CommandFailure.usage("--rules needs --quorum.");

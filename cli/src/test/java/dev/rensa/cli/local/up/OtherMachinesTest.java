@@ -177,6 +177,65 @@ class OtherMachinesTest {
         assertThat(test.home.wasStarted()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "9, cd, 9767229200000000, lies in the future",
+        "7, ab, 1767229200000000, lacks your trusted block 9",
+        "9, ab, 1767229200000000, lacks your trusted block 9"
+    })
+    void shouldRefuseAFalseRestoreWithoutABackup(int height, String hash, long slot, String cause) throws IOException {
+        found();
+        Path trusted = test.write("network/trusted-block", "9:" + "cd".repeat(32));
+        String value = height + ":" + hash.repeat(32) + ":" + slot;
+
+        assertThatThrownBy(() -> new AgreedRestore(value).adopt(test.home, test.terminal))
+                .hasMessageContaining(cause);
+        assertThat(trusted).hasContent("9:" + "cd".repeat(32));
+    }
+
+    @Test
+    void shouldStayClosedAfterTheLossOfAListThatWasCopiedIn() throws IOException {
+        test.write("network/members.txt", bank.toString());
+        start("");
+        Files.delete(test.home.membersFile());
+
+        assertRefused("", "would admit everybody");
+    }
+
+    @Test
+    void shouldNotOpenThePortOfAMemberLineToEverybody() throws IOException {
+        test.write("network/genesis.json", GenesisDocument.of(genesis).toJson());
+
+        start("--validator '@/shop'");
+
+        assertThat(test.home.settings().peerAddress()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheKeyIfItsReplacementIsRefused() throws IOException {
+        found();
+        Files.delete(test.home.membersFile());
+
+        assertRefused("--validator '@/shop'", "members.txt is missing");
+
+        assertThat(test.home.ownKeyFile()).hasContent("11".repeat(32));
+    }
+
+    @Test
+    void shouldNotChooseAmongTheKeysOfSeveralValidators() throws IOException {
+        String keys = "stringData:\n  node-0.key: \"%s\"\n  node-1.key: \"%s\"\n";
+        test.write("all/secrets.yaml", keys.formatted("11".repeat(32), "22".repeat(32)));
+
+        assertRefused("--genesis '@/own/genesis.json' --validator '@/all'", "several validators");
+    }
+
+    @Test
+    void shouldNotBuildOnTheUnfinishedStartOfAnotherNetwork() throws IOException {
+        test.home.remember(test.home.settings().with(OutsideLinks.NONE.with(LinkEntry.NETWORK, "ab".repeat(32))));
+
+        assertRefused("--genesis '@/own/genesis.json'", "unfinished start of another network");
+    }
+
     @Test
     void shouldNotMergeTwoDevelopmentNetworks() throws IOException {
         test.write("node-1/chain/blocks", "");
