@@ -9,6 +9,7 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.listing.PaymentLists;
+import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedStore;
@@ -17,6 +18,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -31,12 +33,14 @@ public final class Settlements {
     private final ReceivedStore received;
     private final BookStore books;
     private final Nodes nodes;
+    private final Assets assets;
 
-    Settlements(PaymentLists lists, ReceivedStore received, BookStore books, Nodes nodes) {
+    Settlements(PaymentLists lists, ReceivedStore received, BookStore books, Nodes nodes, Assets assets) {
         this.lists = lists;
         this.received = received;
         this.books = books;
         this.nodes = nodes;
+        this.assets = assets;
     }
 
     /** Whether the wallet is still reading blocks that a node has. */
@@ -52,7 +56,7 @@ public final class Settlements {
      * The settlement for some of the asset's days.
      *
      * @param ofNode a node's sum for the same shop and days. It changes no entry and no sum
-     * @throws ProblemException if the period has too many entries
+     * @throws ProblemException if the period has too many entries, or the shop is the issuer and has received no refund
      */
     public Settlement of(Account shop, AssetDefinition asset, Day first, Day last, ShopsPage ofNode) {
         BlockHash network = nodes.requireNetwork().hash();
@@ -65,6 +69,13 @@ public final class Settlements {
         Supplier<Stream<ShopEntry>> entries = () -> journal.between(fromMillis, asset.endMillis(last));
         Tally tally = new Tally(ofNode);
         entries.get().forEachOrdered(tally::add);
+        // An issuer can hand its asset to a shop without asking. That must not hide the issuer's refunds.
+        if (tally.refunds.isEmpty() && assets.issuer(asset.id()).equals(Optional.of(shop.key()))) {
+            throw new ProblemException(
+                    WalletProblem.SHOP_IS_ISSUER,
+                    "this shop is the issuer of " + asset.symbol() + ", so it sends its refunds itself and has no"
+                            + " settlement: the statement of the asset has its sum");
+        }
 
         boolean hasCaughtUp = height >= ofNode.height();
         boolean isConfirmed = ofNode.complete() && tally.agreesWithNode();

@@ -120,6 +120,16 @@ class SettlementsTest {
         assertThat(rows(today(-11, 11))).containsExactly("-6 []", "-5 []");
     }
 
+    @Test
+    void shouldMarkARefundAfterTheIssuerHasHandedTheAssetToTheShop() {
+        watchTheShop();
+        issuer.carryOut(refund(sell(SHOP, 300), OTHER, 200));
+        issuer.carryOut(new AssetOperation.HandOver(issuer.asset(), SHOP, ""));
+        readAll();
+
+        assertThat(rows(today(100, 200))).containsExactly("-200 [other-account]", "300 []");
+    }
+
     private void watchTheShop() {
         shop = bench.wallets().watch("shop", List.of(SHOP)).accounts().getFirst();
         received.requestSearch(chain.network());
@@ -151,9 +161,11 @@ class SettlementsTest {
     private Settlement today(long owed, long refunded) {
         var sums = List.of(new StatementView.ShopView("", owed, refunded));
         var ofNode = new ShopsPage("", null, "", "", false, true, sums, null, chain.height());
-        var settlements = new Settlements(
-                new JdbcPaymentLists(bench.database()), received, new JdbcBookStore(bench.database()), bench.nodes());
-        AssetDefinition asset = new Assets(bench.nodes()).definition(issuer.asset());
+        var assets = new Assets(bench.nodes());
+        var books = new JdbcBookStore(bench.database());
+        var lists = new JdbcPaymentLists(bench.database());
+        var settlements = new Settlements(lists, received, books, bench.nodes(), assets);
+        AssetDefinition asset = assets.definition(issuer.asset());
         return settlements.of(shop, asset, issuer.day(0), issuer.day(0), ofNode);
     }
 

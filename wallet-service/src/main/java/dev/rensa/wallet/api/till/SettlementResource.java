@@ -14,7 +14,6 @@ import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
-import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.settlement.Settlements;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -32,7 +31,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -118,12 +116,6 @@ public class SettlementResource {
     private SettlementPresenter read(String id, int account, String name, @Nullable String from, @Nullable String to) {
         Account shop = WalletLookup.account(wallets.wallet(id), account);
         AssetDefinition asset = lookup.definition(name);
-        if (assets.issuer(asset.id()).equals(Optional.of(shop.key()))) {
-            throw new ProblemException(
-                    WalletProblem.SHOP_IS_ISSUER,
-                    "this shop is the issuer of " + asset.symbol() + ", so it sends its refunds itself and has no"
-                            + " settlement: the statement of the asset has its sum");
-        }
         Day last = to == null ? assets.today(asset.id()) : OperationReader.day(to, "to");
         Day first =
                 from == null ? Day.of(last.date().orElseThrow().withDayOfMonth(1)) : OperationReader.day(from, "from");
