@@ -52,9 +52,17 @@ class NodeNames {
                 report.members().forEach(member -> add(listed, member.nodeKey(), member.name(), false));
             }
             validators.forEach(validator -> add(claims, validator.nodeKey(), validator.claimedName(), true));
+            Map<@Nullable String, Integer> keysPerName = new HashMap<>();
+            listed.values().forEach(member -> keysPerName.merge(member.name(), 1, Integer::sum));
             Map<String, NodeRef> names = new HashMap<>(claims);
-            asked.forEach(node -> names.put(node.nodeKey(), new NodeRef(node.nodeKey(), node.name(), false)));
-            names.putAll(listed);
+            for (StatusView node : asked) {
+                boolean isTaken = keysPerName.containsKey(node.name());
+                names.put(node.nodeKey(), new NodeRef(node.nodeKey(), node.name(), isTaken));
+            }
+            listed.forEach((key, member) -> {
+                boolean isShared = keysPerName.getOrDefault(member.name(), 0) > 1;
+                names.put(key, new NodeRef(key, member.name(), member.claimed() || isShared));
+            });
             return new Names(names);
         }
 

@@ -51,6 +51,19 @@ class PeerReaderTest {
                 .isTrue();
     }
 
+    @Test
+    void shouldNotTrustANameThatAListGivesToAnotherKey() {
+        List<Peers> reports = List.of(
+                report(member(2, "bank", true)),
+                report(member(3, "bank", true), member(4, own.status().name(), true)));
+
+        Names names = Names.from(List.of(own.status()), reports, List.of());
+
+        assertThat(names.of(List.of(key(1), key(2), key(3), key(4))))
+                .extracting(NodeRef::claimed)
+                .containsExactly(true, true, true, false);
+    }
+
     private Peers report(MemberView... members) {
         return new Peers(key(1), own.peers().peers(), List.of(members));
     }
