@@ -67,8 +67,8 @@ public final class LaunchSettings {
             case WALLET -> settings.propose("rensa.wallet.nodes", nodes).ofWallet(home, network);
             case EXPLORER ->
                 settings.propose("rensa.explorer.nodes", nodes)
-                        .propose("rensa.explorer.wallet-url", forBrowsers(ProcessName.WALLET, network))
-                        .served(network.links(), "rensa.explorer.allowed-hosts");
+                        .propose("rensa.explorer.wallet-url", forBrowsers(ProcessName.WALLET, home, network))
+                        .served(name, home, network.links(), "rensa.explorer.allowed-hosts");
         };
     }
 
@@ -135,17 +135,28 @@ public final class LaunchSettings {
                 .ifPresent(group -> propose(GROUP, group).propose("rensa.peer.admit-ungrouped", true));
     }
 
-    private LaunchSettings ofWallet(NetworkHome home, NetworkSettings network) {
-        propose("rensa.wallet.explorer-url", forBrowsers(ProcessName.EXPLORER, network));
+    private LaunchSettings ofWallet(NetworkHome home, NetworkSettings network) throws IOException {
+        propose("rensa.wallet.explorer-url", forBrowsers(ProcessName.EXPLORER, home, network));
         network.servedUrl(ProcessName.WALLET).ifPresent(url -> propose("rensa.wallet.public-url", url));
         // The key stays after --no-serve, because a wallet with a till's key admits nobody without a key.
         if (Files.exists(home.walletKeyFile()) && !user.hasWalletKey()) {
             set(WALLET_KEY_FILE, home.walletKeyFile());
         }
-        return served(network.links(), "rensa.wallet.access.allowed-hosts");
+        return served(ProcessName.WALLET, home, network.links(), "rensa.wallet.access.allowed-hosts");
     }
 
-    private LaunchSettings served(OutsideLinks links, String allowedHosts) {
+    /** Whether {@code --serve} opens a service. The explorer needs no key, so it would publish a closed ledger. */
+    public static boolean mayServe(ProcessName name, NetworkHome home) throws IOException {
+        return name.equals(ProcessName.WALLET)
+                || !home.hasMembers()
+                || home.userSettings(name).find(SERVE_HOST).isPresent();
+    }
+
+    private LaunchSettings served(ProcessName name, NetworkHome home, OutsideLinks links, String allowedHosts)
+            throws IOException {
+        if (!mayServe(name, home)) {
+            return this;
+        }
         links.find(LinkEntry.SERVE).ifPresent(host -> {
             require(SERVE_HOST, host, byOption("--serve"));
             if (MachineAddresses.literal(host).isEmpty()) {
@@ -158,8 +169,8 @@ public final class LaunchSettings {
         return this;
     }
 
-    private static URI forBrowsers(ProcessName name, NetworkSettings network) {
-        return network.servedUrl(name).orElse(network.url(name));
+    private static URI forBrowsers(ProcessName name, NetworkHome home, NetworkSettings network) throws IOException {
+        return mayServe(name, home) ? network.servedUrl(name).orElse(network.url(name)) : network.url(name);
     }
 
     /** Whether a process has the links to other machines that these settings would give it. */

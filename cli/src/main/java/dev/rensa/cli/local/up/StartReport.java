@@ -1,6 +1,7 @@
 package dev.rensa.cli.local.up;
 
 import dev.rensa.cli.local.FirstNode;
+import dev.rensa.cli.local.LaunchSettings;
 import dev.rensa.cli.local.LinkEntry;
 import dev.rensa.cli.local.MachineAddresses;
 import dev.rensa.cli.local.NetworkHome;
@@ -76,7 +77,12 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
             terminal.say("");
             terminal.say("Tablets and phones reach these addresses. docs/shop.md shows how a till gets its key.");
             terminal.say(row("till", till));
-            terminal.say(row("explorer", network.servedUrl(ProcessName.EXPLORER).orElseThrow()));
+            if (LaunchSettings.mayServe(ProcessName.EXPLORER, home)) {
+                terminal.say(row("explorer", network.servedUrl(ProcessName.EXPLORER).orElseThrow()));
+                terminal.say("The explorer shows the whole ledger, and needs no key.");
+            } else {
+                terminal.say("The explorer stays on this machine, because only members may read the ledger.");
+            }
             TerminalQr.print(till, terminal);
             if (!network.links().has(LinkEntry.CERTIFICATE)) {
                 terminal.say("Without --certificate, others in this network can read keys and cards' codes, and browsers"

@@ -283,6 +283,20 @@ class OtherMachinesTest {
     }
 
     @Test
+    void shouldServeTheExplorerOfAClosedNetworkOnlyOnRequest() throws IOException {
+        test.home.remember(test.home.settings().with(OutsideLinks.NONE.with(LinkEntry.SERVE, ABSENT)));
+        assertThat(settings(ProcessName.EXPLORER)).containsEntry("rensa.serve.host", ABSENT);
+
+        test.write("network/members.txt", bank.toString());
+        assertThat(settings(ProcessName.EXPLORER)).doesNotContainKey("rensa.serve.host");
+        assertThat(settings(ProcessName.WALLET)).containsEntry("rensa.serve.host", ABSENT);
+        assertThat(settings(ProcessName.WALLET).get("rensa.wallet.explorer-url")).contains("127.0.0.1");
+
+        test.write("explorer/config/application.properties", "rensa.serve.host=" + ABSENT);
+        assertThat(settings(ProcessName.EXPLORER)).containsEntry("rensa.serve.host", ABSENT);
+    }
+
+    @Test
     void shouldDrawAQrCodeThatCanBeRead() throws Exception {
         String till = "https://192.0.2.10:8090/till";
         List<String> lines = TerminalQr.lines(till);
