@@ -7,6 +7,9 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.maintenance.FinalChain;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.service.http.ProblemException;
 import java.lang.reflect.Proxy;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -42,6 +45,24 @@ class DeletedBlocksTest {
                 () -> quorum.receipt(old.transactions().getFirst().id().toHex()));
         assertThat(blocks.rawChain(21, 1)).isEqualTo(blocks.rawBlock("21"));
         assertThat(blocks.headers(null, 2_000).from()).isEqualTo(20);
+    }
+
+    @Test
+    void shouldSendKeptBlocksAfterTheCertificateOfTheLastOne() {
+        FinalChain node = new FinalChain("certified", RulesVersion.REFUNDS).grow(3);
+        Chain chain = node.chain();
+        ValidatorControl validators = (ValidatorControl) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ValidatorControl.class},
+                (_, _, args) -> node.consensus().certificate((BlockHash) args[0]));
+        ChainResource blocks = new ChainResource(chain, new BlockViews(chain, validators), validators);
+
+        ByteReader page = new ByteReader(blocks.certifiedChain(2, 5));
+
+        assertThat(page.readFlag()).isTrue();
+        assertThat(Certificate.read(page).statement().block()).isEqualTo(chain.head().hash());
+        assertThat(page.readBytes(page.remaining())).isEqualTo(blocks.rawChain(2, 5));
+        assertThat(blocks.certifiedChain(4, 5)).containsExactly(0);
     }
 
     private static void assertProblems(String code, ThrowingCallable... calls) {

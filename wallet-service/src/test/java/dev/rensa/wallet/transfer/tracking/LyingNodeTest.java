@@ -8,8 +8,10 @@ import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.service.node.ProofSource.CertifiedPage;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -80,7 +82,15 @@ class LyingNodeTest {
                 .mapToObj(round -> client.prepare("points " + round, 0, issue()))
                 .toList();
         Random random = new Random(seed);
-        lie = (call, answer) -> call.equals("isSilent") || random.nextInt(3) > 0 ? answer : FalseAnswers.changed(answer, random);
+        lie = (call, answer) -> {
+            // Other lies are rarer, because each can exclude the liar before it is asked for a block.
+            if (answer instanceof Optional<?> it && it.orElse(null) instanceof CertifiedPage page && random.nextBoolean()) {
+                return Optional.of(new CertifiedPage(
+                        page.certificate(),
+                        page.blocks().stream().map(block -> (Block) FalseAnswers.changed(block, random)).toList()));
+            }
+            return call.equals("isSilent") || random.nextInt(6) > 0 ? answer : FalseAnswers.changed(answer, random);
+        };
 
         List<Transfer> transfers = new ArrayList<>();
         for (TransferRequest issue : issues) {
@@ -200,7 +210,7 @@ class LyingNodeTest {
                 .as("seed %d", seed)
                 .allMatch(each -> each.amount().mon() == 1
                         && chain.blocks().stream().anyMatch(block -> block.hash().equals(each.block())));
-        assertThat(wallet.events(NoticeType.CHAIN_BEHIND)).as("seed %d", seed).isEmpty();
+        assertThat(wallet.events(NoticeType.CHAIN_BEHIND, NoticeType.CHAIN_AHEAD)).as("seed %d", seed).isEmpty();
     }
 
     private static Object withNonce(Object answer, long nonce) {
