@@ -106,6 +106,6 @@ final class Computer {
         Command.ask("ip", "netns", "pids", machine.namespace()).output().lines()
                 .flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream())
                 .forEach(ProcessHandle::destroyForcibly);
-        System.out.println("Logs of " + name + "\n" + attempt("tail -n 40 .rensa/log/*.log").output());
+        System.out.println("Logs of " + name + "\n" + attempt("for log in .rensa/log/*.log; do echo $log; grep -vP '^\\t' $log | tail -n 25; done").output());
     }
 }
