@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api;
 
+import jakarta.ws.rs.DefaultValue;
 import dev.rensa.explorer.api.query.NetworkReader;
 import dev.rensa.explorer.api.view.StatusInfo;
 import dev.rensa.explorer.index.ChainIndexer;
@@ -40,7 +41,7 @@ public class IndexResource {
     @Administrative
     public Response rebuildIndex(
             @Parameter(description = "true begins at a checkpoint if no node has the next block")
-                    @QueryParam("deleteHistory")
+                    @QueryParam("deleteHistory") @DefaultValue("false")
                     boolean deleteHistory) {
         if (deleteHistory) {
             indexer.rebuildEvenWithoutHistory();

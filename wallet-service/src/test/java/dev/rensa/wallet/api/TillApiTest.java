@@ -167,8 +167,8 @@ class TillApiTest {
     }
 
     private void servesTablets() throws Exception {
-        String key = "{'name':'till 2','role':'till','shop':'%s','assets':[{'asset':'%s'}]}";
-        JsonPath other = post(ADMIN, "/keys", key.formatted(bakery, points)).extract().jsonPath();
+        String key = "{'name':'till 2','role':'till','shop':'%s','assets':[{'asset':'%s'}]}".formatted(bakery, points);
+        JsonPath other = post(ADMIN, "/keys", key).extract().jsonPath();
         URI page = URI.create(other.getString("tillUrl"));
         URI receipt = page.resolve("sales/4712/receipt");
 

@@ -37,7 +37,7 @@ final class AddressOptions {
     @Option(
             names = "--serve",
             paramLabel = "ADDRESS",
-            description = "open the wallet and the explorer to tablets at this address; the wallet then needs a key")
+            description = "open the wallet to tablets at this address; it then needs a key. The explorer opens too," + " except among members")
     @Nullable
     String serve;
 

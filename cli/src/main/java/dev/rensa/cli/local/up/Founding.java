@@ -64,7 +64,7 @@ final class Founding {
                         "The key in " + folder.get() + " is not in " + listFile + ". A founder names its folder with"
                                 + " --validator. A newcomer sends its member line to a member, and gets a join line.");
             }
-            if (list.isPresent() || options.validator != null || validators(genesis).contains(own.key())) {
+            if (list.isPresent() || options.validator != null) {
                 plan.enter(genesis.networkHash(), Optional.empty());
                 plan.runAs(own, members.byKey(own.key()));
                 plan.useGenesis(document);
@@ -75,11 +75,11 @@ final class Founding {
         } else if (list.isPresent()) {
             throw CommandFailure.refused(
                     "no-key",
-                    "This network admits only its members, and there is no folder ./validator with your key. Name it"
+                    "This network admits only its members, and there is no folder ./validator with your member line. Name your key"
                             + " with --validator FOLDER.");
         }
         if (genesis.quorum().isPresent()) {
-            terms.add("No key of a validator was found, so the nodes only follow. --validator FOLDER names yours.");
+            terms.add("These nodes only follow. To run your own validator instead, use ./rensa reset, and add" + " --validator FOLDER. Its key must run nowhere else.");
         }
     }
 

@@ -41,12 +41,15 @@ final class OwnKey {
         }
     }
 
-    /** The folder that the options name, or one in a usual place. */
+    /**
+     * The folder that the options name, or a member's in a usual place. A key without a member line needs the option,
+     * because it probably runs in a cluster already.
+     */
     static Optional<Path> folderFor(UpOptions options) {
         Stream<Path> beside = Stream.ofNullable(options.genesis).map(file -> file.resolveSibling(FOLDER));
         return Optional.ofNullable(options.validator)
                 .or(() -> Stream.concat(Stream.of(Path.of(FOLDER)), beside)
-                        .filter(folder -> Files.exists(folder.resolve(ValidatorSecrets.FILE)))
+                        .filter(folder -> Files.exists(folder.resolve(MEMBER_FILE)))
                         .findFirst());
     }
 

@@ -172,8 +172,8 @@ public final class UpOptions {
         int ownPort = named.map(port -> isKnown ? last.firstPeerPort() : Integer.parseInt(port))
                 .orElse(alone.firstPeerPort());
         return new NetworkSettings(
-                nodes == null && plan.entersNetwork() ? 1 : alone.nodeCount(),
-                lab == null && plan.entersNetwork() ? plan.followsLab() : alone.hasLab(),
+                (nodes == null && plan.entersNetwork()) ? 1 : alone.nodeCount(),
+                (lab == null && plan.entersNetwork()) ? plan.followsLab() : alone.hasLab(),
                 alone.firstNodePort(),
                 Objects.requireNonNullElse(peerPort, ownPort),
                 alone.firstManagementPort(),

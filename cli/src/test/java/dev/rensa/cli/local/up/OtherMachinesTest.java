@@ -126,6 +126,17 @@ class OtherMachinesTest {
     }
 
     @Test
+    void shouldNotRunAKeyWithoutAMemberLineUnasked() throws IOException {
+        Files.delete(test.home.folder().resolve("own/members.txt"));
+        Files.delete(test.home.folder().resolve("own/validator/member.txt"));
+
+        start("--genesis '@/own/genesis.json'");
+
+        assertThat(test.output()).contains("only follow", "--validator");
+        assertThat(test.home.ownKeyFile()).doesNotExist();
+    }
+
+    @Test
     void shouldReplaceAKeyOnlyOnRequestAndKeepTheLedger() throws IOException {
         found();
         Path blocks = test.write("node-1/chain/blocks", "");
