@@ -85,7 +85,7 @@ final class NodeChain {
                 found.orElseThrow(() -> new NodeUnavailableException("a node gives no proof of block " + height));
         requireAnchor(proven.header());
         requireCurrent(proven);
-        if (proven.height() > 0 && !hasTrustedEpoch(tip)) {
+        if (proven.height() > 0 && !anchor.isEpochReachedBy(tip)) {
             throw new NodeUnavailableException("a node has not reached the trusted epoch");
         }
         return proven;
@@ -162,18 +162,13 @@ final class NodeChain {
         if (anchor.block().filter(trusted -> proven.height() < trusted.height()).isPresent()) {
             return Optional.of("its chain ends before the trusted block");
         }
-        if (!hasTrustedEpoch(proven)) {
+        if (!anchor.isEpochReachedBy(proven)) {
             return Optional.of("its chain lacks the trusted epoch");
         }
         return proven instanceof ProvenHeader.Certified own
                         && proofs.finalTips(ledger.hash()).anyMatch(other -> isRestoredAfter(own, other))
                 ? Optional.of("its chain lacks a restore that another node has proven")
                 : Optional.empty();
-    }
-
-    private boolean hasTrustedEpoch(ProvenHeader proven) {
-        return !(proven instanceof ProvenHeader.Certified own)
-                || anchor.epoch().map(own.next()::includes).orElse(true);
     }
 
     private static boolean isRestoredAfter(ProvenHeader.Certified own, ProvenHeader.Certified other) {

@@ -105,6 +105,8 @@ public final class Proofs {
         return chains.values().stream()
                 .filter(chain -> chain.ledger().hash().equals(network))
                 .map(NodeChain::tip)
+                // Former validators can sign any change or restore, and would get the other nodes refused.
+                .filter(anchor::isEpochReachedBy)
                 .filter(ProvenHeader.Certified.class::isInstance)
                 .map(ProvenHeader.Certified.class::cast);
     }

@@ -15,6 +15,12 @@ public record TrustAnchor(Optional<TrustedBlock> block, Optional<Hash> epoch) {
 
     public static final TrustAnchor NONE = new TrustAnchor(Optional.empty(), Optional.empty());
 
+    /** Whether a block is in the trusted epoch or after it. */
+    boolean isEpochReachedBy(ProvenHeader proven) {
+        return !(proven instanceof ProvenHeader.Certified own)
+                || epoch.map(own.next()::includes).orElse(true);
+    }
+
     /**
      * Reads the two settings of a service.
      *

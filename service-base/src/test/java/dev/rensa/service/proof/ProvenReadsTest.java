@@ -85,6 +85,17 @@ class ProvenReadsTest {
         assertThatThrownBy(() -> page(reads, node, 1, 4)).hasMessageContaining("ignores the change");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotLetFormerValidatorsRefuseANodeWithTheTrustedEpoch(boolean inventsRestore) {
+        Hash epoch = node.grow(3).change(2).change(1).grow(3).validators.epochId(2);
+        proofs = proofs(new TrustAnchor(Optional.empty(), Optional.of(epoch)));
+
+        reads(inventsRestore ? other.restore(0).grow(1) : other.change(3)).status();
+
+        assertThat(reads(node).status().ready()).isTrue();
+    }
+
     @Test
     void shouldFollowARestoreThatTakesAChangeBack() {
         ProvenReads reads = reads(node.grow(3).change(2).grow(3));
