@@ -178,7 +178,8 @@ public final class ChainIndexer {
             reportFollowing(report);
             return false;
         }
-        if (mayComplete(report)) {
+        if (mayComplete(report) || mayRebuild(report)) {
+            requireFirstBlock(report, client);
             rebuildWanted.set(true);
         }
         Optional<IndexCursor> found = cursorFor(report, client);
@@ -253,6 +254,18 @@ public final class ChainIndexer {
                 && store.keepsAllBlocks()
                 && store.oldestHeight() > 0
                 && !hasLessWork(report, store.cursor());
+    }
+
+    /** A node's base is only a claim, and the index may be the only copy of its history. */
+    private static void requireFirstBlock(Report report, ObservedNode client) {
+        String denial = "node " + report.status().name() + " claims all blocks, but does not provide block 1";
+        try {
+            if (report.head().height() > 0 && client.blocksFrom(1, 1).isEmpty()) {
+                throw new NodeUnavailableException(denial);
+            }
+        } catch (BelowBaseException e) {
+            throw new NodeUnavailableException(denial, e);
+        }
     }
 
     /** A fork is also at or below the cursor, so a node whose blocks start above the cursor cannot help. */
@@ -381,9 +394,12 @@ public final class ChainIndexer {
 
     private boolean isShared(long height, ObservedNode client) {
         // Block 0 identifies the network, so it is always shared. Deleted blocks cannot be compared.
-        return height == 0
-                || height < store.oldestHeight()
-                || client.hashAt(height).equals(store.hashAt(height));
+        if (height == 0 || height < store.oldestHeight()) {
+            return true;
+        }
+        BlockHash hash = client.hashAt(height)
+                .orElseThrow(() -> new NodeUnavailableException(client.url() + " has gone back since its status"));
+        return store.hashAt(height).equals(Optional.of(hash));
     }
 
     private List<ConnectedBlock> connect(List<Block> page, long keep, IndexCursor cursor) {

@@ -162,14 +162,19 @@ public final class NodeDirectory {
         }
     }
 
-    /** Stays with a network while any of its nodes answers; nodes of another genesis are shown, but not followed. */
+    /**
+     * Stays with a network while any of its nodes answers; nodes of another genesis are shown, but not followed. A switch
+     * deletes the index, so only the own node can cause it, if there is one.
+     */
     private void chooseNetwork() {
         long now = clock.getAsLong();
         Map<BlockHash, Integer> reachable = new LinkedHashMap<>();
         for (Entry entry : byIdentity.values()) {
             Report report = entry.view().reported();
             if (entry.view().reachable() && report != null) {
-                reachable.merge(report.network(), 1, Integer::sum);
+                if (isProvisional || own.isEmpty() || isOwn(entry.view()) || report.network().equals(network)) {
+                    reachable.merge(report.network(), 1, Integer::sum);
+                }
                 if (isProvisional && isOwn(entry.view())) {
                     isProvisional = false;
                     network = report.network();

@@ -64,7 +64,13 @@ class CheckpointStartTest {
                     .orElse(new byte[0]));
         }
     };
-    private final FakeNode other = new FakeNode(2, node.chain());
+    private volatile boolean withholds;
+    private final FakeNode other = new FakeNode(2, node.chain()) {
+        @Override
+        public List<Block> blocksFrom(long height, int limit) {
+            return withholds ? List.of() : super.blocksFrom(height, limit);
+        }
+    };
     private final TestWatch watch = new TestWatch(node, other);
     private TestDatabase database;
     private ChainIndexer indexer;
@@ -117,6 +123,11 @@ class CheckpointStartTest {
         assertPresentFigures();
 
         other.joinedAt(0);
+        withholds = true;
+        run();
+        assertPresentFigures();
+
+        withholds = false;
         run();
         assertThat(database.queries().oldestHeight()).isZero();
     }

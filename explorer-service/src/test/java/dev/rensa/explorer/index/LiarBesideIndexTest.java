@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -78,6 +79,36 @@ class LiarBesideIndexTest {
                 .flatMap(Block::transactions)
                 .as("seed %d", seed)
                 .allMatch(each -> database.queries().transaction(each.id()).isPresent());
+    }
+
+    @Test
+    void shouldKeepItsBlocksIfANodeGoesBackDuringAStep(@TempDir Path folder) {
+        long indexed = CHAIN.height() - 1;
+        List.of(honest, disguised).forEach(node -> node.have(CHAIN.upTo(indexed)));
+        AtomicReference<Optional<TestWatch>> polled = new AtomicReference<>(Optional.empty());
+        TestWatch watch = watch((call, answer) -> {
+            if (!call.equals("blocksFrom") || polled.get().isEmpty()) {
+                return answer;
+            }
+            if (disguised.chain().height() == 0) {
+                return List.of(CHAIN.at(1));
+            }
+            disguised.have(CHAIN.upTo(0));
+            polled.get().orElseThrow().tick();
+            return List.of();
+        });
+        IndexStore store = TestDatabase.sqlite(folder.resolve("index.db")).store();
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            ChainIndexer indexer = new ChainIndexer(watch.directory(), store, executor, System::nanoTime);
+            CHAIN.blocks().forEach(_ -> indexer.step());
+            first(watch).hashAt(1);
+            disguised.have(CHAIN);
+            polled.set(Optional.of(watch.tick()));
+
+            indexer.step();
+        }
+
+        assertThat(store.cursor().orElseThrow().height()).isEqualTo(indexed);
     }
 
     @Test

@@ -91,6 +91,21 @@ class NodeDirectoryTest {
     }
 
     @Test
+    void shouldLetOnlyTheOwnNodeChangeTheNetwork() {
+        Genesis other = TestNetwork.genesis("Another network");
+        directory.setOwn(HERE);
+        seen(node(1), HERE);
+        directory.record(directory.views().getFirst().lost("gone"), node(1));
+        clock.addAndGet(NodeDirectory.NETWORK_TIMEOUT_MILLIS + 1);
+
+        seen(new FakeNode(2, TestChain.start(other), other), THERE);
+        assertThat(directory.network()).contains(TestNetwork.HASH);
+
+        seen(new FakeNode(1, TestChain.start(other), other), HERE);
+        assertThat(directory.network()).contains(other.networkHash());
+    }
+
+    @Test
     void shouldForgetAfterAnHourANodeThatIsGone() {
         FakeNode gone = node(1);
         seen(gone, HERE);
