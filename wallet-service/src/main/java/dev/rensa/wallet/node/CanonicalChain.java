@@ -50,6 +50,9 @@ public final class CanonicalChain {
 
     private boolean everyNodeAnswered;
 
+    /** The highest tip that the best node has shown to this reader. */
+    private long shownHeight = -1;
+
     /** Blocks that were fetched before they were asked for. */
     private final Deque<Block> ahead = new ArrayDeque<>();
 
@@ -77,7 +80,16 @@ public final class CanonicalChain {
     }
 
     public StatusView status() {
-        return best.status();
+        StatusView status = best.status();
+        shownHeight = Math.max(shownHeight, status.height());
+        return status;
+    }
+
+    /** Whether another node proves a block, whatever the best one says. */
+    public boolean isOnAnotherNode(KnownBlock block) {
+        return others.stream()
+                .flatMap(other -> ask(other, node -> node.hashAt(block.height())).stream())
+                .anyMatch(block.hash()::equals);
     }
 
     public AccountView account(String address) {
@@ -106,7 +118,12 @@ public final class CanonicalChain {
     public Optional<BlockHash> hashAt(long height) {
         if (!isDeleted(height)) {
             try {
-                return best.hashAt(height);
+                Optional<BlockHash> hash = best.hashAt(height);
+                if (hash.isEmpty() && height <= shownHeight) {
+                    // The caller would take the block for lost.
+                    throw new NodeUnavailableException("node " + best.url() + " has just gone back");
+                }
+                return hash;
             } catch (BelowBaseException e) {
                 deletedUpTo = height;
             }

@@ -215,16 +215,17 @@ public final class Nodes {
             return Optional.empty();
         }
         // A node that lags or is on another branch still has old blocks, and the reader verifies them.
+        // A second address may be another node, because a node's key is only a claim.
         Stream<Node> behind = source.get().stream()
                 .filter(node -> switch (healthOf(node).state()) {
-                    case LAGGING, OTHER_BRANCH -> true;
-                    case IN_USE, OTHER_LEDGER, OTHER_NETWORK, SAME_NODE, UNPROVEN, UNREACHABLE -> false;
+                    case LAGGING, OTHER_BRANCH, SAME_NODE -> true;
+                    case IN_USE, OTHER_LEDGER, OTHER_NETWORK, UNPROVEN, UNREACHABLE -> false;
                 });
         List<Node> others = Stream.concat(usable.stream().skip(1), behind).toList();
         boolean hasEveryNode = source.get().stream()
                 .filter(node -> !node.equals(usable.getFirst()) && !others.contains(node))
                 .map(node -> healthOf(node).state())
-                .allMatch(EnumSet.of(NodeState.OTHER_LEDGER, NodeState.OTHER_NETWORK, NodeState.SAME_NODE)::contains);
+                .allMatch(EnumSet.of(NodeState.OTHER_LEDGER, NodeState.OTHER_NETWORK)::contains);
         return Optional.of(new CanonicalChain(usable.getFirst(), others, hasEveryNode));
     }
 

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.node;
 
 import dev.rensa.protocol.api.BatchView;
+import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -20,6 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A node whose blocks are proven. So is the position of a transaction, but not its absence. */
 public final class ProvenNode extends ProvenReads implements Node {
+
+    /** The highest advised rate in mon per KiB, or so many minimum fees if that is more. */
+    private static final long MAX_RATE = 4_000_000;
+
+    private static final long MAX_RATE_IN_MINIMUMS = 40;
 
     private final Node node;
 
@@ -67,6 +73,26 @@ public final class ProvenNode extends ProvenReads implements Node {
         return ids;
     }
 
+    /** The wallet signs these fees without asking anybody, so a node could otherwise spend a whole balance. */
+    @Override
+    public FeesView fees() {
+        long minimum = rules().minimumFee().mon();
+        long limit =
+                Math.max(MAX_RATE, Math.min(minimum, Long.MAX_VALUE / MAX_RATE_IN_MINIMUMS) * MAX_RATE_IN_MINIMUMS);
+        FeesView claim = node.fees();
+        return new FeesView(
+                claim.height(),
+                minimum,
+                claim.estimates().stream()
+                        .map(each -> new FeesView.FeeEstimateView(
+                                each.urgency(),
+                                each.blocks(),
+                                Math.clamp(each.feePerKib(), 0, limit),
+                                Math.clamp(each.transferFee(), 0, limit),
+                                each.basis()))
+                        .toList());
+    }
+
     @Override
     public String url() {
         return node.url();
@@ -84,7 +110,13 @@ public final class ProvenNode extends ProvenReads implements Node {
 
     @Override
     public BatchView submit(List<Transaction> transactions) {
-        return node.submit(transactions);
+        BatchView answer = node.submit(transactions);
+        // The answers of two nodes are read together, so one must not spoil the other.
+        if (answer.rejections() == null
+                || answer.rejections().stream().anyMatch(each -> each == null || each.code() == null)) {
+            throw new NodeUnavailableException(url() + " sent a malformed answer to a submission");
+        }
+        return answer;
     }
 
     @Override

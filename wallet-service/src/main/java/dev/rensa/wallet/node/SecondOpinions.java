@@ -24,10 +24,15 @@ public final class SecondOpinions {
 
     /**
      * The highest next nonce that any node reports for an account. Empty unless the own node has answered from a height
-     * on, or all nodes have.
+     * on. That also holds while it is excluded, because another node can cause that.
      */
     public OptionalLong highestNonce(String address, long height) {
         return views(address, height).stream().mapToLong(AccountView::nextNonce).max();
+    }
+
+    /** The next nonce of an account at the own node; empty if that does not answer. */
+    public OptionalLong ownNonce(String address) {
+        return views(address, 0).stream().mapToLong(AccountView::nextNonce).findFirst();
     }
 
     /** Where any node proves a transaction to be. It may be on a branch that the wallet does not follow. */
@@ -38,14 +43,12 @@ public final class SecondOpinions {
     }
 
     private List<AccountView> views(String address, long height) {
-        List<NodeRanking.Probe> asked =
-                nodes.stream().filter(SecondOpinions::mayKnow).toList();
+        List<NodeRanking.Probe> asked = nodes.stream()
+                .filter(probe -> probe.health().state() != NodeState.OTHER_NETWORK)
+                .toList();
         List<Optional<AccountView>> answers = ParallelCalls.map(
                 asked, probe -> ask(probe, node -> node.account(address)).filter(view -> view.height() >= height));
-        boolean hasOwn = !asked.isEmpty()
-                && mayKnow(nodes.getFirst())
-                && answers.getFirst().isPresent();
-        return hasOwn || answers.stream().allMatch(Optional::isPresent)
+        return !answers.isEmpty() && answers.getFirst().isPresent()
                 ? answers.stream().flatMap(Optional::stream).toList()
                 : List.of();
     }
@@ -53,14 +56,14 @@ public final class SecondOpinions {
     /** A node's key is only a claim, so a second address of the same node counts too. */
     private static boolean mayKnow(NodeRanking.Probe probe) {
         return switch (probe.health().state()) {
-            case IN_USE, LAGGING, SAME_NODE, UNREACHABLE -> true;
-            case OTHER_BRANCH, OTHER_LEDGER, OTHER_NETWORK, UNPROVEN -> false;
+            case IN_USE, LAGGING, SAME_NODE -> true;
+            case OTHER_BRANCH, OTHER_LEDGER, OTHER_NETWORK, UNPROVEN, UNREACHABLE -> false;
         };
     }
 
     private static <T> Optional<T> ask(NodeRanking.Probe probe, Function<Node, T> request) {
         try {
-            return mayKnow(probe) && probe.health().state().isAnswer() && !probe.node().isSilent()
+            return mayKnow(probe) && !probe.node().isSilent()
                     ? Optional.of(request.apply(probe.node()))
                     : Optional.empty();
         } catch (NodeUnavailableException e) {

@@ -247,7 +247,10 @@ final class ChainFollower {
             return false;
         }
         if (height() > 0 && (sharesNothing || isOnlyShorter(fork, status))) {
-            if (!resetDetector.hasGoneBack(allNodesAnswer, mayLag(fork, status), status.height())) {
+            // The best node may have shown a longer chain to the health check.
+            FollowedBlock last = new FollowedBlock(height(), followed.lastEntry().getValue());
+            boolean allLackIt = allNodesAnswer && !(isQuorum && chain.isOnAnotherNode(last));
+            if (!resetDetector.hasGoneBack(allLackIt, mayLag(fork, status), status.height())) {
                 return !sharesNothing;
             }
             recorded.commit(fork, List.of(), List.of(), recorded.bestWork());

@@ -19,6 +19,7 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.FailureLog;
+import dev.rensa.wallet.transfer.writer.NonceMismatch;
 import dev.rensa.wallet.transfer.writer.OpenTransfers;
 import dev.rensa.wallet.transfer.writer.Outbox;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
@@ -61,6 +62,9 @@ final class StalledTransferCheck {
 
     /** Open transfers whose nonces were used in blocks that no node has. */
     private final Set<TransferId> undecided = new HashSet<>();
+
+    /** Accounts whose nonces the own node must confirm in the next check. */
+    private final Set<PublicKey> doubted = new HashSet<>();
 
     private final NonceGapFiller gapFiller = new NonceGapFiller();
 
@@ -155,7 +159,9 @@ final class StalledTransferCheck {
     private void check(
             Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender, AccountView view) {
         Endings endings = new Endings(new ArrayList<>(), new ArrayList<>());
-        outbox.add(writer.call(network.hash(), state -> checkQueue(state, network, sender, view, follower, endings)));
+        boolean isConfirmed = doubted.remove(sender) && evidence.confirms(sender, view);
+        outbox.add(writer.call(
+                network.hash(), state -> checkQueue(state, network, sender, view, isConfirmed, follower, endings)));
         if (!endings.unwatched().isEmpty()) {
             expireUnwatched(network, chain, sender, view, endings.unwatched());
         }
@@ -302,6 +308,7 @@ final class StalledTransferCheck {
             Network network,
             PublicKey sender,
             AccountView view,
+            boolean isConfirmed,
             ChainFollower follower,
             Endings endings) {
         AccountQueue queue = state.open().queue(sender);
@@ -311,7 +318,7 @@ final class StalledTransferCheck {
         Recognition recognition = state.recognition();
         recognition.learn(queue, sender, view);
         if (view.height() >= follower.height() && !state.unchecked().hasSender(sender)) {
-            queue.mismatch().ifPresent(mismatch -> mismatch.check(state, sender, view));
+            queue.mismatch().ifPresent(mismatch -> checkMismatch(state, mismatch, sender, view, isConfirmed));
         }
         List<Transfer> deliver = new ArrayList<>(state.sequencer().sign(recognition.adopt(queue.reserved())));
         List<Transfer> held = recognition.adopt(
@@ -334,6 +341,19 @@ final class StalledTransferCheck {
                 .filter(transfer -> !deferred.contains(transfer.id()) && isMissing(transfer, view))
                 .forEach(deliver::add);
         return deliver.stream().distinct().toList();
+    }
+
+    private void checkMismatch(
+            WriterState state, NonceMismatch mismatch, PublicKey sender, AccountView view, boolean isConfirmed) {
+        boolean isFar = state.open().queue(sender).isFarBehind(view);
+        if (isFar) {
+            doubted.add(sender);
+        }
+        if (isFar && !isConfirmed) {
+            mismatch.hold(state, sender);
+        } else {
+            mismatch.check(state, sender, view);
+        }
     }
 
     /** Coins leave a cancellation on the chain when their time is over. A lost payment's account may be unknown there. */

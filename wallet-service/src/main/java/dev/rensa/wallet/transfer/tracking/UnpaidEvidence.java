@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.node.CanonicalChain;
@@ -11,6 +12,7 @@ import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.writer.NonceMismatch;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +46,12 @@ final class UnpaidEvidence {
     /** The lowest nonce that no node reports as used; above all nonces while too few nodes answer. */
     long unusedFrom(PublicKey sender, long height) {
         return nodes.secondOpinions().highestNonce(address(sender), height).orElse(Long.MAX_VALUE);
+    }
+
+    /** Whether the own node reports about as many used nonces as a view. */
+    boolean confirms(PublicKey sender, AccountView view) {
+        return nodes.secondOpinions().ownNonce(address(sender)).stream()
+                .anyMatch(own -> view.nextNonce() - own <= NonceMismatch.MAX_UNCONFIRMED);
     }
 
     /** A followed block that pays a transfer, although the best node has named none. */

@@ -178,6 +178,11 @@ public final class AccountQueue {
         return true;
     }
 
+    /** Whether a view has far more used nonces than the wallet knows. */
+    public boolean isFarBehind(AccountView view) {
+        return view.nextNonce() - nextNonce > NonceMismatch.MAX_UNCONFIRMED;
+    }
+
     /** The number of transfers that get no nonce because an unknown transaction may pay them. */
     int heldCount() {
         return mismatch != null

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NonceMismatch {
 
+    /** The most nonces that are skipped without the own node. Each false one costs a transaction that fills its gap. */
+    public static final int MAX_UNCONFIRMED = 100;
+
     /** Rounds for which an earlier view is kept, so that a chain that grows fast cannot outrun the check. */
     private static final int VIEW_ROUNDS = 10;
 
@@ -37,8 +40,13 @@ public final class NonceMismatch {
         if (covered != null || rounds % VIEW_ROUNDS == 0) {
             earlier = view;
         }
+        hold(state, sender);
+    }
+
+    /** Keeps the mismatch for another round. Does not commit. */
+    public void hold(WriterState state, PublicKey sender) {
         if (++rounds >= SILENT_ROUNDS) {
-            explain(state.journal(), sender, queue);
+            explain(state.journal(), sender, state.open().queue(sender));
         }
     }
 

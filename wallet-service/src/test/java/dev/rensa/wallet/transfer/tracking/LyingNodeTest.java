@@ -1,16 +1,19 @@
 package dev.rensa.wallet.transfer.tracking;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.fixture.FalseAnswers;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
+import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.service.node.ProofSource.CertifiedPage;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -21,6 +24,8 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.NodeState;
@@ -34,9 +39,11 @@ import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -162,11 +169,91 @@ class LyingNodeTest {
         wallet.runUntil(() -> areFinal(transfers));
     }
 
-    @Test
-    void shouldNotLetAPaymentExpireWhoseBlockAnotherNodeHides() {
-        start(List.of(honest, liar));
-        List<Transfer> transfers = submitted(chain.timeMillis() + 10_000);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldSkipManyNoncesOnlyIfTheOwnNodeReportsThem(boolean isOwn) {
+        start(isOwn ? List.of(liar, honest) : List.of(honest, liar));
         honest.setDown(true);
+        lie = (_, answer) -> withNonce(answer, 1_000_000);
+        TransferRequest request = new TransferRequest(
+                chain.network(), cafe, Order.of(customer.key(), Amount.ofMon(1)), null, "", Transition.CLIENT);
+        AccountView claim = (AccountView) withNonce(wallet.account(cafe.key()), 1_000_000);
+        Transfer transfer = WriterReplies.await(wallet.engine().writer().accept(request, claim))
+                .transfer();
+
+        IntStream.range(0, 5).forEach(_ -> wallet.round());
+        honest.setDown(false);
+
+        wallet.lookUntil(() -> wallet.current(transfer).nonce() != null);
+        assertThat(wallet.current(transfer).nonce()).isEqualTo(isOwn ? 1_000_000 : 1);
+    }
+
+    @Test
+    void shouldLimitTheFeesThatANodeAdvises() {
+        start(List.of(liar));
+        long all = chain.balance(cafe.key());
+        FeesView claim = new FeesView(0, all, List.of(new FeesView.FeeEstimateView("soon", 5, all, all, "mempool")));
+        lie = (call, answer) -> call.equals("fees") ? claim : answer;
+
+        assertThat(new Fees(wallet.nodes(), clock).estimate("soon", 256)).contains(Amount.ofMon(1_000_000));
+    }
+
+    @Test
+    void shouldSubmitAlthoughTheSecondNodeLeavesOutItsRejections() {
+        start(List.of(honest, liar));
+        lie = (_, answer) -> answer instanceof BatchView ? new BatchView(0, 1, Collections.singletonList(null)) : answer;
+
+        assertThat(submitted(0)).allMatch(each -> wallet.isIn(each, TransferState.SUBMITTED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepPaymentsFinalIfANodeShowsAnOlderChainAfterItsHealthCheck(boolean claimsKey) {
+        start(List.of(liar, honest));
+        StatusView old = disguised.status();
+        List<Transfer> transfers = submitted(0);
+        wallet.runUntil(() -> areFinal(transfers));
+        lie = (call, answer) -> call.equals("status") && claimsKey ? honest.status() : answer;
+        wallet.round();
+
+        lie = (call, answer) -> call.equals("status") ? old : answer;
+        IntStream.range(0, 40).forEach(_ -> wallet.engine().tracker().round());
+
+        assertThat(areFinal(transfers)).isTrue();
+        assertNothingFalse(transfers);
+    }
+
+    @Test
+    void shouldNotTakeABlockForLostIfItsNodeGoesBackWithinARound() {
+        start(List.of(liar));
+        StatusView old = disguised.status();
+        chain.mine(3);
+        CanonicalChain round = wallet.nodes().chain().orElseThrow();
+        round.status();
+
+        lie = (call, answer) -> call.equals("status") ? old : call.equals("hashAt") ? Optional.empty() : answer;
+        wallet.nodes().refresh();
+
+        assertThatThrownBy(() -> round.hashAt(chain.height())).isInstanceOf(NodeUnavailableException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotLetAPaymentExpireWhoseBlockAnotherNodeHides(boolean isOwnRefused) {
+        AtomicBoolean lacksProof = new AtomicBoolean();
+        FakeChain longer = FakeChain.production();
+        longer.mine(500);
+        StatusView unproven = new FakeNode("honest", longer).status();
+        FakeProofs own = FalseAnswers.of(
+                FakeProofs.class,
+                honest,
+                (call, answer) -> call.equals("status") && lacksProof.get() ? unproven : answer);
+        start(List.of(own, liar));
+        List<Transfer> transfers = submitted(chain.timeMillis() + 10_000);
+        honest.setDown(!isOwnRefused);
+        lacksProof.set(isOwnRefused);
+        wallet.nodes().refresh();
+        clock.pass(Duration.ofSeconds(10));
         chain.mine(5);
         disguised.joinFromSnapshot();
         chain.mine(5);
@@ -177,6 +264,7 @@ class LyingNodeTest {
         assertThat(wallet.engine().tracker().height()).isEqualTo(chain.height());
         assertNothingFalse(transfers);
         honest.setDown(false);
+        lacksProof.set(false);
         wallet.runUntil(() -> areFinal(transfers));
     }
 
