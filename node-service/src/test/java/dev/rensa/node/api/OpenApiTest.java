@@ -69,7 +69,6 @@ class OpenApiTest {
                         "/headers",
                         "/mempool",
                         "/peers",
-                        "/members",
                         "/assets",
                         "/assets/{asset}/shops",
                         "/accounts/{address}/lots");

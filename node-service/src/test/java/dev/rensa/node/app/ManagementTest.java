@@ -59,7 +59,7 @@ class ManagementTest {
                 .path("paths");
 
         assertThat(paths)
-                .hasSize(51)
+                .hasSize(53)
                 .containsKeys(
                         "/chain/raw", "/transactions/{id}/proof", "/events", "/validators", "/lab/links/{nodeKey}");
         paths.forEach((path, operations) -> operations.forEach((method, operation) -> {

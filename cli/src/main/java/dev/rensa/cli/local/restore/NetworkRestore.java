@@ -196,6 +196,7 @@ public final class NetworkRestore {
     private void announceNextSteps(String value) {
         boolean isShared = home.settings().links().isShared();
         terminal.announce("The services of this folder take that setting from " + home.trustedBlockFile() + ".");
+        terminal.announce("Keep a copy of it, because verifiers of receipts need it.");
         terminal.announce("");
         if (isShared && agreed.isEmpty()) {
             terminal.announce("Send this line to all other members. Each runs it on its own backup:");

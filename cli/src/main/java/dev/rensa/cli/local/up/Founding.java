@@ -79,7 +79,7 @@ final class Founding {
                             + " with --validator FOLDER.");
         }
         if (genesis.quorum().isPresent()) {
-            terms.add("These nodes only follow. To run your own validator instead, use ./rensa reset, and add" + " --validator FOLDER. Its key must run nowhere else.");
+            terms.add("These nodes only follow. To run your own validator instead, use ./rensa down and" + " ./rensa up --validator FOLDER. Its key must run nowhere else.");
         }
     }
 

@@ -207,7 +207,12 @@ public final class NetworkStart {
         }
         home.hideFromGit(terminal);
         createWalletKey(network);
+        boolean hadMembers = home.hasMembers();
         plan.write(network);
+        if (home.hasMembers() && !hadMembers) {
+            // The list closes the nodes and the explorer.
+            stopOutdated(processes.running(), network);
+        }
         if (running.isEmpty()) {
             genesis.install(new NodeProgram(home, terminal));
             FolderGroup.createIfMissing(home);

@@ -64,7 +64,7 @@ final class OwnKey {
         List<String> secrets = ValidatorSecrets.beside(file);
         if (secrets.isEmpty()) {
             throw CommandFailure.refused(
-                    "no-key", folder + " holds no key. Name the folder that ./rensa validator-key has written.");
+                    "no-key", folder + " holds no key. --validator FOLDER names the one from ./rensa validator-key.");
         }
         OwnKey own = new OwnKey(secrets.getFirst(), DurableFiles.readValue(file).map(MemberLine::parse), folder);
         if (own.line.filter(it -> !it.key().equals(own.key)).isPresent()) {
