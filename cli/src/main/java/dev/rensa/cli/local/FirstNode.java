@@ -24,13 +24,15 @@ public final class FirstNode {
         ask(network, "/status").filter(status -> !status.flag("ready")).ifPresent(FirstNode::requireProspect);
     }
 
-    private static void requireProspect(JsonObject status) {
+    static void requireProspect(JsonObject status) {
         JsonObject membership = status.findObject("membership").orElse(JsonObject.EMPTY);
-        if (!membership.findText("state").orElse("member").equals("member")) {
+        String state = membership.findText("state").orElse("member");
+        boolean hasSearched = status.number("timeMillis") - status.number("startedAtMillis") > SEARCH_TIME.toMillis();
+        // The one member that admits a reader may still be starting, while the others already refuse it.
+        if (state.equals("voted-out") || (state.equals("refused") && hasSearched)) {
             throw waiting("not-a-member", membership.findText("message").orElse("The members refuse it."));
         }
-        long runMillis = status.number("timeMillis") - status.number("startedAtMillis");
-        if (status.number("peers") == 0 && runMillis > SEARCH_TIME.toMillis()) {
+        if (status.number("peers") == 0 && hasSearched) {
             throw waiting("no-peer", "It needs blocks from another node, and reaches none.");
         }
     }

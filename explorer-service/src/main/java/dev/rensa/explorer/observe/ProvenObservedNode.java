@@ -74,11 +74,15 @@ public final class ProvenObservedNode extends ProvenReads implements ObservedNod
     public Optional<TransactionView> transaction(TransactionId id) {
         return node.transaction(id)
                 .flatMap(claim -> "mined".equals(claim.state()) || Boolean.TRUE.equals(claim.isFinal())
-                        ? Optional.ofNullable(claim.height()).flatMap(height -> mined(id, height))
+                        ? Optional.ofNullable(claim.height()).flatMap(height -> mined(id, height, claim.confirmations()))
                         : Optional.of(claim));
     }
 
-    private Optional<TransactionView> mined(TransactionId id, long height) {
+    private Optional<TransactionView> mined(TransactionId id, long height, long claimedConfirmations) {
+        if (claimedConfirmations > provenHeight() - height + 1) {
+            // The node has made blocks since its last status. They count when they are proven.
+            var _ = status();
+        }
         Genesis rules = rules();
         return blocksFrom(height, 1).stream().findFirst().flatMap(block -> {
             int index = block.transactions().stream().map(Transaction::id).toList().indexOf(id);

@@ -145,6 +145,7 @@ class MembersGuideIT {
         guide.follow("restore ledger-backup --to");
         guide.follow("restore --to");
         guide.follow("up");
+        guide.follow("up");
     }
 
     private void copyLines(Map<String, String> outputs) {
