@@ -221,6 +221,9 @@ public class ProvenReads extends UnprovenReads {
         }
         try {
             return reading.get();
+        } catch (IllegalArgumentException e) {
+            // One node's answer must not fail the code that compares all nodes.
+            throw new NodeUnavailableException(url + " sent a value that is out of range", e);
         } catch (UnprovenException e) {
             if (e.isForgery()) {
                 forgery = new Forgery(String.valueOf(e.getMessage()), proofs.now() + PENALTY_MILLIS);

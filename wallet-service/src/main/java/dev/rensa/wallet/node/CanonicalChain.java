@@ -68,6 +68,10 @@ public final class CanonicalChain {
         this(best, others, true);
     }
 
+    Node best() {
+        return best;
+    }
+
     CanonicalChain(Node best, List<Node> others, boolean hasEveryNode) {
         this.everyNodeAnswered = hasEveryNode;
         this.best = best;

@@ -229,6 +229,24 @@ public final class Nodes {
         return Optional.of(new CanonicalChain(usable.getFirst(), others, hasEveryNode));
     }
 
+    /** Whether another node answers in the place of the own one now. */
+    public boolean usesSubstitute() {
+        return usable().stream().limit(1).anyMatch(this::isSubstitute);
+    }
+
+    public boolean isSubstitute(CanonicalChain chain) {
+        return isSubstitute(chain.best());
+    }
+
+    /** Whether it is not the own node. A mining network prefers no node, so it has no substitutes. */
+    public boolean isSubstitute(Node node) {
+        return network().filter(Network::isQuorum).isPresent()
+                && source.get().stream()
+                        .filter(each -> healthOf(each).state() != NodeState.OTHER_NETWORK)
+                        .limit(1)
+                        .noneMatch(own -> own.url().equals(node.url()));
+    }
+
     /** The nodes that may have the wallet's ledger, for answers that no proof covers. */
     public SecondOpinions secondOpinions() {
         return new SecondOpinions(source.get().stream()

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.api.asset.ReversalsView;
+import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -8,6 +9,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
@@ -29,8 +31,10 @@ import dev.rensa.wallet.transfer.writer.RefundLimit;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the redemptions that refunds undo, and chooses the lots that come back. Thread-safe. */
 @Singleton
@@ -162,29 +166,71 @@ public final class RefundPreparer {
     /** Returns the network. */
     private BlockHash note(MinedSale sale) {
         BlockHash network = nodes.requireNetwork().hash();
-        refunds.noteSale(network, sale.redemption(), sale.block(), minedRefunds(sale.redemption()));
+        refunds.noteSale(network, sale.redemption(), sale.block(), minedRefunds(network, sale));
         return network;
     }
 
-    /** The database lacks the refunds of a former issuer, and those from before it followed the chain. */
-    private List<ReversalsView.ReversalView> minedRefunds(Redemption sale) {
+    /**
+     * The database lacks the refunds in blocks that it has not read. Any node but the own one may hide them, so the
+     * others suffice only for a sale from the time in which the wallet has followed the chain.
+     */
+    private List<ReversalView> minedRefunds(BlockHash network, MinedSale mined) {
+        Redemption sale = mined.redemption();
+        List<ReversalView> found = new ArrayList<>();
+        boolean isComplete = false;
+        boolean hasOwnAnswer = false;
         for (Node node : nodes.usable()) {
+            if (isComplete && (hasOwnAnswer || node.isSilent())) {
+                break;
+            }
             try {
                 ReversalsView view =
                         node.reversals(sale.asset().toHex(), sale.id().toHex());
-                if (view.complete()) {
-                    return view.transactions().stream()
-                            .filter(each -> each.refunded() > 0)
-                            .toList();
+                boolean isOwn = !nodes.isSubstitute(node);
+                hasOwnAnswer |= isOwn;
+                if (isOwn || view.complete()) {
+                    found.addAll(isOwn ? view.transactions() : proven(network, node, view, sale));
+                    isComplete |= view.complete();
                 }
             } catch (NodeRefusalException | NodeUnavailableException e) {
                 // The next one may know.
             }
         }
-        throw new ProblemException(
-                WalletProblem.HISTORY_MISSING,
-                "no node that answers knows all refunds of the transaction " + sale.id()
-                        + ": add a node that has every block since then to rensa.wallet.nodes");
+        if (!isComplete) {
+            throw new ProblemException(
+                    WalletProblem.HISTORY_MISSING,
+                    "no node that answers knows all refunds of the transaction " + sale.id()
+                            + ": add a node that has every block since then to rensa.wallet.nodes");
+        }
+        if (!hasOwnAnswer
+                && refunds.latestNonces(network, mined.block().height()).isEmpty()) {
+            throw new NodeUnavailableException("the sale " + sale.id()
+                    + " is older than this service's payments, so its refund needs the first node: try again later");
+        }
+        return found.stream().filter(each -> each.refunded() > 0).toList();
+    }
+
+    /** Reads new refunds from the blocks that a node names. A false amount would stay in the database. */
+    private List<ReversalView> proven(BlockHash network, Node node, ReversalsView claim, Redemption sale) {
+        if (claim.transactions() == null || claim.transactions().stream().anyMatch(Objects::isNull)) {
+            throw new NodeUnavailableException(node.url() + " sent a malformed list of refunds");
+        }
+        SaleRefunds sums = new SaleRefunds(sale.asset(), Set.of(sale.id()), sale.amount(), Map.of());
+        Set<TransactionId> known =
+                refunds.refundsOf(network, sale.asset(), sale.id()).mined().keySet();
+        return claim.transactions().stream()
+                .filter(each -> each.refunded() > 0)
+                .filter(each -> known.stream().noneMatch(id -> id.toHex().equals(each.transaction())))
+                .map(ReversalView::height)
+                .distinct()
+                .map(height -> node.block(height)
+                        .orElseThrow(() -> new NodeUnavailableException(node.url() + " lacks block " + height)))
+                .flatMap(block -> block.transactions().stream()
+                        .filter(AssetTransaction.class::isInstance)
+                        .map(AssetTransaction.class::cast)
+                        .map(each -> new ReversalView(
+                                each.id().toHex(), block.height(), sums.refundedBy(each.operations()), 0)))
+                .toList();
     }
 
     private static ProblemException notASale(String detail) {

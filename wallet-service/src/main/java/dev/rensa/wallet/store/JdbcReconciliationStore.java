@@ -53,7 +53,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     /** Runs in the transaction that writes the blocks from a fork to a tip. */
     static void write(Sql sql, BlockHash network, long forkHeight, long tipHeight, Findings findings)
             throws SQLException {
-        if (findings.divergences().isEmpty() && findings.unknown().isEmpty()) {
+        if (findings.equals(Findings.NONE)) {
             return;
         }
         if (findings.divergences().stream().anyMatch(each -> each.type() == NoticeType.CHAIN_BEHIND)) {
@@ -69,7 +69,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
                         transaction.sender().toHex(),
                         Counterparties.first(transaction).toHex(),
                         TransferRows.encode(transaction)));
-        for (Transaction transaction : findings.unknown()) {
+        for (Transaction transaction : findings.refunds()) {
             // A row that is deleted too early comes back from a node before the next refund of its sale.
             RefundRows.insert(sql, network, transaction, tipHeight);
         }

@@ -8,6 +8,7 @@ import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.RunOfBlocks;
 import dev.rensa.wallet.node.TrackedBlocks;
 import dev.rensa.wallet.node.UnknownHistoryException;
@@ -27,6 +28,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,7 @@ final class ChainFollower {
 
     private final ChainResetDetector resetDetector = new ChainResetDetector();
     private final BooleanSupplier isProtected;
+    private final Predicate<CanonicalChain> isSubstitute;
     private final boolean isDevelopment;
     private long missingBlocks;
 
@@ -93,7 +96,7 @@ final class ChainFollower {
             ReconciliationStore reconciliation,
             ReceivedStore received,
             Assets assets,
-            TrackedBlocks recent,
+            Nodes nodes,
             LedgerGuard guard,
             TransferWriter writer,
             int confirmations,
@@ -102,7 +105,8 @@ final class ChainFollower {
 
         this.writer = writer;
         this.received = received;
-        this.recent = recent;
+        this.recent = nodes.trackedBlocks();
+        this.isSubstitute = nodes::isSubstitute;
         this.isProtected = () -> guard.protects(network);
         this.isDevelopment = network.development();
         this.isQuorum = network.isQuorum();
@@ -177,6 +181,11 @@ final class ChainFollower {
     long ledgerMillis() {
         StatusView.LedgerView ledger = seen == null ? null : seen.ledger();
         return ledger == null ? Long.MAX_VALUE : ledger.timeMillis();
+    }
+
+    /** The status of the last round, if the wallet has followed its tip. */
+    Optional<StatusView> reachedTip() {
+        return Optional.ofNullable(seen).filter(status -> hasFollowed(status.height(), status.tip()));
     }
 
     /** Whether the followed chain has another block at its height, or ends below it. */
@@ -389,6 +398,11 @@ final class ChainFollower {
                     + ", because later blocks may pay held transfers of a backup: " + why.getMessage());
             stopsAtGap = true;
             return fork == height();
+        }
+        if (writer.call(network, state -> state.recognition().catchUp().isInDoubt()) && isSubstitute.test(chain)) {
+            gaps.log("waiting for the first node before skipping blocks above " + fork + ": " + why.getMessage());
+            stopsAtGap = true;
+            return false;
         }
         long last = chain.firstReadable(fork + 1, status.height()) - 1;
         Optional<BlockHash> hash = chain.hashAt(last);

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
@@ -13,6 +14,7 @@ import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
@@ -59,6 +61,7 @@ final class Repayments {
     private final RefundedSales sales;
     private final TransferWriter writer;
     private final Assets assets;
+    private final Nodes nodes;
     private final Clock clock;
 
     /** When each was first seen lost. A restart only makes the wallet wait longer. */
@@ -68,11 +71,16 @@ final class Repayments {
     private final Map<TransferId, RefundedSales.Missing> missingSales = new HashMap<>();
     private boolean isComplete;
 
-    Repayments(TransferStore store, RefundedSales sales, TransferWriter writer, Assets assets, Clock clock) {
+    /** Whether this round's figures are not the own node's. Such figures give up no transfer. */
+    private boolean isSubstitute;
+
+    Repayments(
+            TransferStore store, RefundedSales sales, TransferWriter writer, Assets assets, Nodes nodes, Clock clock) {
         this.store = store;
         this.sales = sales;
         this.writer = writer;
         this.assets = assets;
+        this.nodes = nodes;
         this.clock = clock;
     }
 
@@ -85,6 +93,7 @@ final class Repayments {
     void refresh(BlockHash network, CanonicalChain chain, ProgressMonitor monitor) {
         List<LostTransfer> lost = store.lost(network);
         order = new ReplayOrder(lost);
+        isSubstitute = nodes.isSubstitute(chain);
         missingSales.clear();
         for (LostTransfer each : lost) {
             monitor.report();
@@ -108,10 +117,14 @@ final class Repayments {
      * Signs the lost transfers of an account again whose deadlines have passed, cancels those that cannot be paid any
      * more, and commits.
      *
-     * @param ledgerMillis the end of time if it is unknown
      * @return the transfers that must not be submitted yet
      */
-    Set<TransferId> renew(WriterState state, AccountQueue queue, AccountView view, long ledgerMillis) {
+    Set<TransferId> renew(WriterState state, AccountQueue queue, AccountView view, ChainFollower follower) {
+        long provenMillis =
+                follower.reachedTip().map(StatusView::tipTimestampMillis).orElse(0L);
+        long ledgerMillis = isSubstitute
+                ? Math.clamp(follower.ledgerMillis(), provenMillis, Math.max(provenMillis, clock.millis()))
+                : follower.ledgerMillis();
         Set<TransferId> deferred = new HashSet<>();
         int signed = 0;
         for (Transfer transfer : order.ids().isEmpty() ? List.<Transfer>of() : queue.underWay()) {
@@ -123,7 +136,7 @@ final class Repayments {
                 deferred.add(transfer.id());
                 continue;
             }
-            Optional<String> obstacle = obstacle(transfer, view, ledgerMillis);
+            Optional<String> obstacle = obstacle(transfer, view, isSubstitute ? provenMillis : ledgerMillis);
             if (obstacle.isPresent()) {
                 giveUp(state, transfer, obstacle.get());
                 signed++;
@@ -185,13 +198,14 @@ final class Repayments {
     private boolean hasWaitedEnough(Transfer transfer) {
         long now = clock.millis();
         return isComplete
+                && !isSubstitute
                 && order.isFirst(transfer)
                 && now - sinceMillis.getOrDefault(transfer.id(), now) >= PATIENCE.toMillis();
     }
 
     /** Cancels the first lost transfer of an account if the ledger will not accept its operations any more. */
     void review(BlockHash network, PublicKey sender) {
-        if (order.ids().isEmpty()) {
+        if (order.ids().isEmpty() || nodes.usesSubstitute()) {
             return;
         }
         Transfer seen = writer.call(
@@ -207,6 +221,7 @@ final class Repayments {
         PlanningState now = assets.planningState(sender, it.operations().requested(), true);
         new OperationPlanner(now, new OpenOperations())
                 .refusal(seen.paidOperations())
+                .filter(_ -> !nodes.usesSubstitute())
                 .filter(_ -> now.nextNonce() <= Objects.requireNonNull(seen.nonce()))
                 .ifPresent(refusal -> writer.run(network, state -> {
                     Transfer current = state.open().current(seen.id());

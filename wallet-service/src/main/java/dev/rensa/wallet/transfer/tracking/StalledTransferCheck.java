@@ -325,7 +325,9 @@ final class StalledTransferCheck {
                 queue.waiting().stream().filter(Transfer::isHeld).toList());
         deliver.addAll(state.sequencer().advance(queue.waiting()));
         // Chain state is used only after the wallet has processed the block that it refers to.
-        if (queue.isReconciled() && follower.hasFollowed(view.height(), view.block())) {
+        if (queue.isReconciled()
+                && !recognition.catchUp().isInDoubt()
+                && follower.hasFollowed(view.height(), view.block())) {
             List<Transfer> expired = new ArrayList<>();
             for (Transfer transfer : queue.underWay()) {
                 endIfUnminable(state, transfer, view, follower, endings)
@@ -335,7 +337,7 @@ final class StalledTransferCheck {
             held.forEach(transfer -> endUnpaid(state, transfer, view, follower));
             deliver.addAll(NonceGapFiller.recordEnds(state, expired, network.minimumFee()));
         }
-        Set<TransferId> deferred = new HashSet<>(repayments.renew(state, queue, view, follower.ledgerMillis()));
+        Set<TransferId> deferred = new HashSet<>(repayments.renew(state, queue, view, follower));
         deferred.addAll(overdue.cancel(state, queue, view));
         queue.underWay().stream()
                 .filter(transfer -> !deferred.contains(transfer.id()) && isMissing(transfer, view))

@@ -245,10 +245,19 @@ public final class Tracker {
         }
         Session parts = sessionOf(network);
         ChainFollower current = parts.follower();
+        boolean isSubstitute = nodes.isSubstitute(chain);
+        if (isSubstitute) {
+            writer.run(network.hash(), state -> state.recognition().catchUp().noteSubstitute());
+        }
         boolean onChain = current.follow(chain, nodes.allAnswer());
         noteServed(network);
         height = current.height();
         if (onChain) {
+            current.reachedTip()
+                    .ifPresent(tip -> writer.run(network.hash(), state -> {
+                        state.recognition().catchUp().reach(tip, isSubstitute);
+                        state.recognition().refresh();
+                    }));
             checkTransfers(network, chain, parts);
             height = current.height();
         }
@@ -306,7 +315,7 @@ public final class Tracker {
                     reconciliationStore,
                     received,
                     assets,
-                    nodes.trackedBlocks(),
+                    nodes,
                     guard,
                     writer,
                     confirmations,
@@ -315,7 +324,7 @@ public final class Tracker {
             // tracked on.
             writer.run(network.hash(), state -> state.loader().markAllUnchecked());
             Repayments repayments =
-                    new Repayments(store, new RefundedSales(store, reconciliationStore), writer, assets, clock);
+                    new Repayments(store, new RefundedSales(store, reconciliationStore), writer, assets, nodes, clock);
             OverdueTransfers overdue = new OverdueTransfers(store, network.minimumFee());
             UnpaidEvidence evidence =
                     new UnpaidEvidence(network, nodes, new NonceSearch(monitor), reconciliationStore, follower);

@@ -48,7 +48,15 @@ public final class TransferEngine implements AutoCloseable {
             Clock clock) {
         Outbox outbox = new Outbox();
         this.writer = new TransferWriter(
-                store, reconciliation, leaseStore, settings.lease(), new Signer(wallets), random, clock, outbox);
+                store,
+                reconciliation,
+                leaseStore,
+                settings.lease(),
+                new Signer(wallets),
+                random,
+                clock,
+                outbox,
+                nodes::usesSubstitute);
         this.outcomeCounts = new OutcomeCounts(writer);
         FollowUpCommands followUps = new FollowUpCommands(writer, outbox);
         this.payouts = new Payouts(writer, payoutStore, followUps);

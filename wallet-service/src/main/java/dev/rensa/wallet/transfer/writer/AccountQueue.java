@@ -228,6 +228,11 @@ public final class AccountQueue {
         return reservation;
     }
 
+    /** The nonce that {@link #takeNonce} would return. */
+    long peekNonce() {
+        return freed.isEmpty() ? nextNonce : freed.first();
+    }
+
     /** The lowest nonce that is free. */
     long takeNonce() {
         if (!known) {

@@ -8,6 +8,7 @@ import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.node.CatchUp;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Order;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -46,15 +48,31 @@ public final class Recognition {
     private final BlockHash network;
     private final ReconciliationStore store;
     private final Signer signer;
+    private final CatchUp catchUp;
     private Set<PublicKey> senders = Set.of();
     private @Nullable DivergenceNotice last;
 
-    Recognition(TransferJournal journal, ReconciliationStore store, Signer signer) {
+    Recognition(TransferJournal journal, ReconciliationStore store, Signer signer, BooleanSupplier usesSubstitute) {
         this.journal = journal;
         this.network = journal.network();
         this.store = store;
         this.signer = signer;
+        this.catchUp = new CatchUp(journal.now(), usesSubstitute, this::covers);
         refresh();
+    }
+
+    public CatchUp catchUp() {
+        return catchUp;
+    }
+
+    /**
+     * The highest nonce that is safe while lost payments may be hidden. The first hidden payment has this nonce too, so
+     * the ledger then refuses the new one.
+     */
+    long nonceAfterProven(PublicKey sender) {
+        return store.unknown(network, sender).stream()
+                .mapToLong(each -> each.nonce() + 1)
+                .reduce(store.nonceAfterFinal(network, sender), Math::max);
     }
 
     /** Loads the unknown transactions that any replica has stored since the last call. */

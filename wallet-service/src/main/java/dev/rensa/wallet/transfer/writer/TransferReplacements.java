@@ -114,6 +114,7 @@ public final class TransferReplacements {
      */
     private static void requireUnpaid(WriterState state, Transfer unsigned) {
         if (!(unsigned.isHeld() || state.open().queue(unsigned.sender()).isReconciled())
+                || state.recognition().catchUp().isInDoubt()
                 || state.recognition().search(List.of(unsigned)).mayBePaid(unsigned)) {
             throw TransferRefusedException.reconciling();
         }

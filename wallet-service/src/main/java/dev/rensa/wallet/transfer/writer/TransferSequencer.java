@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.VaultException;
@@ -12,6 +13,7 @@ import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.step.StepKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,7 +60,15 @@ public final class TransferSequencer {
                 .filter(each -> journal.open().queue(each.sender()).isReconciled() || each.isGapFiller())
                 .toList();
         List<Transfer> reserved = new ArrayList<>();
+        boolean isInDoubt = recognition.catchUp().isInDoubt();
+        Map<PublicKey, Long> safeNonces = new HashMap<>();
         for (Transfer transfer : recognition.adopt(ready)) {
+            if (isInDoubt
+                    && !transfer.isGapFiller()
+                    && journal.open().queue(transfer.sender()).peekNonce()
+                            > safeNonces.computeIfAbsent(transfer.sender(), recognition::nonceAfterProven)) {
+                continue;
+            }
             Optional<Problem> excess = refunds.excess(
                     transfer,
                     () -> journal.open().all().stream()

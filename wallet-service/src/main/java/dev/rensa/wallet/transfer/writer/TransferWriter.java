@@ -33,6 +33,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
@@ -70,6 +71,7 @@ public final class TransferWriter implements AutoCloseable {
     private final TransferId.Source ids;
     private final Clock clock;
     private final Outbox outbox;
+    private final BooleanSupplier usesSubstitute;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
     private final WorkLoop loop;
     private final ProgressMonitor monitor;
@@ -103,7 +105,8 @@ public final class TransferWriter implements AutoCloseable {
             Signer signer,
             SecureRandom random,
             Clock clock,
-            Outbox outbox) {
+            Outbox outbox,
+            BooleanSupplier usesSubstitute) {
         this.store = store;
         this.reconciliation = reconciliation;
         this.leaseStore = leaseStore;
@@ -112,6 +115,7 @@ public final class TransferWriter implements AutoCloseable {
         this.ids = new TransferId.Source(random);
         this.clock = clock;
         this.outbox = outbox;
+        this.usesSubstitute = usesSubstitute;
         this.monitor = new ProgressMonitor(clock);
         this.loop = new WorkLoop("transfer-writer", AFTER_FAILURE, STOP, this::runOnce, this::end);
         loop.start();
@@ -331,7 +335,8 @@ public final class TransferWriter implements AutoCloseable {
                     leases,
                     store,
                     reconciliation,
-                    signer);
+                    signer,
+                    usesSubstitute);
             state = current;
         }
         return current;

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.TransferStore;
+import java.util.function.BooleanSupplier;
 
 /** Everything that the writer thread holds in memory for one network. A failed commit discards it as a whole. */
 public record WriterState(
@@ -18,8 +19,9 @@ public record WriterState(
             AccountLeases leases,
             TransferStore store,
             ReconciliationStore reconciliation,
-            Signer signer) {
-        Recognition recognition = new Recognition(journal, reconciliation, signer);
+            Signer signer,
+            BooleanSupplier usesSubstitute) {
+        Recognition recognition = new Recognition(journal, reconciliation, signer, usesSubstitute);
         RefundLimit refunds = new RefundLimit(journal.network(), reconciliation);
         TransferLoader loader = new TransferLoader(journal, leases, store);
         loader.loadAll();

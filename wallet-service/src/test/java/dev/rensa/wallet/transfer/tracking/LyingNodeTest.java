@@ -8,9 +8,12 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.service.node.NodeUnavailableException;
@@ -29,15 +32,18 @@ import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.NodeState;
+import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,12 +51,15 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A wallet pays coins and points through an honest node and one that changes its answers. */
@@ -58,6 +67,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LyingNodeTest {
 
     private static final int ROUNDS = 30;
+    private static final int SALE = 10;
 
     @TempDir
     Path directory;
@@ -119,6 +129,147 @@ class LyingNodeTest {
         assertThat(wallet.received(customer.wallet(), null, null, 1_000)).hasSize(ROUNDS);
         lie = (_, answer) -> answer;
         assertThat(client.lots(customer.key())).as("seed %d", seed).containsExactly((long) ROUNDS);
+    }
+
+    @Test
+    void shouldReportExactlyWhatIsPaidWhileTheOwnNodeComesAndGoes() {
+        start(List.of(honest, liar));
+        AssetClient issuer = new AssetClient(wallet, cafe);
+        paid(issuer.request("stock", new AssetOperation.Issue(points.id(), customer.key(), Day.NEVER, 100, "")));
+        AssetOperation refund = refundOf(points.id(), sell(points.id()));
+        // Another sale leaves the ledger room for too many refunds.
+        sell(points.id());
+        AssetOperation redeem = new AssetOperation.Redeem(points.id(), cafe.key(), Day.NEVER, 1, "");
+        Random random = new Random(seed);
+        lie = (call, answer) -> switch (call.equals("isSilent") ? -1 : random.nextInt(24)) {
+            case 0 -> throw new NodeUnavailableException("it fails");
+            case 1, 2 -> FalseAnswers.changed(answer, random);
+            case 3, 4, 5, 6 -> FalseAnswers.broken(answer, random);
+            default -> answer;
+        };
+        List<Transfer> coins = new ArrayList<>();
+        List<Transfer> issues = new ArrayList<>();
+        List<Transfer> sales = new ArrayList<>();
+        List<Transfer> refunds = new ArrayList<>();
+        for (int round = 0; round < 2 * SALE; round++) {
+            honest.setDown(round % 5 > 0);
+            clock.pass(Duration.ofMinutes(1));
+            wallet.round();
+            String key = " " + round;
+            attempt(coins, () -> coin("coin" + key));
+            attempt(issues, () -> issuer.prepare("issue" + key, 0, issue()));
+            attempt(sales, () -> new AssetClient(wallet, customer).prepare("sale" + key, 0, redeem));
+            attempt(refunds, () -> issuer.prepare("refund" + key, 0, refund));
+            wallet.round();
+            chain.mine();
+        }
+        honest.setDown(false);
+        List<Transfer> all =
+                Stream.of(coins, issues, sales, refunds).flatMap(List::stream).toList();
+        wallet.runUntil(() -> all.stream().noneMatch(each -> wallet.current(each).state().isOpen()));
+
+        assertNothingFalse(finals(all));
+        assertThat(chain.balance(customer.key()))
+                .as("seed %d", seed)
+                .isPositive()
+                .isEqualTo(finals(coins).size());
+        assertThat(finals(refunds)).as("seed %d", seed).hasSizeBetween(1, SALE);
+        long gained = (long) finals(issues).size() + finals(refunds).size() - finals(sales).size();
+        assertThat(issuer.lots(customer.key())).as("seed %d", seed).containsExactly(100 - 2 * SALE + gained);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCountARefundThatANodeHides(boolean isNewWallet, @TempDir Path home) {
+        start(List.of(honest, liar));
+        OutsideIssuer former = new OutsideIssuer(chain);
+        former.issue(customer.key(), 100, Day.NEVER);
+        sell(former.asset());
+        TransactionId sale = sell(former.asset());
+        former.carryOut(
+                new AssetOperation.Refund(former.asset(), customer.key(), cafe.key(), sale, Day.NEVER, SALE - 1, ""),
+                new AssetOperation.HandOver(former.asset(), cafe.key(), ""));
+        if (isNewWallet) {
+            wallet.close();
+            wallet = new WalletBench(home, chain, List.of(honest, liar));
+            cafe = wallet.faucet();
+        }
+        wallet.round();
+        honest.setDown(true);
+        lie = (_, answer) -> answer instanceof ReversalsView it
+                ? new ReversalsView(it.asset(), it.sale(), 0, 0, List.of(), true, it.issuer(), 0, it.height())
+                : answer;
+        wallet.round();
+        AssetClient issuer = new AssetClient(wallet, cafe);
+        AssetOperation refund = refundOf(former.asset(), sale);
+
+        assertThatThrownBy(() -> issuer.request("too much", refund, refund))
+                .hasMessageContaining(isNewWallet ? "needs the first node" : "are left to refund");
+        honest.setDown(!isNewWallet);
+        wallet.round();
+        paid(issuer.request("rest", refund));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void shouldNotPayAgainWhatANodeHidesFromAnOlderDatabase(boolean isAsset, boolean claimsPruning) {
+        start(List.of(honest, liar));
+        TestDatabase snapshot = TestDatabase.sqlite(directory).copyTo(directory.resolve("snapshot"));
+        StatusView oldStatus = disguised.status();
+        AccountView oldView = wallet.account(cafe.key());
+        TransferRequest lost = isAsset ? new AssetClient(wallet, cafe).prepare("lost", 0, issue()) : coin("lost");
+        Transfer first = paid(accept(lost));
+        honest.setDown(true);
+        if (claimsPruning) {
+            chain.mine(5);
+            disguised.joinFromSnapshot();
+            chain.mine(5);
+        } else {
+            lie = (call, answer) -> call.equals("status") ? oldStatus : call.equals("account") ? oldView : answer;
+        }
+        restart(snapshot);
+
+        accept(coin("takes the used nonce"));
+        Transfer repeated = accept(lost);
+        IntStream.range(0, 5).forEach(_ -> wallet.round());
+        assertThat(wallet.current(repeated).nonce()).isNull();
+        honest.setDown(false);
+
+        assertThat(paid(repeated).transaction()).isEqualTo(first.transaction());
+    }
+
+    @Test
+    void shouldPayAfterAStartWithoutTheOwnNode() {
+        start(List.of(honest, liar));
+        honest.setDown(true);
+        restart(TestDatabase.sqlite(directory));
+        chain.moveClockTo(clock.instant().plusSeconds(1));
+
+        paid(accept(coin("makes a new block")));
+
+        assertThat(List.of(accept(coin("a")), accept(coin("b"))))
+                .allMatch(each -> wallet.current(each).nonce() != null);
+    }
+
+    @Test
+    void shouldRepayAfterARestoreAlthoughANodeClaimsALaterDay() {
+        start(List.of(honest, liar));
+        long backupHeight = chain.height();
+        Day lastDay = points.dayAt(chain.timeMillis() + Duration.ofDays(2).toMillis());
+        Transfer lost = paid(new AssetClient(wallet, cafe)
+                .request("lost", new AssetOperation.Issue(points.id(), customer.key(), lastDay, 1, "")));
+        chain.restore(backupHeight, Duration.ZERO);
+        Instant now = Instant.ofEpochMilli(chain.timeMillis());
+        chain.moveClockTo(now.plus(Duration.ofDays(9)));
+        StatusView late = disguised.status();
+        chain.moveClockTo(now);
+        lie = (call, answer) -> call.equals("status") ? late : answer;
+        honest.setDown(true);
+
+        wallet.lookUntil(() -> chain.mempoolSize() > 0);
+        honest.setDown(false);
+
+        paid(lost);
     }
 
     @Test
@@ -283,6 +434,59 @@ class LyingNodeTest {
                 .transfer();
 
         wallet.lookUntil(() -> wallet.isIn(transfer, TransferState.REPLACED));
+    }
+
+    /** A lie may refuse a request in any way, but the own node's answers must serve. */
+    private void attempt(List<Transfer> accepted, Supplier<TransferRequest> request) {
+        boolean asksLiar = wallet.nodes().usable().stream().limit(1).noneMatch(node -> node.url().equals("honest"));
+        try {
+            accepted.add(accept(request.get()));
+        } catch (RuntimeException e) {
+            if (!asksLiar && !(e instanceof TransferRefusedException)) {
+                throw new AssertionError("seed " + seed, e);
+            }
+        }
+    }
+
+    private Transfer accept(TransferRequest request) {
+        AccountView view = wallet.nodes().ask(node -> node.account(wallet.address(request.from())));
+        return WriterReplies.await(wallet.engine().writer().accept(request, view))
+                .transfer();
+    }
+
+    private TransferRequest coin(String key) {
+        return new TransferRequest(
+                chain.network(), cafe, Order.of(customer.key(), Amount.ofMon(1)), key, "", Transition.CLIENT);
+    }
+
+    private TransactionId sell(AssetId asset) {
+        AssetOperation redeem = new AssetOperation.Redeem(asset, cafe.key(), Day.NEVER, SALE, "");
+        return paid(new AssetClient(wallet, customer).request("at " + chain.height(), redeem))
+                .transaction()
+                .id();
+    }
+
+    private AssetOperation refundOf(AssetId asset, TransactionId sale) {
+        return AssetOrders.refund(asset, sale, cafe.key(), customer.key(), 1, "");
+    }
+
+    private Transfer paid(Transfer transfer) {
+        wallet.runUntil(() -> !wallet.current(transfer).state().isOpen());
+        assertThat(wallet.current(transfer).state()).isEqualTo(TransferState.FINAL);
+        return wallet.current(transfer);
+    }
+
+    private List<Transfer> finals(List<Transfer> transfers) {
+        return transfers.stream()
+                .filter(each -> wallet.isIn(each, TransferState.FINAL))
+                .toList();
+    }
+
+    private void restart(TestDatabase database) {
+        wallet.close();
+        clock.pass(Duration.ofMillis(Math.max(0, chain.timeMillis() - clock.millis())));
+        wallet = new WalletBench(database, directory, chain, List.of(honest, liar), store -> store, clock);
+        wallet.round();
     }
 
     private void assertNothingFalse(List<Transfer> transfers) {
