@@ -260,7 +260,7 @@ class ExplorerWiring {
     @Singleton
     Proofs proofs(ExplorerConfig config) {
         TrustAnchor anchor = TrustAnchor.parse("rensa.explorer", config.trustedBlock(), config.trustedEpoch());
-        return new Proofs(anchor, WorkRule.PROTOCOL, System::currentTimeMillis);
+        return new Proofs(anchor, WorkRule.withClock(System::currentTimeMillis), System::currentTimeMillis);
     }
 
     @Produces

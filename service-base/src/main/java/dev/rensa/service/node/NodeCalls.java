@@ -43,6 +43,9 @@ public final class NodeCalls {
     private static final int SERVER_ERROR = 500;
     private static final Logger LOG = Logger.getLogger(NodeCalls.class);
 
+    /** A body may take so many timeouts, because a page of blocks can be large. */
+    private static final int BODY_TIMEOUTS = 12;
+
     /** A newer node may send more fields than this service knows. */
     private static final ObjectMapper LENIENT = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -69,6 +72,7 @@ public final class NodeCalls {
         return builder.baseUri(url)
                 .connectTimeout(connectTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .readTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .httpClientRequestCustomizer(new AnswerLimit(timeout.multipliedBy(BODY_TIMEOUTS)))
                 .register(new LenientJson())
                 .register(new StrictHandling());
     }

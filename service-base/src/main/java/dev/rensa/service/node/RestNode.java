@@ -85,8 +85,10 @@ public class RestNode implements ProofSource, RemoteAssets {
 
     @Override
     public List<Certificate> certificates(long from) {
-        return calls.require(() -> readAll(
-                new ByteReader(Objects.requireNonNullElse(quorum.certificates(from), new byte[0])), Certificate::read));
+        return calls.find(() -> readAll(
+                        new ByteReader(Objects.requireNonNullElse(quorum.certificates(from), new byte[0])),
+                        Certificate::read))
+                .orElseThrow(NodeTooOldException::new);
     }
 
     @Override

@@ -61,7 +61,7 @@ final class KnownLedger {
     ProvenHeader origin() {
         return isQuorum()
                 ? new ProvenHeader.Certified(block0, hash, Epoch.first(this))
-                : new ProvenHeader.Mined(block0, hash, Work.ofTarget(block0.target()), 0);
+                : new ProvenHeader.Mined(block0, hash, Work.ofTarget(block0.target()), 0, hash);
     }
 
     synchronized Optional<ProvenHeader> find(BlockHash block) {

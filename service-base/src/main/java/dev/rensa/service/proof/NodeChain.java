@@ -85,10 +85,28 @@ final class NodeChain {
                 found.orElseThrow(() -> new NodeUnavailableException("a node gives no proof of block " + height));
         requireAnchor(proven.header());
         requireCurrent(proven);
+        if (proof instanceof WorkProof work) {
+            requireBacking(work, proven);
+        }
         if (proven.height() > 0 && !anchor.isEpochReachedBy(tip)) {
             throw new NodeUnavailableException("a node has not reached the trusted epoch");
         }
         return proven;
+    }
+
+    /** A side block costs little work, and a caller would count its confirmations up to the tip. */
+    private void requireBacking(WorkProof work, ProvenHeader block) {
+        ProvenHeader shown = tip;
+        if (work.isBackedBy(block, shown)) {
+            return;
+        }
+        // The node may have changed to a better branch since its status.
+        StatusView claim = StatusClaims.wellFormed(proofs.request(node::status));
+        if (find(claim.height(), BlockHash.fromHex(claim.tip()))
+                .filter(newer -> newer.work().compareTo(shown.work()) >= 0 && work.isBackedBy(block, newer))
+                .isEmpty()) {
+            throw new NodeUnavailableException("a node's block " + block.height() + " is not in the chain of its tip");
+        }
     }
 
     private Optional<ProvenHeader> find(long height, BlockHash expected) {

@@ -33,6 +33,12 @@ public sealed interface ProvenHeader {
         }
     }
 
-    /** A mined header, with the time of block 1 of its branch, on which all targets depend. */
-    record Mined(BlockHeader header, BlockHash hash, Work work, long anchorMillis) implements ProvenHeader {}
+    /**
+     * A mined header.
+     *
+     * @param anchorMillis the time of block 1 of its branch, on which all targets depend
+     * @param milestone its nearest ancestor that is never forgotten; block 0 names itself
+     */
+    record Mined(BlockHeader header, BlockHash hash, Work work, long anchorMillis, BlockHash milestone)
+            implements ProvenHeader {}
 }

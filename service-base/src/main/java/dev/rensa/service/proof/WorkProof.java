@@ -34,6 +34,36 @@ final class WorkProof implements HeaderProof {
         });
     }
 
+    /** Whether a block is in the chain of a tip, or ends a chain with at least as much work. */
+    boolean isBackedBy(ProvenHeader block, ProvenHeader tip) {
+        if (block.work().compareTo(tip.work()) >= 0) {
+            return true;
+        }
+        ProvenHeader reached = descend(tip, block.height());
+        int forgotten = (int) Math.clamp(reached.height() - block.height(), 0L, PAGE);
+        if (forgotten > 0) {
+            ledger.add(block);
+            connect(proofs.request(() -> node.headers(block.height(), forgotten)));
+            reached = descend(reached, block.height());
+        }
+        return reached.hash().equals(block.hash());
+    }
+
+    /** The ancestor at a height, or the lowest one above it that is reached without a request. */
+    private ProvenHeader descend(ProvenHeader from, long height) {
+        ProvenHeader reached = from;
+        while (reached.height() > height && reached instanceof ProvenHeader.Mined mined) {
+            Optional<ProvenHeader> next = ledger.find(mined.milestone())
+                    .filter(milestone -> milestone.height() >= height)
+                    .or(() -> ledger.find(mined.header().parent()));
+            if (next.isEmpty()) {
+                break;
+            }
+            reached = next.get();
+        }
+        return reached;
+    }
+
     private void readUpTo(long height) {
         long deadline = proofs.now() + BUDGET_MILLIS;
         for (long next = provenBelow(height) + 1; next <= height; next += PAGE) {
@@ -86,7 +116,8 @@ final class WorkProof implements HeaderProof {
                 header,
                 header.hash(),
                 parent.work().plus(Work.ofTarget(header.target())),
-                header.height() == 1 ? header.timestampMillis() : parent.anchorMillis());
+                header.height() == 1 ? header.timestampMillis() : parent.anchorMillis(),
+                parent.height() % KnownLedger.MILESTONE_DISTANCE == 0 ? parent.hash() : parent.milestone());
         ledger.add(child);
         return child;
     }

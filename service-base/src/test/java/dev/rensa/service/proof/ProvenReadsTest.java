@@ -162,6 +162,39 @@ class ProvenReadsTest {
         assertFails(reads, "block 2501 lacks the required work");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 1_000, 1_001, 5_490})
+    void shouldGiveAMinedBlockOnlyIfItsBranchHasTheWorkOfTheTip(int height) {
+        SigningNode miner = new SigningNode("mined", false).grow(5_500);
+        proofs.serve(() -> Optional.of(miner.genesis.networkHash()));
+        ProvenReads reads = reads(miner);
+        reads.status();
+        assertThat(page(reads, miner, height, 1)).hasSize(1);
+
+        List<BlockHeader> later = List.copyOf(miner.chain.subList(height + 1, 5_501));
+        miner.chain.subList(height, 5_501).clear();
+        miner.grow(1).chain.addAll(later);
+        assertThatThrownBy(() -> page(reads, miner, height, 1)).hasMessageContaining("not in the chain of its tip");
+
+        miner.chain.subList(height + 1, 5_501).clear();
+        assertThatThrownBy(() -> reads.hashAt(height)).hasMessageContaining("not in the chain of its tip");
+
+        miner.grow(5_501 - height);
+        assertThat(reads.hashAt(height)).isEqualTo(miner.hashAt(height));
+    }
+
+    @Test
+    void shouldRefuseAMinedBlockWhileItIsFromTheFuture() {
+        SigningNode miner = new SigningNode("mined", false).grow(3);
+        proofs = new Proofs(TrustAnchor.NONE, WorkRule.withClock(clock::get), clock::get);
+        ProvenReads reads = reads(miner);
+        clock.set(miner.chain.getLast().timestampMillis() - 600_001);
+        assertFails(reads, "block 3 is over ten minutes ahead");
+
+        clock.incrementAndGet();
+        assertThat(reads.status().height()).isEqualTo(3);
+    }
+
     private static void assertFails(ProvenReads reads, String why) {
         assertThatThrownBy(reads::status).isInstanceOf(UnprovenException.class).hasMessageContaining(why);
     }

@@ -195,7 +195,7 @@ class WalletWiring {
     @Singleton
     Proofs proofs() {
         TrustAnchor anchor = TrustAnchor.parse("rensa.wallet", config.trustedBlock(), config.trustedEpoch());
-        return new Proofs(anchor, WorkRule.PROTOCOL, clock::millis);
+        return new Proofs(anchor, WorkRule.withClock(clock::millis), clock::millis);
     }
 
     @Produces

@@ -6,7 +6,6 @@ import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeSources.Contact;
 import dev.rensa.service.node.NodeUnavailableException;
-import dev.rensa.service.proof.UnprovenException;
 import dev.rensa.service.tls.TlsFailure;
 import java.net.URI;
 import java.time.Clock;
@@ -44,7 +43,7 @@ public final class Nodes {
     private final Supplier<List<Node>> source;
     private final NodeRanking ranking;
     private final ServedLedger served;
-    private final Clock clock;
+    private final StatusProbes probes;
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
     private final TrackedBlocks trackedBlocks = new TrackedBlocks();
 
@@ -79,7 +78,7 @@ public final class Nodes {
         this.source = source;
         this.ranking = new NodeRanking(policy);
         this.served = new ServedLedger(ranking, policy, node -> healthOf(node).usable());
-        this.clock = clock;
+        this.probes = new StatusProbes(served, this::healthOf, clock);
     }
 
     /** Sets the check that a node must pass to be used. Call it before the first refresh. */
@@ -87,11 +86,10 @@ public final class Nodes {
         served.require(check);
     }
 
-    /** Checks all nodes concurrently; returns when the slowest has answered or timed out. */
+    /** Checks all nodes concurrently. A slow status counts as no answer while the first node is ready. */
     public synchronized void refresh() {
         List<Node> nodes = source.get();
-        List<NodeRanking.Probe> seen =
-                ParallelCalls.map(nodes, node -> new NodeRanking.Probe(node, served.checkGenesis(probe(node))));
+        List<NodeRanking.Probe> seen = probes.of(nodes);
         served.chooseNetwork(
                 seen.stream().filter(probe -> probe.health().usable()).toList());
         Network chosen = network().orElse(null);
@@ -367,19 +365,6 @@ public final class Nodes {
         LOG.debugf("node %s failed a request: %s", node.url(), failure.getMessage());
         String reason = TlsFailure.reason(failure).orElse("it failed the last request");
         health.computeIfPresent(node.url(), (url, before) -> before.left(NodeState.UNREACHABLE, reason));
-    }
-
-    private NodeHealth probe(Node node) {
-        try {
-            return NodeHealth.answered(node.url(), node.status(), clock.millis());
-        } catch (UnprovenException e) {
-            return healthOf(node).left(NodeState.UNPROVEN, String.valueOf(e.getMessage()));
-        } catch (NodeUnavailableException e) {
-            return healthOf(node)
-                    .left(NodeState.UNREACHABLE, TlsFailure.reason(e).orElse("it does not answer"));
-        } catch (IllegalArgumentException e) {
-            return healthOf(node).left(NodeState.UNREACHABLE, "its status is invalid");
-        }
     }
 
     private void record(NodeHealth judged) {

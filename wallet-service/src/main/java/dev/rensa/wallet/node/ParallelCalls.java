@@ -26,7 +26,7 @@ final class ParallelCalls {
         }
     }
 
-    private static <T> T join(Future<T> answer) {
+    static <T> T join(Future<T> answer) {
         try {
             return answer.get();
         } catch (InterruptedException e) {

@@ -16,6 +16,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodeRefusalException;
+import dev.rensa.service.node.NodeTooOldException;
 import dev.rensa.service.node.NodeUnavailableException;
 import io.vertx.core.http.HttpClosedException;
 import jakarta.ws.rs.NotFoundException;
@@ -64,6 +65,13 @@ class HttpNodeTest {
 
         assertThat(node.block(1)).isEmpty();
         assertThat(node.blockOf(TRANSACTION)).isEmpty();
+    }
+
+    @Test
+    void shouldCallANodeWithoutTheListOfCertificatesTooOld() {
+        HttpNode node = failing(notFound(Problem.of(404, "not-found", "this path does not exist")));
+
+        assertThatThrownBy(() -> node.certificates(1)).isInstanceOf(NodeTooOldException.class);
     }
 
     @Test

@@ -2,17 +2,23 @@ package dev.rensa.wallet.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.rensa.fixture.FalseAnswers;
+import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.service.node.NodeTooOldException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,6 +27,49 @@ class NodesTest {
     private final FakeChain main = FakeChain.development();
     private final FakeNode first = new FakeNode("http://first", main);
     private final FakeNode second = new FakeNode("http://second", main);
+
+    @Test
+    @Timeout(30)
+    void shouldGoOnWithoutANodeWhoseStatusHangs() {
+        Semaphore answers = new Semaphore(0);
+        Node hanging = FalseAnswers.of(Node.class, second, (_, answer) -> {
+            if (answer instanceof StatusView) {
+                answers.acquireUninterruptibly();
+            }
+            return answer;
+        });
+        Nodes nodes = new Nodes(List.of(first, hanging), new NodesPolicy(false, null), Clock.systemUTC());
+        try {
+            nodes.refresh();
+            nodes.refresh();
+
+            assertThat(nodes.usable()).containsExactly(first);
+            assertThat(nodes.allAnswer()).isFalse();
+            assertThat(answers.getQueueLength()).isOne();
+        } finally {
+            answers.release(1_000);
+        }
+        await().until(() -> {
+            nodes.refresh();
+            return nodes.allAnswer();
+        });
+    }
+
+    @Test
+    void shouldSayThatANodeIsTooOld() {
+        Node old = FalseAnswers.of(Node.class, first, (_, answer) -> {
+            if (answer instanceof StatusView) {
+                throw new NodeTooOldException();
+            }
+            return answer;
+        });
+        Nodes nodes = new Nodes(List.of(old), new NodesPolicy(false, null), Clock.systemUTC());
+
+        nodes.refresh();
+
+        assertThat(stateOf(nodes, "http://first")).isEqualTo(NodeState.UNREACHABLE);
+        assertThat(nodes.reasons()).contains("too old");
+    }
 
     @Test
     void shouldAskTheNextNodeWhenOneFails() {
