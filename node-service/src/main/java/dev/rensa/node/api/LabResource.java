@@ -66,7 +66,8 @@ public class LabResource implements LabApi {
             throw RequestChecks.malformed("`nodeKeys` is missing: list the nodes whose links should change");
         }
 
-        return disturb(body.nodeKeys().stream().map(RequestChecks::nodeKey).distinct().toList(), body);
+        return disturb(
+                body.nodeKeys().stream().map(RequestChecks::nodeKey).distinct().toList(), body);
     }
 
     private CompletionStage<LabView> disturb(List<NodeKey> keys, LinkFaultRequest body) {

@@ -3,10 +3,10 @@ package dev.rensa.node.api;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.node.sync.SyncProgress;
-import dev.rensa.protocol.api.member.MembersView;
-import dev.rensa.protocol.api.member.MembersView.MembershipView;
 import dev.rensa.protocol.api.PeersView.CandidateView;
 import dev.rensa.protocol.api.PeersView.PeerView;
+import dev.rensa.protocol.api.member.MembersView;
+import dev.rensa.protocol.api.member.MembersView.MembershipView;
 import java.util.List;
 import java.util.Optional;
 

@@ -94,7 +94,8 @@ final class NodeLogic implements AutoCloseable {
 
     /** The part that receives the events of peers first. */
     PeerEvents peerEvents(Invitations invitations, Timers timers) {
-        PeerEvents logic = validatorLab.<PeerEvents>map(it -> it).or(() -> quorum).orElse(core);
+        PeerEvents logic =
+                validatorLab.<PeerEvents>map(it -> it).or(() -> quorum).orElse(core);
         return new JoinServer(logic, invitations, timers, servingStates);
     }
 

@@ -75,8 +75,16 @@ final class PeerNetwork implements AutoCloseable {
                 rule,
                 lab.<PeerEvents>map(it -> it).orElse(logic),
                 writer);
-        this.search =
-                new PeerSearch(config, transport, book, settings.network(), clock, new SecureRandom(), vertx, names, members.sources());
+        this.search = new PeerSearch(
+                config,
+                transport,
+                book,
+                settings.network(),
+                clock,
+                new SecureRandom(),
+                vertx,
+                names,
+                members.sources());
         lab.ifPresent(it -> it.whenHealed(search::soon));
     }
 

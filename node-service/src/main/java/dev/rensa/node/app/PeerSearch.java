@@ -106,7 +106,9 @@ final class PeerSearch implements AutoCloseable {
         this.intervalMillis = config.discovery().interval().toMillis();
         try {
             this.discovery = new Discovery(
-                    Stream.concat(members.stream(), sources(config, transport, own, network, clock, vertx, names).stream())
+                    Stream.concat(
+                                    members.stream(),
+                                    sources(config, transport, own, network, clock, vertx, names).stream())
                             .toList(),
                     new TransportNetwork(transport),
                     book,

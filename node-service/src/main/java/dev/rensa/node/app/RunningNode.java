@@ -239,7 +239,8 @@ final class RunningNode {
             if (exclusion.isPresent()) {
                 return StandstillView.of(StandstillCode.VALIDATORS_MISSING, exclusion.get());
             }
-            boolean isFollower = logic.quorum.filter(it -> it.role().isValidator()).isEmpty();
+            boolean isFollower =
+                    logic.quorum.filter(it -> it.role().isValidator()).isEmpty();
             if (isFollower && memberFile.isPresent() && !peers.transport.links().isEmpty()) {
                 return StandstillView.of(
                         StandstillCode.FOLLOWER_WAITING,

@@ -232,7 +232,8 @@ final class CandidateTable {
     /** Makes an address that did not respond due at the next periodic run. */
     synchronized void shortenPauseAfterSilence(PeerAddress address) {
         entries.computeIfPresent(address, (_, entry) -> {
-            long next = Math.min(entry.nextAttemptMillis(), entry.lastAttemptMillis().orElse(0) + intervalMillis / 2);
+            long next = Math.min(
+                    entry.nextAttemptMillis(), entry.lastAttemptMillis().orElse(0) + intervalMillis / 2);
             return entry.rejection()
                     .filter(why -> !entry.dialing() && SILENCE.contains(why.reason()))
                     .map(why -> entry.refused(why, entry.nodeKey(), 0, next))

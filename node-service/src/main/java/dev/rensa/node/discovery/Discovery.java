@@ -173,7 +173,8 @@ public final class Discovery {
     /** A machine that was asleep or offline must not wait for the backoff that its own absence has caused. */
     private void retryFormerPeersIfAlone() {
         if (network.links().stream()
-                .allMatch(link -> AddressGroups.isLoopback(link.info().remoteAddress().host()))) {
+                .allMatch(link ->
+                        AddressGroups.isLoopback(link.info().remoteAddress().host()))) {
             book.latest(MAX_DIALS_IN_FLIGHT).stream()
                     .filter(address -> !AddressGroups.isLoopback(address.host()))
                     .forEach(table::shortenPauseAfterSilence);

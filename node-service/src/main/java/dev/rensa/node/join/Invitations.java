@@ -55,7 +55,8 @@ public record Invitations(
 
     /** A block that is still here may be gone when the new node has started. */
     private boolean mayBeDeleted(long height) {
-        return chain.baseHeight() > 0 && height <= chain.newestCommitted(chain.head().height());
+        return chain.baseHeight() > 0
+                && height <= chain.newestCommitted(chain.head().height());
     }
 
     private byte[] newestProof() {

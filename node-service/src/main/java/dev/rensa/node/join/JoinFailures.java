@@ -31,8 +31,8 @@ record JoinFailures(JoinText text) {
             case WRONG_GENESIS ->
                 failure(
                         ResultCode.WRONG_NETWORK,
-                        "belongs to another network: its hash is not " + text.network().toHex()
-                                + ", or its peer group differs." + NEW_TEXT);
+                        "belongs to another network: its hash is not "
+                                + text.network().toHex() + ", or its peer group differs." + NEW_TEXT);
             case TLS_FAILED ->
                 failure(
                         ResultCode.TLS_FAILED,

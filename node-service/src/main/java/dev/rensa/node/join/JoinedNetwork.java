@@ -101,16 +101,18 @@ public record JoinedNetwork(Genesis genesis, Optional<MemberList> members, Optio
             pages.add(page.duplicate());
             length += page.remaining();
         }
-        throw failures.wrongAnswer("its genesis exceeds " + (MAX_GENESIS_BYTES >> 20) + " MiB or "
-                + GenesisEncoding.MAX_PAGES + " pages");
+        throw failures.wrongAnswer(
+                "its genesis exceeds " + (MAX_GENESIS_BYTES >> 20) + " MiB or " + GenesisEncoding.MAX_PAGES + " pages");
     }
 
     /** A node believes its anchor without a certificate, so the inviter's word alone must not replace the text's. */
     private static TrustedBlock anchorFor(
             JoinText.FinalBlock block, Message.Invitation invitation, Genesis genesis, JoinFailures failures) {
         boolean hasBlock = invitation.atHeight().equals(block.hash());
-        if (invitation.proof().hasRemaining() && (hasBlock || invitation.atHeight().isZero())) {
-            BaseProof proof = BaseProof.verified(invitation.proofBytes(), genesis, invitation.block0().hash());
+        if (invitation.proof().hasRemaining()
+                && (hasBlock || invitation.atHeight().isZero())) {
+            BaseProof proof = BaseProof.verified(
+                    invitation.proofBytes(), genesis, invitation.block0().hash());
             if (!proof.leadsTo(Optional.empty())) {
                 throw failures.wrongAnswer("its newer block has no certificate");
             }

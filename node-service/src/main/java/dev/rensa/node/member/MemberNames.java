@@ -56,7 +56,9 @@ public final class MemberNames {
     public Optional<String> claimed(PublicKey key) {
         return Optional.ofNullable(claims.get(key))
                 .filter(claim -> listed(key).isEmpty()
-                        && list.get().byName(claim.strip().toLowerCase(Locale.ROOT)).isEmpty());
+                        && list.get()
+                                .byName(claim.strip().toLowerCase(Locale.ROOT))
+                                .isEmpty());
     }
 
     /** A peer for the log. Only a listed name stands before the key. */
@@ -78,7 +80,9 @@ public final class MemberNames {
             List<PublicKey> keys = roster.get().validators().stream()
                     .filter(key -> key.toHex().startsWith(digits.group()))
                     .toList();
-            return keys.size() == 1 ? listed(keys.getFirst()).map(name -> name + " ($0)").orElse("$0") : "$0";
+            return keys.size() == 1
+                    ? listed(keys.getFirst()).map(name -> name + " ($0)").orElse("$0")
+                    : "$0";
         });
     }
 

@@ -70,7 +70,8 @@ public final class MemberRule implements LinkRule {
         Roster present = roster.get();
         MemberList members = list.get();
         Optional<Long> removal = present.votedOutAt(node.key(), members);
-        if (present.isMember(node.key(), members) || removal.filter(this::isHandingOver).isPresent()) {
+        if (present.isMember(node.key(), members)
+                || removal.filter(this::isHandingOver).isPresent()) {
             return Optional.empty();
         }
         String name = members.byKey(node.key()).map(MemberLine::name).orElseGet(() -> ValidatorKeyText.of(node.key()));

@@ -55,7 +55,8 @@ final class Founders {
         for (MemberLine member : members) {
             String other = names.put(member.address(), member.name());
             if (other != null) {
-                String shared = member.address().map(it -> "the same address, " + it).orElse("no address");
+                String shared =
+                        member.address().map(it -> "the same address, " + it).orElse("no address");
                 throw new SetupException("The members " + other + " and " + member.name() + " have " + shared
                         + ". Validators must reach each other, so end each line with its own @HOST:PORT.");
             }

@@ -163,10 +163,10 @@ final class GenesisCommand implements Callable<Integer> {
         Optional<InstallationSecrets> secrets =
                 members.isPresent() || isGiven("--validator-key") ? Optional.empty() : Optional.of(newKeys());
         List<PublicKey> keys = secrets.map(InstallationSecrets::validators)
-                .or(() -> members.map(list -> list.members().stream().map(MemberLine::key).toList()))
+                .or(() -> members.map(
+                        list -> list.members().stream().map(MemberLine::key).toList()))
                 .orElseGet(() -> Founders.keys(validatorKeys));
-        Optional<Mnemonic> words =
-                isOwnerNew() ? Optional.of(OwnerKeyCommand.newWords()) : Optional.empty();
+        Optional<Mnemonic> words = isOwnerNew() ? Optional.of(OwnerKeyCommand.newWords()) : Optional.empty();
         Genesis genesis = genesis(keys, words);
         List<String> next = folder.write(genesis, secrets, words, members);
         PrintWriter out = command().getOut();

@@ -80,7 +80,8 @@ final class ValidatorKeyCommand implements Callable<Integer> {
         folder.describe().forEach(line -> out.println("  " + line));
         out.println();
         if (member.isPresent()) {
-            out.println("Send this line to the founder who runs ./rensa genesis --member. If the network already runs,");
+            out.println(
+                    "Send this line to the founder who runs ./rensa genesis --member. If the network already runs,");
             out.println("send it to its members, for ./rensa members add:");
             out.println(member.get());
         } else {

@@ -60,7 +60,8 @@ class DeletedBlocksTest {
         ByteReader page = new ByteReader(blocks.certifiedChain(2, 5));
 
         assertThat(page.readFlag()).isTrue();
-        assertThat(Certificate.read(page).statement().block()).isEqualTo(chain.head().hash());
+        assertThat(Certificate.read(page).statement().block())
+                .isEqualTo(chain.head().hash());
         assertThat(page.readBytes(page.remaining())).isEqualTo(blocks.rawChain(2, 5));
         assertThat(blocks.certifiedChain(4, 5)).containsExactly(0);
     }

@@ -77,23 +77,29 @@ class MemberNetworkTest {
 
         String newcomer = auditor.membership().orElseThrow().line();
         Files.writeString(list("bank"), founders() + newcomer);
-        await("it sees all validators through one", () -> presences(auditor)
-                .equals(Map.of("bank", "connected", "cafe", "active", "shop", "active")));
+        await(
+                "it sees all validators through one",
+                () -> presences(auditor).equals(Map.of("bank", "connected", "cafe", "active", "shop", "active")));
         await("it is ready", () -> auditor.progress().ready());
 
         vote(shop, false, bank, cafe);
-        await("the shop learns why", () -> shop.membership().orElseThrow().state().equals(MembershipView.VOTED_OUT));
+        await(
+                "the shop learns why",
+                () -> shop.membership().orElseThrow().state().equals(MembershipView.VOTED_OUT));
         long last = height(shop);
         await("blocks go on", () -> height(bank) > last + 8);
         assertThat(height(shop)).isLessThan(last + 3);
 
-        long removal = bank.store.consensus.orElseThrow().epochs().ends().getFirst().height();
+        long removal =
+                bank.store.consensus.orElseThrow().epochs().ends().getFirst().height();
         Files.writeString(list("cafe"), founders().strip() + " reader-after=" + removal);
         await("the shop reads again", () -> height(shop) > last + 8);
 
         vote(auditor, true, bank, cafe);
-        await("a member that never listed it has a link", () -> control(cafe).view().validators().stream()
-                .anyMatch(it -> it.connected() && "auditor".equals(it.claimedName())));
+        await(
+                "a member that never listed it has a link",
+                () -> control(cafe).view().validators().stream()
+                        .anyMatch(it -> it.connected() && "auditor".equals(it.claimedName())));
 
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         ValidatorGauges gauges = new ValidatorGauges(registry);
@@ -102,7 +108,11 @@ class MemberNetworkTest {
         cafe.stop();
         await("the meter names the absent member", () -> {
             gauges.update(control(bank).view());
-            return registry.get("rensa.validator.absent").tag("member", "cafe").gauge().value() == 1;
+            return registry.get("rensa.validator.absent")
+                            .tag("member", "cafe")
+                            .gauge()
+                            .value()
+                    == 1;
         });
     }
 
@@ -129,19 +139,25 @@ class MemberNetworkTest {
                 TestNetwork.GENESIS.allocations(),
                 Optional.of(new QuorumRules(new Validators(keys), 200)),
                 List.of());
-        Files.writeString(folder.resolve("genesis.json"), GenesisDocument.of(genesis).toJson());
+        Files.writeString(
+                folder.resolve("genesis.json"), GenesisDocument.of(genesis).toJson());
     }
 
     private PublicKey key(String name) throws IOException {
-        return NodeIdentity.loadOrCreate(Files.createDirectories(folder.resolve(name))).nodeKey().key();
+        return NodeIdentity.loadOrCreate(Files.createDirectories(folder.resolve(name)))
+                .nodeKey()
+                .key();
     }
 
     /** With the addresses of those that run. */
     private String founders() throws IOException {
         List<MemberLine> lines = new ArrayList<>();
         for (String name : FOUNDERS) {
-            lines.add(new MemberLine(name, key(name), Optional.ofNullable(nodes.get(name))
-                    .map(node -> new Endpoint("127.0.0.1", node.peers.transport.listenPort()))));
+            lines.add(new MemberLine(
+                    name,
+                    key(name),
+                    Optional.ofNullable(nodes.get(name))
+                            .map(node -> new Endpoint("127.0.0.1", node.peers.transport.listenPort()))));
         }
         return new MemberList(lines).toText();
     }
@@ -152,12 +168,18 @@ class MemberNetworkTest {
 
     private RunningNode start(String name) throws IOException {
         Map<String, String> settings = Map.of(
-                "rensa.name", name,
-                "rensa.data-dir", folder.resolve(name).toString(),
-                "rensa.genesis-file", folder.resolve("genesis.json").toString(),
-                "rensa.members-file", Files.writeString(list(name), founders()).toString(),
-                "rensa.discovery.probe.enabled", "false",
-                "rensa.peer.port", "0");
+                "rensa.name",
+                name,
+                "rensa.data-dir",
+                folder.resolve(name).toString(),
+                "rensa.genesis-file",
+                folder.resolve("genesis.json").toString(),
+                "rensa.members-file",
+                Files.writeString(list(name), founders()).toString(),
+                "rensa.discovery.probe.enabled",
+                "false",
+                "rensa.peer.port",
+                "0");
         NodeConfig config = new SmallRyeConfigBuilder()
                 .withMapping(NodeConfig.class)
                 .withSources(new PropertiesConfigSource(settings, "test", 100))
@@ -166,7 +188,8 @@ class MemberNetworkTest {
                 .getConfigMapping(NodeConfig.class);
         InstantSource clock = InstantSource.system();
         EventStream events = new EventStream(new ObjectMapper(), NodeSettings.events(config), clock);
-        RunningNode node = new RunningNode(config, "test", vertx, clock, events, new NodeCounters(new SimpleMeterRegistry()));
+        RunningNode node =
+                new RunningNode(config, "test", vertx, clock, events, new NodeCounters(new SimpleMeterRegistry()));
         nodes.put(name, node);
         node.start();
         return node;
@@ -174,7 +197,10 @@ class MemberNetworkTest {
 
     private static void vote(RunningNode subject, boolean add, RunningNode... voters) {
         for (RunningNode voter : voters) {
-            control(voter).vote(subject.facts.nodeKey(), add, true).toCompletableFuture().join();
+            control(voter)
+                    .vote(subject.facts.nodeKey(), add, true)
+                    .toCompletableFuture()
+                    .join();
         }
     }
 

@@ -15,6 +15,8 @@ public final class GenesisEncodingFuzz {
     }
 
     static List<byte[]> seeds() {
-        return List.of(DevelopmentGenesis.get().toBytes(), AssetSamples.genesis("copy-genesis").toBytes());
+        return List.of(
+                DevelopmentGenesis.get().toBytes(),
+                AssetSamples.genesis("copy-genesis").toBytes());
     }
 }

@@ -101,7 +101,8 @@ class JoinCommandTest {
 
         join(textOf(startInviter()));
 
-        assertThat(GenesisDocument.parse(Files.readString(folder.resolve("genesis.json"))).networkHash())
+        assertThat(GenesisDocument.parse(Files.readString(folder.resolve("genesis.json")))
+                        .networkHash())
                 .isEqualTo(genesis.networkHash());
         assertThat(members).contains(MemberList.parse(Files.readString(folder.resolve("members.txt"))));
         assertThat(result.toJson()).contains("\"quorum\":true").doesNotContain("trustedBlock");
@@ -145,7 +146,8 @@ class JoinCommandTest {
 
         assertFails(() -> join(textOf(startInviter())), code, cause);
 
-        assertThat(result.toJson()).contains(ValidatorKeyText.of(NEWCOMER.nodeKey().key()));
+        assertThat(result.toJson())
+                .contains(ValidatorKeyText.of(NEWCOMER.nodeKey().key()));
     }
 
     @Test
@@ -166,7 +168,8 @@ class JoinCommandTest {
     void shouldSendAnEarlierReleaseOnlyAGoodbye() throws InterruptedException {
         try (PeerNode old = PeerNode.start(vertx, 3)) {
             Endpoint address = Endpoint.parse(old.address().toString());
-            JoinText text = new JoinText(address, old.key().key(), PeerNode.NETWORK, Optional.empty(), Optional.empty());
+            JoinText text =
+                    new JoinText(address, old.key().key(), PeerNode.NETWORK, Optional.empty(), Optional.empty());
 
             assertFails(() -> join(text), ResultCode.PEER_TOO_OLD, "rensa-test/1");
 
@@ -198,7 +201,8 @@ class JoinCommandTest {
     private void assertFails(Runnable attempt, ResultCode code, String cause) {
         assertThatThrownBy(attempt::run)
                 .hasMessageContaining(cause)
-                .isInstanceOfSatisfying(MaintenanceException.class, e -> assertThat(e.code()).isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        MaintenanceException.class, e -> assertThat(e.code()).isEqualTo(code));
         assertThat(folder).isEmptyDirectory();
     }
 

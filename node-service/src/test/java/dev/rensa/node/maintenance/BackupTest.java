@@ -58,8 +58,7 @@ class BackupTest {
         TrustedBlock value = restorer(LATER).restore(store()).trustedBlock();
 
         TrustedBlock point = new TrustedBlock(10, node.chain().head().hash(), 1_767_229_200_000_000L);
-        assertThat(text())
-                .contains("ends with block 10 (" + point.hash().toHex() + ") of 2026-01-01T00:00:10Z");
+        assertThat(text()).contains("ends with block 10 (" + point.hash().toHex() + ") of 2026-01-01T00:00:10Z");
         assertThat(value).isEqualTo(point);
         try (RocksStorage storage = RocksStorage.open(store())) {
             Genesis genesis = node.chain().genesis();

@@ -55,9 +55,11 @@ class MemberFileTest {
         Files.writeString(Files.createDirectory(folder.resolve("old")).resolve("list"), BANK);
         Files.writeString(Files.createDirectory(folder.resolve("new")).resolve("list"), SHOP);
         Path data = Files.createSymbolicLink(folder.resolve("..data"), Path.of("old"));
-        MemberFile file = new MemberFile(Files.createSymbolicLink(folder.resolve("list"), data.resolve("list")), folder);
+        MemberFile file =
+                new MemberFile(Files.createSymbolicLink(folder.resolve("list"), data.resolve("list")), folder);
 
-        Files.move(Files.createSymbolicLink(folder.resolve("next"), Path.of("new")), data, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(
+                Files.createSymbolicLink(folder.resolve("next"), Path.of("new")), data, StandardCopyOption.ATOMIC_MOVE);
 
         file.reload();
         assertThat(file.list()).isEqualTo(MemberList.parse(BANK));

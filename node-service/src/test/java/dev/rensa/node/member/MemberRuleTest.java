@@ -53,7 +53,8 @@ class MemberRuleTest {
     @Test
     void shouldCutOffAReaderAgainAfterItsNextRemoval() {
         change(3, 10);
-        list = MemberList.parse(MemberList.parse("three=" + key(3) + " reader-after=10 # again").toText());
+        list = MemberList.parse(
+                MemberList.parse("three=" + key(3) + " reader-after=10 # again").toText());
         assertThat(start().judge(key(3))).isEmpty();
 
         change(3, 20);
@@ -122,7 +123,8 @@ class MemberRuleTest {
 
         MemberNames restarted = new MemberNames(() -> list, this::roster, folder);
 
-        assertThat(Stream.of(2, 3, 5, 6).flatMap(number -> restarted.claimed(key(number).key()).stream()))
+        assertThat(Stream.of(2, 3, 5, 6)
+                        .flatMap(number -> restarted.claimed(key(number).key()).stream()))
                 .containsExactly("two");
         String two = key(2).toString().substring(0, 8);
         String three = key(3).toString().substring(0, 8);
@@ -135,7 +137,8 @@ class MemberRuleTest {
         change(3, REMOVAL);
         MemberReport report = new MemberReport(list.byName("three").orElseThrow(), list, roster(), Set.of());
 
-        assertThat(Stream.of(true, false).flatMap(isStarting -> report.membership(isStarting, List::of, Optional.empty()).stream()))
+        assertThat(Stream.of(true, false)
+                        .flatMap(isStarting -> report.membership(isStarting, List::of, Optional.empty()).stream()))
                 .extracting(MembershipView::state)
                 .containsExactly(MembershipView.MEMBER, MembershipView.VOTED_OUT);
     }

@@ -34,7 +34,11 @@ class NetworkFolderTest {
         Genesis genesis = withAccounts(30_000);
 
         List<String> said = new NetworkFolder(directory, false)
-                .write(genesis, Optional.of(new InstallationSecrets(1, new SecureRandom())), Optional.empty(), Optional.empty());
+                .write(
+                        genesis,
+                        Optional.of(new InstallationSecrets(1, new SecureRandom())),
+                        Optional.empty(),
+                        Optional.empty());
 
         assertThat(said.getLast()).contains("kubectl create -f " + directory.resolve("genesis-parts.yaml"));
         assertThat(Files.readString(directory.resolve("values.yaml")))

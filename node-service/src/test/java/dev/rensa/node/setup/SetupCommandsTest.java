@@ -65,12 +65,15 @@ class SetupCommandsTest {
         String line = read("bank/member.txt").strip();
         String owner = read("owner/address.txt").strip();
 
-        assertThat(run("genesis", "--name", "Club", "--member", line, "--owner", owner)).isZero();
+        assertThat(run("genesis", "--name", "Club", "--member", line, "--owner", owner))
+                .isZero();
 
         assertThat(text().lines()).contains(line, owner, "  ./rensa up --genesis genesis.json");
-        assertThat(read("bank/values.yaml")).contains("members:\n  name: \"bank\"\n  address: \"[2001:db8::7]:7400\"\n");
+        assertThat(read("bank/values.yaml"))
+                .contains("members:\n  name: \"bank\"\n  address: \"[2001:db8::7]:7400\"\n");
         assertThat(read("network/members.txt")).isEqualTo(line + "\n");
-        assertThat(genesis("network").quorum().orElseThrow().validators().keys()).isEqualTo(keys("bank"));
+        assertThat(genesis("network").quorum().orElseThrow().validators().keys())
+                .isEqualTo(keys("bank"));
         assertThat(genesis("network").allocatesTo(owner("owner"))).isTrue();
         assertThat(directory.resolve("network/secrets.yaml")).doesNotExist();
     }

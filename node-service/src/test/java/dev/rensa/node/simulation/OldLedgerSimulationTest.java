@@ -186,8 +186,10 @@ class OldLedgerSimulationTest {
             world.awaitFinalBlocks(6 + random.nextInt(10));
             Path backup = backUp(world, survivor);
             world.awaitFinalBlocks(15 + random.nextInt(10));
-            TrustedBlock lost = new TrustedBlock(survivor.height(), survivor.chain().head().hash());
-            TrustedBlock early = new TrustedBlock(1, survivor.chain().canonicalHash(1).orElseThrow());
+            TrustedBlock lost =
+                    new TrustedBlock(survivor.height(), survivor.chain().head().hash());
+            TrustedBlock early =
+                    new TrustedBlock(1, survivor.chain().canonicalHash(1).orElseThrow());
             survivor.kill();
             restored.forEach(SimulatedNode::loseDisk);
 

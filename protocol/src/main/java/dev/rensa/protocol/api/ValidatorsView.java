@@ -106,17 +106,7 @@ public record ValidatorsView(
                 long missed,
                 long voted,
                 @Nullable BallotView ballot) {
-            this(
-                    nodeKey,
-                    self,
-                    connected,
-                    proposed,
-                    missed,
-                    voted,
-                    ballot,
-                    null,
-                    null,
-                    null);
+            this(nodeKey, self, connected, proposed, missed, voted, ballot, null, null, null);
         }
     }
 

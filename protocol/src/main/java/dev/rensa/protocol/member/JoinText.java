@@ -41,8 +41,8 @@ public record JoinText(
 
     public JoinText {
         if (group.filter(text -> !isGroup(text)).isPresent()) {
-            throw new IllegalArgumentException("a join text takes a peer group of 1 to " + MAX_GROUP_BYTES
-                    + " bytes without control characters");
+            throw new IllegalArgumentException(
+                    "a join text takes a peer group of 1 to " + MAX_GROUP_BYTES + " bytes without control characters");
         }
     }
 

@@ -68,6 +68,7 @@ public record MemberLine(String name, PublicKey key, Optional<Endpoint> address)
     /** The text that {@link #parse} reads. */
     @Override
     public String toString() {
-        return name + "=" + ValidatorKeyText.of(key) + address.map(it -> "@" + it).orElse("");
+        return name + "=" + ValidatorKeyText.of(key)
+                + address.map(it -> "@" + it).orElse("");
     }
 }

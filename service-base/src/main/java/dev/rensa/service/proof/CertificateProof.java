@@ -52,7 +52,8 @@ final class CertificateProof implements HeaderProof {
             requireChanges(way, next);
             // A reader of single blocks needs the later headers next.
             List<ProvenHeader> proven = way.stream()
-                    .<ProvenHeader>map(each -> new ProvenHeader.Certified(each, each.hash(), next.at(each.height() + 1)))
+                    .<ProvenHeader>map(
+                            each -> new ProvenHeader.Certified(each, each.hash(), next.at(each.height() + 1)))
                     .toList();
             proven.forEach(ledger::add);
             return proven.getFirst();

@@ -58,9 +58,8 @@ final class NodeChain {
         // This comes before the comparison. After a restore, the nodes' old tips would otherwise refuse each other.
         tip = proven;
         requireCurrent(proven);
-        Optional<String> doubt = claimed.isEmpty()
-                ? Optional.of("it does not prove the newest block that it claims")
-                : outdated(proven);
+        Optional<String> doubt =
+                claimed.isEmpty() ? Optional.of("it does not prove the newest block that it claims") : outdated(proven);
         if (doubt.isEmpty() || !claim.ready()) {
             doubtedSinceMillis.set(NO_DOUBT);
         } else if (proofs.now() - doubtedSinceMillis.accumulateAndGet(proofs.now(), Math::min) >= GRACE_MILLIS) {

@@ -84,7 +84,8 @@ public final class Proofs {
             if (ledgers.size() >= MAX_LEDGERS) {
                 ledgers.keySet().removeIf(hash -> !serves(hash));
             }
-            KnownLedger ledger = ledgers.computeIfAbsent(network, _ -> new LedgerSlot()).get(node, network);
+            KnownLedger ledger =
+                    ledgers.computeIfAbsent(network, _ -> new LedgerSlot()).get(node, network);
             chain = new NodeChain(node, ledger, this);
             chains.put(owner, chain);
         }

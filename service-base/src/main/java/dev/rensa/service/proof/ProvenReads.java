@@ -177,7 +177,8 @@ public class ProvenReads extends UnprovenReads {
     /** Requires that each accused validator has signed two votes that contradict each other. */
     protected final void requireEvidence(List<EvidenceView> accusations) {
         read(chain -> {
-            if (!accusations.stream().allMatch(each -> VoteEvidence.holds(each, chain.ledger().hash()))) {
+            if (!accusations.stream()
+                    .allMatch(each -> VoteEvidence.holds(each, chain.ledger().hash()))) {
                 throw UnprovenException.forgery("it accuses a validator without two signed votes that contradict");
             }
             return accusations;
@@ -189,7 +190,8 @@ public class ProvenReads extends UnprovenReads {
         for (int i = 0; i < blocks.size(); i++) {
             Block block = blocks.get(i);
             if (block.height() != from + i
-                    || (i > 0 && !block.header().parent().equals(blocks.get(i - 1).hash()))) {
+                    || (i > 0
+                            && !block.header().parent().equals(blocks.get(i - 1).hash()))) {
                 throw UnprovenException.forgery("its blocks from " + from + " on do not form a chain");
             }
             if (!block.computedRoot().equals(block.header().transactionsRoot())) {

@@ -37,7 +37,11 @@ final class VoteEvidence {
         }
         try {
             return Optional.of(ByteReader.decodeAll(HexFormat.of().parseHex(view.bytes()), Vote::read))
-                    .filter(vote -> vote.statement().kind().name().toLowerCase(Locale.ROOT).equals(view.kind())
+                    .filter(vote -> vote.statement()
+                                    .kind()
+                                    .name()
+                                    .toLowerCase(Locale.ROOT)
+                                    .equals(view.kind())
                             && vote.statement().block().toHex().equals(view.block()));
         } catch (IllegalArgumentException | MalformedException e) {
             return Optional.empty();

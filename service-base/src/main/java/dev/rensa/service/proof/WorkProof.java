@@ -100,7 +100,8 @@ final class WorkProof implements HeaderProof {
             Optional<ProvenHeader> last = Optional.empty();
             for (BlockHeader header : headers) {
                 last = ledger.find(header.hash())
-                        .or(() -> ledger.find(header.parent()).map(parent -> child((ProvenHeader.Mined) parent, header)));
+                        .or(() ->
+                                ledger.find(header.parent()).map(parent -> child((ProvenHeader.Mined) parent, header)));
             }
             return last;
         });

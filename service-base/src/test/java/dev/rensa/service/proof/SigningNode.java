@@ -141,7 +141,8 @@ final class SigningNode implements ProofSource {
 
     @Override
     public Optional<CertifiedPage> certifiedBlocks(long from, int limit) {
-        return Optional.of(new CertifiedPage(Optional.ofNullable(certificates.get(from + limit - 1)), blocks(from, limit)))
+        return Optional.of(
+                        new CertifiedPage(Optional.ofNullable(certificates.get(from + limit - 1)), blocks(from, limit)))
                 .filter(_ -> isNew);
     }
 
@@ -180,11 +181,35 @@ final class SigningNode implements ProofSource {
     @Override
     public StatusView status() {
         return new StatusView(
-                "", "", "", "", genesis.networkHash().toHex(), "", "", "", false, false,
-                chain.getLast().height(), chain.getLast().hash().toHex(), 0, "999999999", true,
+                "",
+                "",
+                "",
+                "",
+                genesis.networkHash().toHex(),
+                "",
+                "",
+                "",
+                false,
+                false,
+                chain.getLast().height(),
+                chain.getLast().hash().toHex(),
+                0,
+                "999999999",
+                true,
                 new StatusView.SyncView("synced", 0, 0, 0, 0L),
-                new StatusView.SnapshotView("none", base, 0, 0), 0, 0, 0,
-                new MiningView("manual", false, 0, 0, "", 0), 0, 0, null, null, null, null, null, null);
+                new StatusView.SnapshotView("none", base, 0, 0),
+                0,
+                0,
+                0,
+                new MiningView("manual", false, 0, 0, "", 0),
+                0,
+                0,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     @Override

@@ -49,7 +49,8 @@ public final class NodeEvents implements NodeListener {
     private volatile BiConsumer<PeerInfo, List<PeerAddress>> addressBook = (from, addresses) -> {};
     private volatile Optional<Pacemaker> pacemaker = Optional.empty();
 
-    public NodeEvents(ChainView chain, EventStream stream, NodeCounters counters, MemberNames names, InstantSource clock) {
+    public NodeEvents(
+            ChainView chain, EventStream stream, NodeCounters counters, MemberNames names, InstantSource clock) {
         this.names = names;
         this.chain = chain;
         this.stream = stream;
@@ -115,8 +116,8 @@ public final class NodeEvents implements NodeListener {
     @Override
     public void peerConnected(PeerLink link) {
         publish(link.info(), "connected", null);
-        infos.info(() ->
-                "Connected to " + names.describe(link.info()) + " at " + link.info().remoteAddress());
+        infos.info(() -> "Connected to " + names.describe(link.info()) + " at "
+                + link.info().remoteAddress());
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.rensa.protocol.api.route;
 
-import dev.rensa.protocol.api.member.MembersView;
 import dev.rensa.protocol.api.NodeParameters.PageSize;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.member.MembersView;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
