@@ -46,7 +46,8 @@ class MemberCommandsTest {
         assertThat(members("list --json").status()).isZero();
 
         knows("'listed':true", "'role':'voted-out','removedAt':7");
-        assertThat(members("add shop=" + SHOP + " --node-url " + node.url()).status()).isZero();
+        assertThat(members("add shop=" + SHOP + " --node-url " + node.url()).status())
+                .isZero();
         assertThat(file).hasContent(LIST + "shop=" + SHOP_TEXT + " reader-after=7");
 
         assertThat(members("remove " + SHOP_TEXT).status()).isZero();

@@ -42,7 +42,8 @@ class PartnerCommandsTest {
         shop = sale.recipient().orElseThrow();
         String own = "{'id':'s','label':'florist','address':'%1$s','accounts':[{'address':'%1$s'}]}".formatted(shop);
         String point = "'definition':{'symbol':'POINT','decimals':0,'utcOffsetMinutes':540}";
-        String received = "{'received':[{'id':'%s','height':9,'operations':[%s]}]}".formatted(SALE, sale.json().toJson());
+        String received = "{'received':[{'id':'%s','height':9,'operations':[%s]}]}"
+                .formatted(SALE, sale.json().toJson());
         wallet.on("GET /status", "{'network':{'coinSymbol':'RNS'},'rules':3}")
                 .on("GET /contacts", "{'contacts':[]}")
                 .on("GET /names", "{'wallets':[" + own + "]}")

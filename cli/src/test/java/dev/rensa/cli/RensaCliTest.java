@@ -367,7 +367,8 @@ class RensaCliTest {
         wallet.on("GET /status", "{'network':{'coinSymbol':'RNS'},'faucetAddress':'f'}")
                 .after(
                         "POST /faucet",
-                        _ -> wallet.on("POST /faucet", PAYMENT.formatted(wallet.sent.isEmpty() ? "replaced" : "final")));
+                        _ -> wallet.on(
+                                "POST /faucet", PAYMENT.formatted(wallet.sent.isEmpty() ? "replaced" : "final")));
 
         run("faucet 10 --to cafe --idempotency-key k");
 

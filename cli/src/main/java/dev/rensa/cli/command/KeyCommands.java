@@ -130,7 +130,9 @@ public final class KeyCommands {
                 "). Its secret is " + (file == null ? "shown only now" : "in " + file) + "; use it as RENSA_API_KEY";
         if (till != null) {
             return " (till of " + till.shop + use + ", or enter it at "
-                    + key.json().findText("tillUrl").orElse(session.rensa().connection().url() + "/till") + ".";
+                    + key.json()
+                            .findText("tillUrl")
+                            .orElse(session.rensa().connection().url() + "/till") + ".";
         }
         String scope = key.role().equals("enroller")
                 ? ""
@@ -224,7 +226,8 @@ public final class KeyCommands {
             List<Asset> assets = symbols.stream().map(session::asset).toList();
             List<Quantity> charges = limits(maxCharge, assets);
             List<Quantity> earnings = limits(maxEarn, assets);
-            NewTill till = NewTill.ofShop(ShopWallet.findOrWatch(shop, shopName, session).id());
+            NewTill till = NewTill.ofShop(
+                    ShopWallet.findOrWatch(shop, shopName, session).id());
             for (int i = 0; i < assets.size(); i++) {
                 till = till.asset(assets.get(i).symbol());
                 till = charges.isEmpty() ? till : till.maxCharge(charges.get(i));

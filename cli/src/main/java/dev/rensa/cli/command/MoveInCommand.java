@@ -108,8 +108,8 @@ public final class MoveInCommand {
         WalletSession session = sending.session();
         Terminal terminal = session.terminal();
         byte[] content = UserFiles.read(file, PayoutTable.MAX_BYTES, terminal);
-        Optional<CardFile> cards = Optional.ofNullable(cardsFile)
-                .map(each -> CardFile.checked(each, card -> linkOf(card, session)));
+        Optional<CardFile> cards =
+                Optional.ofNullable(cardsFile).map(each -> CardFile.checked(each, card -> linkOf(card, session)));
         lastDay.check();
         Asset asset = session.asset(symbol);
         // A key that depends on the content would issue everything again after one line is corrected.
@@ -289,7 +289,8 @@ public final class MoveInCommand {
 
     private Optional<URI> linkOf(CustomerCard card, WalletSession session) {
         return publicUrl == null
-                ? card.publicLink().or(() -> card.link(session.rensa().connection().url()))
+                ? card.publicLink()
+                        .or(() -> card.link(session.rensa().connection().url()))
                 : card.link(publicUrl);
     }
 }

@@ -48,7 +48,11 @@ public final class NetworkCommands {
         if (terminal.wantsJson()) {
             terminal.result(fields(network.names(), network::url)
                     .with("join", Invitation.line(home).orElse(null))
-                    .with("till", network.servedUrl(ProcessName.WALLET).map(url -> url + "/till").orElse(null)));
+                    .with(
+                            "till",
+                            network.servedUrl(ProcessName.WALLET)
+                                    .map(url -> url + "/till")
+                                    .orElse(null)));
         }
     }
 
@@ -66,7 +70,10 @@ public final class NetworkCommands {
                             defaultValue = "rensa",
                             description = "the start of their names (default: rensa)")
                     String prefix,
-            @Option(names = "--prepare", paramLabel = "NAME", description = "what a unit runs before its service starts")
+            @Option(
+                            names = "--prepare",
+                            paramLabel = "NAME",
+                            description = "what a unit runs before its service starts")
                     @Nullable
                     String starting,
             @Mixin Terminal terminal)
@@ -92,8 +99,9 @@ public final class NetworkCommands {
             terminal.note("The units lack these variables: " + String.join(", ", units.omittedVariables())
                     + ". Put settings into " + home.folder() + "/NAME/config/application.properties.");
         }
-        terminal.note("Put the files into /etc/systemd/system. Then run ./rensa down, and as root: systemctl enable --now "
-                + prefix + ".target");
+        terminal.note(
+                "Put the files into /etc/systemd/system. Then run ./rensa down, and as root: systemctl enable --now "
+                        + prefix + ".target");
     }
 
     @Command(

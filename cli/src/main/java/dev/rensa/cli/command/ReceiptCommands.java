@@ -35,7 +35,8 @@ public final class ReceiptCommands {
 
     @Command(
             name = "receipt",
-            description = {"Save the proof that a payment is final.", "Name it by its id, its memo, or a till's order."},
+            description = {"Save the proof that a payment is final.", "Name it by its id, its memo, or a till's order."
+            },
             footer = {"receipt --memo \"order 4711\" --output receipt.json", "receipt ID > receipt.json"})
     static void receipt(
             @Parameters(arity = "0..1", paramLabel = "ID", description = PaymentCommands.ID) @Nullable String id,
@@ -96,7 +97,8 @@ public final class ReceiptCommands {
         }
         PaymentJournal payments = session.rensa().payments();
         Where where = Where.any().memo(memo).state(PaymentState.FINAL);
-        List<String> found = payments.sent(where).all().limit(2).map(Payment::id).toList();
+        List<String> found =
+                payments.sent(where).all().limit(2).map(Payment::id).toList();
         if (found.isEmpty()) {
             found = payments.received(where).all().limit(2).map(Received::id).toList();
         }

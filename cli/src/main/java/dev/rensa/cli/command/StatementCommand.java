@@ -92,7 +92,8 @@ public final class StatementCommand {
             @Mixin StatementCommand options,
             @Mixin Sending sending) {
         if (options.shop != null && (options.walletName != null || options.certifier != null)) {
-            throw CommandFailure.usage("--shop names the wallet, and its proof sends nothing. Leave --wallet and --by out.");
+            throw CommandFailure.usage(
+                    "--shop names the wallet, and its proof sends nothing. Leave --wallet and --by out.");
         }
         options.checkFiles(sending.session().terminal());
         if (options.walletName == null) {

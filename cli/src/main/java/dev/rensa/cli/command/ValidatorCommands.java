@@ -228,7 +228,8 @@ public final class ValidatorCommands {
     private static void show(JsonObject view, List<NodeSession.Reached> nodes, Terminal terminal) {
         JsonObject rules = view.findObject("rules").orElse(JsonObject.EMPTY);
         KnownMembers members = members(nodes.getFirst());
-        UnaryOperator<String> named = key -> key + members.nameOf(key).map(name -> " (" + name + ")").orElse("");
+        UnaryOperator<String> named =
+                key -> key + members.nameOf(key).map(name -> " (" + name + ")").orElse("");
         TextTable table = new TextTable(2, 3).row("NAME", "KEY", "PROPOSED", "MISSED", "");
         for (JsonObject validator : view.list("validators", each -> each)) {
             String key = validator.text("nodeKey");
@@ -239,7 +240,8 @@ public final class ValidatorCommands {
             }
             validator
                     .findObject("ballot")
-                    .ifPresent(ballot -> notes.add("votes to " + ballot.text("action") + " " + named.apply(ballot.text("nodeKey"))));
+                    .ifPresent(ballot ->
+                            notes.add("votes to " + ballot.text("action") + " " + named.apply(ballot.text("nodeKey"))));
             String name = validator
                     .findText("name")
                     .or(() -> nodes.stream()
@@ -264,7 +266,8 @@ public final class ValidatorCommands {
                 .forEach(terminal::say);
         view.list(
                         "evidence",
-                        each -> "Validator " + named.apply(each.text("validator")) + " has signed conflicting votes. Remove it.")
+                        each -> "Validator " + named.apply(each.text("validator"))
+                                + " has signed conflicting votes. Remove it.")
                 .forEach(terminal::say);
         view.findText("problem").map(Display::sentence).ifPresent(terminal::say);
     }

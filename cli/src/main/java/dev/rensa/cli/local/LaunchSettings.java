@@ -51,7 +51,8 @@ public final class LaunchSettings {
     }
 
     /** The settings of a service of the network. */
-    public static LaunchSettings ofService(ProcessName name, NetworkHome home, NetworkSettings network) throws IOException {
+    public static LaunchSettings ofService(ProcessName name, NetworkHome home, NetworkSettings network)
+            throws IOException {
         LaunchSettings settings = onData(name, home, home.temporary(name))
                 .require("quarkus.http.host", NetworkSettings.HOST, ONLY_LOOPBACK)
                 .require(

@@ -160,7 +160,8 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         if (links.has(LinkEntry.CLOSED) && !hasMembers()) {
             throw CommandFailure.refused(
                     "no-members",
-                    membersFile() + " is missing, so the node would admit everybody. Copy another member's list there.");
+                    membersFile()
+                            + " is missing, so the node would admit everybody. Copy another member's list there.");
         }
     }
 

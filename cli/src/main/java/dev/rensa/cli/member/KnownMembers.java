@@ -46,11 +46,16 @@ public record KnownMembers(JsonObject json) {
                 .toList();
         Map<String, Set<String>> keysByName = new TreeMap<>();
         if (lists.isEmpty()) {
-            nodes.forEach(node -> keysByName.computeIfAbsent(node.name(), _ -> new HashSet<>()).add(node.key()));
+            nodes.forEach(node -> keysByName
+                    .computeIfAbsent(node.name(), _ -> new HashSet<>())
+                    .add(node.key()));
         }
-        lists.stream().flatMap(list -> list.all().stream()).filter(member -> member.has("name")).forEach(member -> keysByName
-                .computeIfAbsent(member.text("name"), _ -> new HashSet<>())
-                .add(member.text("nodeKey")));
+        lists.stream()
+                .flatMap(list -> list.all().stream())
+                .filter(member -> member.has("name"))
+                .forEach(member -> keysByName
+                        .computeIfAbsent(member.text("name"), _ -> new HashSet<>())
+                        .add(member.text("nodeKey")));
         Set<String> keys = keysByName.get(word);
         if (keys == null) {
             throw CommandFailure.usage("'" + word + "' is not the name of one of the "
@@ -89,7 +94,9 @@ public record KnownMembers(JsonObject json) {
     }
 
     Optional<JsonObject> find(String key) {
-        return all().stream().filter(member -> member.text("nodeKey").equals(key)).findFirst();
+        return all().stream()
+                .filter(member -> member.text("nodeKey").equals(key))
+                .findFirst();
     }
 
     public Optional<String> nameOf(String key) {

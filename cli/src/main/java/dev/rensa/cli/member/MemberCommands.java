@@ -108,10 +108,12 @@ public final class MemberCommands {
         list.add(member, removedAt);
         Optional<String> invitation = Optional.empty();
         if (file == null && node.isPresent()) {
-            await(terminal, () -> ask(node.get(), member)
-                    .filter(known -> known.findText("line").equals(Optional.of(member.toString()))
-                            && !known.text("role").equals(MemberView.VOTED_OUT))
-                    .isPresent());
+            await(
+                    terminal,
+                    () -> ask(node.get(), member)
+                            .filter(known -> known.findText("line").equals(Optional.of(member.toString()))
+                                    && !known.text("role").equals(MemberView.VOTED_OUT))
+                            .isPresent());
             invitation = Invitation.line(NetworkHome.of(terminal));
         }
         terminal.result(json(member).with("join", invitation.orElse(null)));
@@ -133,7 +135,10 @@ public final class MemberCommands {
 
     @Command(
             name = "remove",
-            description = {"Delete a member's line. A reader is then cut off.", "A validator stays until it is voted out."},
+            description = {
+                "Delete a member's line. A reader is then cut off.",
+                "A validator stays until it is voted out."
+            },
             footer = "members remove auditor")
     static void remove(
             @Parameters(paramLabel = "MEMBER", description = "its name or its key") String word,
@@ -148,7 +153,11 @@ public final class MemberCommands {
                 .isPresent();
         list.remove(member);
         if (file == null && node.isPresent()) {
-            await(terminal, () -> ask(node.get(), member).filter(known -> known.has("line")).isEmpty());
+            await(
+                    terminal,
+                    () -> ask(node.get(), member)
+                            .filter(known -> known.has("line"))
+                            .isEmpty());
         }
         terminal.result(json(member));
         terminal.say(member.name() + " is no longer in " + list.path() + ". Each member edits its own list.");
@@ -162,7 +171,9 @@ public final class MemberCommands {
     private static MemberLine find(String word, MemberList list) {
         return (KnownMembers.isKey(word) ? list.byKey(KnownMembers.parseKey(word)) : list.byName(word))
                 .orElseThrow(() -> new CommandFailure(
-                                ExitStatus.USAGE, "unknown-name", "The list has no member '" + word + "'. It has these:")
+                                ExitStatus.USAGE,
+                                "unknown-name",
+                                "The list has no member '" + word + "'. It has these:")
                         .listing(list.members().stream().map(MemberLine::name).toList()));
     }
 
@@ -229,6 +240,8 @@ public final class MemberCommands {
             reason = String.valueOf(failure.getMessage());
         }
         throw new CommandFailure(
-                ExitStatus.PARTIAL, "not-reloaded", "The list is changed, but the node has not confirmed it. " + reason);
+                ExitStatus.PARTIAL,
+                "not-reloaded",
+                "The list is changed, but the node has not confirmed it. " + reason);
     }
 }

@@ -79,7 +79,9 @@ public final class NameBook {
 
     /** The wallet that has or watches an address. */
     public Optional<RensaWallet> holderOf(String address) {
-        return holders(address).findFirst().map(found -> session.rensa().wallets().get(found.text("id")));
+        return holders(address)
+                .findFirst()
+                .map(found -> session.rensa().wallets().get(found.text("id")));
     }
 
     private Stream<JsonObject> holders(String address) {

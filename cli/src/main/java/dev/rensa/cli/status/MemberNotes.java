@@ -1,9 +1,9 @@
 package dev.rensa.cli.status;
 
 import dev.rensa.cli.rest.NodeClient;
-import dev.rensa.protocol.api.member.MembersView.MembershipView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
+import dev.rensa.protocol.api.member.MembersView.MembershipView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

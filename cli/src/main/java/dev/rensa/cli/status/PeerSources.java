@@ -42,7 +42,9 @@ final class PeerSources {
     private static String name(PeerView peer, Set<String> localKeys) {
         return Objects.requireNonNullElse(
                 peer.member(),
-                localKeys.contains(peer.nodeKey()) ? peer.name() : "a node that calls itself \"" + peer.name().replace('"', '\'') + "\"");
+                localKeys.contains(peer.nodeKey())
+                        ? peer.name()
+                        : "a node that calls itself \"" + peer.name().replace('"', '\'') + "\"");
     }
 
     private static String phrase(List<String> sources) {

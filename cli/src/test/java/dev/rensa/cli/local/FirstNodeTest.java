@@ -22,7 +22,9 @@ class FirstNodeTest {
     @CsvSource({"voted-out, 40, not-a-member", "refused, 100, not-a-member", "member, 100, no-peer"})
     void shouldStopWaitingWhenSomebodyMustAct(String state, long seconds, String code) {
         assertThatThrownBy(() -> FirstNode.requireProspect(status(state, seconds)))
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.code()).isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        CommandFailure.class,
+                        failure -> assertThat(failure.code()).isEqualTo(code));
     }
 
     private static JsonObject status(String state, long seconds) {

@@ -1,10 +1,10 @@
 package dev.rensa.explorer.api;
 
-import jakarta.ws.rs.DefaultValue;
 import dev.rensa.explorer.api.query.NetworkReader;
 import dev.rensa.explorer.api.view.StatusInfo;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.protocol.api.route.Administrative;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -41,7 +41,8 @@ public class IndexResource {
     @Administrative
     public Response rebuildIndex(
             @Parameter(description = "true begins at a checkpoint if no node has the next block")
-                    @QueryParam("deleteHistory") @DefaultValue("false")
+                    @QueryParam("deleteHistory")
+                    @DefaultValue("false")
                     boolean deleteHistory) {
         if (deleteHistory) {
             indexer.rebuildEvenWithoutHistory();

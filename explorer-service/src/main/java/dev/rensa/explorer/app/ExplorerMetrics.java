@@ -46,10 +46,9 @@ class ExplorerMetrics {
         MultiGauge unproven = MultiGauge.builder("rensa.explorer.nodes.unproven")
                 .description("1 for each node that fails the proof of its blocks")
                 .register(registry);
-        proofs.onFailures(urls -> unproven.register(
-                Stream.concat(Stream.of(""), urls.stream())
-                        .<MultiGauge.Row<?>>map(url -> MultiGauge.Row.of(Tags.of("url", url), url.isEmpty() ? 0 : 1))
-                        .toList()));
+        proofs.onFailures(urls -> unproven.register(Stream.concat(Stream.of(""), urls.stream())
+                .<MultiGauge.Row<?>>map(url -> MultiGauge.Row.of(Tags.of("url", url), url.isEmpty() ? 0 : 1))
+                .toList()));
         gauge(
                 "rensa.explorer.nodes.known",
                 "Nodes and addresses shown",

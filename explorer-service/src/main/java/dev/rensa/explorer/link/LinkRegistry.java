@@ -3,9 +3,9 @@ package dev.rensa.explorer.link;
 import dev.rensa.explorer.observe.NodeReportCache;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.ObservedNode;
+import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.api.member.MembersView;
 import dev.rensa.protocol.api.member.MembersView.MemberView;
-import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.member.MemberList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +43,8 @@ public final class LinkRegistry extends NodeReportCache<LinkRegistry.Peers> {
                 .filter(peer -> peer != null && isKey(peer.nodeKey()))
                 .limit(MAX_LINKS)
                 .toList();
-        List<MemberView> members = node.report()
+        List<MemberView> members = node
+                .report()
                 .filter(report -> report.status().membership() != null)
                 .flatMap(_ -> client.members())
                 .map(MembersView::members)

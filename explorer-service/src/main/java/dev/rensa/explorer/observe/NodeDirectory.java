@@ -172,7 +172,10 @@ public final class NodeDirectory {
         for (Entry entry : byIdentity.values()) {
             Report report = entry.view().reported();
             if (entry.view().reachable() && report != null) {
-                if (isProvisional || own.isEmpty() || isOwn(entry.view()) || report.network().equals(network)) {
+                if (isProvisional
+                        || own.isEmpty()
+                        || isOwn(entry.view())
+                        || report.network().equals(network)) {
                     reachable.merge(report.network(), 1, Integer::sum);
                 }
                 if (isProvisional && isOwn(entry.view())) {

@@ -74,7 +74,8 @@ public final class ProvenObservedNode extends ProvenReads implements ObservedNod
     public Optional<TransactionView> transaction(TransactionId id) {
         return node.transaction(id)
                 .flatMap(claim -> "mined".equals(claim.state()) || Boolean.TRUE.equals(claim.isFinal())
-                        ? Optional.ofNullable(claim.height()).flatMap(height -> mined(id, height, claim.confirmations()))
+                        ? Optional.ofNullable(claim.height())
+                                .flatMap(height -> mined(id, height, claim.confirmations()))
                         : Optional.of(claim));
     }
 
@@ -85,7 +86,8 @@ public final class ProvenObservedNode extends ProvenReads implements ObservedNod
         }
         Genesis rules = rules();
         return blocksFrom(height, 1).stream().findFirst().flatMap(block -> {
-            int index = block.transactions().stream().map(Transaction::id).toList().indexOf(id);
+            int index =
+                    block.transactions().stream().map(Transaction::id).toList().indexOf(id);
             return index < 0
                     ? Optional.empty()
                     : Optional.of(TransactionView.ofMined(

@@ -3,12 +3,12 @@ package dev.rensa.explorer.observe;
 import dev.rensa.protocol.api.ExplanationView;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ForksView;
-import dev.rensa.protocol.api.member.MembersView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.SubmissionView;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.api.ValidatorsView;
+import dev.rensa.protocol.api.member.MembersView;
 import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.api.route.QuorumApi;
@@ -148,5 +148,4 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
     public Optional<ReceiptDocument> receipt(TransactionId id) {
         return calls.find(() -> quorum.receipt(id.toHex()));
     }
-
 }

@@ -66,7 +66,9 @@ class LiarBesideIndexTest {
                     indexer.step();
 
                     IndexCursor cursor = store.cursor().orElseThrow();
-                    assertThat(cursor.hash()).as("seed %d", seed).isEqualTo(CHAIN.at(cursor.height()).hash());
+                    assertThat(cursor.hash())
+                            .as("seed %d", seed)
+                            .isEqualTo(CHAIN.at(cursor.height()).hash());
                 }
             }
             for (int step = 0; step < 20; step++) {
@@ -134,12 +136,14 @@ class LiarBesideIndexTest {
     @Test
     void shouldNotShowATransactionAsFinalThatItsBlockLacks() {
         Transaction invented = TestNetwork.transfer(TestNetwork.BOB, 0, TestNetwork.MINER, 500, "");
-        TransactionView claim = TransactionView.ofMined(invented, "rns", CHAIN.at(2).hash(), 2, 0, 1, true);
+        TransactionView claim =
+                TransactionView.ofMined(invented, "rns", CHAIN.at(2).hash(), 2, 0, 1, true);
 
         ObservedNode node = first(watch((call, answer) -> call.equals("transaction") ? Optional.of(claim) : answer));
 
         assertThat(node.transaction(invented.id())).isEmpty();
-        assertThat(node.transaction(VotingNetwork.PAYMENT.id()).orElseThrow().memo()).isEqualTo(VotingNetwork.MEMO);
+        assertThat(node.transaction(VotingNetwork.PAYMENT.id()).orElseThrow().memo())
+                .isEqualTo(VotingNetwork.MEMO);
     }
 
     @Test

@@ -175,7 +175,8 @@ class ChartQuorumTest {
 
         assertThat(objects)
                 .filteredOn(object -> object.kind().equals("Deployment"))
-                .flatMap(object -> elements(object.pod().at("/spec/containers/0/env")).toList())
+                .flatMap(object ->
+                        elements(object.pod().at("/spec/containers/0/env")).toList())
                 .filteredOn(variable -> variable.path("value").asText().equals(block))
                 .map(variable -> variable.path("name").asText())
                 .containsExactlyInAnyOrder("RENSA_WALLET_TRUSTED_BLOCK", "RENSA_EXPLORER_TRUSTED_BLOCK");

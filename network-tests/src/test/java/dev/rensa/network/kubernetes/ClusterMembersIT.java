@@ -141,7 +141,8 @@ class ClusterMembersIT {
         JsonNode payee =
                 wallet.post(WALLET, "/wallets", Map.of("label", "payee"), key).body();
         String path = "/wallets/" + owner.required("id").asText() + "/transfers";
-        Map<String, String> payment = Map.of("recipient", payee.required("address").asText(), "coins", "1");
+        Map<String, String> payment =
+                Map.of("recipient", payee.required("address").asText(), "coins", "1");
         network.await(
                 "the payment is final",
                 () -> wallet.post(WALLET, path, payment, key, "Idempotency-Key: first-payment", "Prefer: wait=3")

@@ -40,21 +40,36 @@ final class Computer {
         this.name = name;
         this.machine = machine;
         this.office = office;
-        this.folder = Files.createDirectories(office.resolve("disks").resolve(name).resolve(name));
+        this.folder =
+                Files.createDirectories(office.resolve("disks").resolve(name).resolve(name));
     }
 
     /** Returns the output of commands that must succeed. */
     String run(String commands) {
         var outcome = attempt(commands);
-        assertThat(outcome.exitCode()).as("%s: %s%n%s", name, commands, outcome.output()).isZero();
+        assertThat(outcome.exitCode())
+                .as("%s: %s%n%s", name, commands, outcome.output())
+                .isZero();
         return outcome.output();
     }
 
     RensaScript.Outcome attempt(String commands) {
-        return RensaScript.at(Path.of("/usr/bin/env")).run(
-                "-i", "PATH=" + System.getenv("PATH"), "JAVA_HOME=" + System.getProperty("java.home"),
-                "RENSA_SERVICE_JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1",
-                "nsenter", "--net=/run/netns/" + machine.namespace(), "unshare", "--mount", "sh", "-c", LOGIN, office.toString(), name, commands);
+        return RensaScript.at(Path.of("/usr/bin/env"))
+                .run(
+                        "-i",
+                        "PATH=" + System.getenv("PATH"),
+                        "JAVA_HOME=" + System.getProperty("java.home"),
+                        "RENSA_SERVICE_JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1",
+                        "nsenter",
+                        "--net=/run/netns/" + machine.namespace(),
+                        "unshare",
+                        "--mount",
+                        "sh",
+                        "-c",
+                        LOGIN,
+                        office.toString(),
+                        name,
+                        commands);
     }
 
     /** The answer, also that of an error. It is a missing node if the service is down. */
@@ -71,8 +86,11 @@ final class Computer {
     }
 
     void awaitCoins(String address, long coins) {
-        await(address + " has " + coins + " coins", NODE + "/accounts/" + address,
-                account -> account.path("balance").asLong() == Amount.ofCoins(coins).mon());
+        await(
+                address + " has " + coins + " coins",
+                NODE + "/accounts/" + address,
+                account -> account.path("balance").asLong()
+                        == Amount.ofCoins(coins).mon());
     }
 
     /** Puts a copy of a file into the other's folder, as a person who sends it by mail. */
@@ -82,7 +100,8 @@ final class Computer {
 
     /** The TCP ports that other computers can reach. */
     List<Integer> openPorts() {
-        return run("ss -Hltn | awk '{ print $4 }'").lines()
+        return run("ss -Hltn | awk '{ print $4 }'")
+                .lines()
                 .filter(address -> !address.contains("127.0.0.1"))
                 .map(address -> Integer.valueOf(address.substring(address.lastIndexOf(':') + 1)))
                 .toList();
@@ -103,9 +122,13 @@ final class Computer {
 
     /** Ends all processes in its namespace, and shows the ends of their logs. */
     void switchOff() {
-        Command.ask("ip", "netns", "pids", machine.namespace()).output().lines()
+        Command.ask("ip", "netns", "pids", machine.namespace())
+                .output()
+                .lines()
                 .flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream())
                 .forEach(ProcessHandle::destroyForcibly);
-        System.out.println("Logs of " + name + "\n" + attempt("for log in .rensa/log/*.log; do echo $log; grep -vP '^\\t' $log | tail -n 25; done").output());
+        System.out.println("Logs of " + name + "\n"
+                + attempt("for log in .rensa/log/*.log; do echo $log; grep -vP '^\\t' $log | tail -n 25; done")
+                        .output());
     }
 }

@@ -77,7 +77,8 @@ final class Guide {
     }
 
     private String run(String name, String written) {
-        String commands = PLACEHOLDER.matcher(written.replace("NAME", name))
+        String commands = PLACEHOLDER
+                .matcher(written.replace("NAME", name))
                 .replaceAll(word -> Matcher.quoteReplacement(values.getOrDefault(word.group(), word.group())));
         String output = office.computer(name).run(ASKING.matcher(commands).replaceAll("$0 --yes"));
         System.out.println(Instant.now() + " " + name + "$ " + commands + output);

@@ -5,9 +5,9 @@ import static dev.rensa.network.namespace.Computer.NODE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.network.cluster.Await;
-import java.time.Duration;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,8 +50,14 @@ class LaptopsGuideIT {
             office.computer("C").wakeAt("192.0.2.112");
             office.computer("C").awaitCoins(addressOfC, 1);
 
-            Await.until("A has saved the address of B", Duration.ofMinutes(2), Duration.ofSeconds(1), () -> "not yet",
-                    () -> office.computer("A").attempt("grep -F 192.0.2.11: .rensa/node-1/peers").succeeded());
+            Await.until(
+                    "A has saved the address of B",
+                    Duration.ofMinutes(2),
+                    Duration.ofSeconds(1),
+                    () -> "not yet",
+                    () -> office.computer("A")
+                            .attempt("grep -F 192.0.2.11: .rensa/node-1/peers")
+                            .succeeded());
             office.computer("A").sleep();
             office.computer("A").wakeAt("192.0.2.110");
             office.computer("B").run("./rensa pay 1 --from mine --to " + addressOfC);
@@ -77,7 +83,10 @@ class LaptopsGuideIT {
         assertThat(second.openPorts()).containsExactly(7401);
         assertThat(third.openPorts()).isEmpty();
         String colleague = second.curl(NODE + "/status").required("nodeKey").asText();
-        third.await("the explorer shows B", EXPLORER + "/api/peers", peers -> peers.toString().contains(colleague));
+        third.await(
+                "the explorer shows B",
+                EXPLORER + "/api/peers",
+                peers -> peers.toString().contains(colleague));
 
         Map<String, String> wallets = guide.follow("wallet address");
         String addressOfB = guide.copyAddress("B_ADDRESS", wallets.get("B"));

@@ -77,7 +77,8 @@ class MembersGuideIT {
         assertThat(office.computer("cafe").openPorts()).containsExactly(7400);
         assertThat(office.computer("cafe").run("ls ..")).isEqualTo("cafe\n");
 
-        String cafe = guide.copyAddress("CAFE_ADDRESS", guide.follow("wallet address").get("cafe"));
+        String cafe =
+                guide.copyAddress("CAFE_ADDRESS", guide.follow("wallet address").get("cafe"));
         guide.follow("pay " + FIRST_PAYMENT);
         return cafe;
     }
@@ -86,7 +87,8 @@ class MembersGuideIT {
         copyLines(guide.follow("--name market"));
         String text = guide.copyJoinText(guide.follow("members add").get("bank"));
 
-        var stranger = office.computer("auditor").attempt("RENSA_HOME=$PWD/other ./rensa up --name stranger --join " + text);
+        var stranger =
+                office.computer("auditor").attempt("RENSA_HOME=$PWD/other ./rensa up --name stranger --join " + text);
         assertThat(stranger.exitCode()).isOne();
         assertThat(stranger.output()).contains("stranger=validator1p");
 
@@ -98,8 +100,11 @@ class MembersGuideIT {
     private void expel(SteadyPayments payments) {
         Computer hotel = office.computer("hotel");
         guide.follow("validators remove hotel");
-        hotel.await("it is cut off", NODE + "/status",
-                status -> status.path("peers").asInt(-1) == 0 && !status.path("ready").asBoolean());
+        hotel.await(
+                "it is cut off",
+                NODE + "/status",
+                status -> status.path("peers").asInt(-1) == 0
+                        && !status.path("ready").asBoolean());
         System.out.println(Instant.now() + " The hotel is cut off.");
         awaitValidators(LAST_VALIDATORS);
 
@@ -111,8 +116,11 @@ class MembersGuideIT {
 
     private void replaceKey() {
         copyLines(guide.follow("--directory new-validator"));
-        office.computer("cafe").await("the absent member keeps its name", EXPLORER + "/api/validators",
-                answer -> answer.findValuesAsText("name").contains("bakery"));
+        office.computer("cafe")
+                .await(
+                        "the absent member keeps its name",
+                        EXPLORER + "/api/validators",
+                        answer -> answer.findValuesAsText("name").contains("bakery"));
         guide.follow("validators remove bakery");
         awaitValidators(List.of("bank", "cafe", "market"));
         guide.follow("members remove bakery");
@@ -141,7 +149,10 @@ class MembersGuideIT {
         guide.follow("verify");
         office.computer("auditor").run("./rensa down; rm -r .rensa/node-1/chain");
         LAST_VALIDATORS.forEach(name -> office.computer(name).run("rm -r .rensa/node-1/chain"));
-        guide.copy("VALUE", "--to (\\d+:\\w+:\\d+)", guide.follow("restore ledger-backup").get("market"));
+        guide.copy(
+                "VALUE",
+                "--to (\\d+:\\w+:\\d+)",
+                guide.follow("restore ledger-backup").get("market"));
         guide.follow("restore ledger-backup --to");
         guide.follow("restore --to");
         guide.follow("up");
@@ -149,13 +160,20 @@ class MembersGuideIT {
     }
 
     private void copyLines(Map<String, String> outputs) {
-        outputs.forEach((name, output) -> guide.copy(name.toUpperCase(Locale.ROOT) + "_LINE", "^ *(" + name + "=\\S+)$", output));
+        outputs.forEach((name, output) ->
+                guide.copy(name.toUpperCase(Locale.ROOT) + "_LINE", "^ *(" + name + "=\\S+)$", output));
     }
 
     private void awaitValidators(List<String> names) {
         for (String name : names) {
-            office.computer(name).await("the validators are " + names, NODE + "/validators",
-                    answer -> answer.path("validators").size() == names.size() && answer.path("validators").findValuesAsText("name").containsAll(names));
+            office.computer(name)
+                    .await(
+                            "the validators are " + names,
+                            NODE + "/validators",
+                            answer -> answer.path("validators").size() == names.size()
+                                    && answer.path("validators")
+                                            .findValuesAsText("name")
+                                            .containsAll(names));
         }
     }
 }

@@ -26,7 +26,8 @@ final class Office implements AutoCloseable {
     Office(Path work, String... names) throws IOException {
         Optional<String> hindrance = SwitchedNetwork.hindrance();
         assumeTrue(hindrance.isEmpty(), () -> "The guide is not tried: " + hindrance.orElseThrow());
-        var packed = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa")).run("archive", "--no-build", work.toString());
+        var packed = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
+                .run("archive", "--no-build", work.toString());
         assertThat(packed.exitCode()).as(packed.output()).isZero();
 
         network = new SwitchedNetwork();

@@ -18,19 +18,26 @@ final class SteadyPayments implements AutoCloseable {
     private final List<JsonNode> answers = new CopyOnWriteArrayList<>();
 
     SteadyPayments(Computer payer, String recipient) {
-        String wallet = payer.curl(Computer.WALLET + "/wallets").requiredAt("/wallets/0/id").asText();
+        String wallet = payer.curl(Computer.WALLET + "/wallets")
+                .requiredAt("/wallets/0/id")
+                .asText();
         String request = """
             -H 'Content-Type: application/json' -H 'Prefer: wait=60' -d '{"recipient":"%s","coins":"1"}' %s/wallets/%s/transfers\
             """.formatted(recipient, Computer.WALLET, wallet);
         var _ = timer.scheduleWithFixedDelay(
-                () -> answers.add(payer.curl(request + " -H 'Idempotency-Key: steady-" + answers.size() + "'")), 0, 1, TimeUnit.SECONDS);
+                () -> answers.add(payer.curl(request + " -H 'Idempotency-Key: steady-" + answers.size() + "'")),
+                0,
+                1,
+                TimeUnit.SECONDS);
     }
 
     /** Waits for a payment that begins after this call. All payments so far must be final. */
     void awaitAnother() {
         int wanted = count() + 2;
         Await.until("another payment", Duration.ofMinutes(3), () -> count() + " answers", () -> count() >= wanted);
-        assertThat(answers).filteredOn(answer -> !answer.path("state").asText().equals("final")).isEmpty();
+        assertThat(answers)
+                .filteredOn(answer -> !answer.path("state").asText().equals("final"))
+                .isEmpty();
     }
 
     int count() {

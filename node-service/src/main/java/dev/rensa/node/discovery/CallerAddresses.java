@@ -48,7 +48,7 @@ public final class CallerAddresses {
         for (PeerAddress address : due) {
             triedMillis.put(address, now);
             var _ = network.feel(address).thenAccept(outcome -> {
-                if (outcome instanceof DialOutcome.Refused(_, Optional<NodeKey> proved)) {
+                if (outcome instanceof DialOutcome.Refused(var _, Optional<NodeKey> proved)) {
                     proved.filter(connected.keys()::contains).ifPresent(key -> book.proved(address, key));
                 }
             });

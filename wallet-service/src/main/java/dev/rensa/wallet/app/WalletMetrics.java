@@ -68,10 +68,9 @@ class WalletMetrics {
         MultiGauge unproven = MultiGauge.builder("rensa.wallet.nodes.unproven")
                 .description("1 for each node that fails the proof of its blocks")
                 .register(registry);
-        proofs.onFailures(urls -> unproven.register(
-                Stream.concat(Stream.of(""), urls.stream())
-                        .<MultiGauge.Row<?>>map(url -> MultiGauge.Row.of(Tags.of("url", url), url.isEmpty() ? 0 : 1))
-                        .toList()));
+        proofs.onFailures(urls -> unproven.register(Stream.concat(Stream.of(""), urls.stream())
+                .<MultiGauge.Row<?>>map(url -> MultiGauge.Row.of(Tags.of("url", url), url.isEmpty() ? 0 : 1))
+                .toList()));
         FunctionCounter.builder("rensa.wallet.proof.time", proofs, Proofs::seconds)
                 .baseUnit("seconds")
                 .description("Time spent checking the content, certificates and work of blocks")

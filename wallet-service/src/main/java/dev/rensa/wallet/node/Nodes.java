@@ -112,7 +112,8 @@ public final class Nodes {
         heightBefore = best == null ? Long.MAX_VALUE : best.health().answer().height();
         prefer(keepsUpFrom);
         strangers = ranked.stream()
-                .filter(probe -> !probe.health().usable() && probe.health().state().isAnswer())
+                .filter(probe ->
+                        !probe.health().usable() && probe.health().state().isAnswer())
                 .filter(probe -> probe.health().state() != NodeState.OTHER_NETWORK)
                 .map(NodeRanking.Probe::node)
                 .toList();
@@ -392,5 +393,4 @@ public final class Nodes {
     private NodeHealth healthOf(Node node) {
         return health.getOrDefault(node.url(), NodeHealth.unseen(node.url()));
     }
-
 }

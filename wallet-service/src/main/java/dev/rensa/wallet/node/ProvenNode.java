@@ -123,5 +123,4 @@ public final class ProvenNode extends ProvenReads implements Node {
     public ReceiptDocument receipt(TransactionId transaction) throws NodeRefusalException {
         return node.receipt(transaction);
     }
-
 }

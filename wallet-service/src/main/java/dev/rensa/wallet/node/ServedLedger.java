@@ -59,8 +59,8 @@ final class ServedLedger {
 
     List<NodeRanking.Probe> checkLedgers(Network chosen, List<NodeRanking.Probe> seen) {
         LedgerWitnesses witnesses = new LedgerWitnesses();
-        List<NodeRanking.Probe> alone =
-                ParallelCalls.map(seen, probe -> new NodeRanking.Probe(probe.node(), checkLedger(chosen, probe, witnesses)));
+        List<NodeRanking.Probe> alone = ParallelCalls.map(
+                seen, probe -> new NodeRanking.Probe(probe.node(), checkLedger(chosen, probe, witnesses)));
         return ParallelCalls.map(alone, probe -> new NodeRanking.Probe(probe.node(), witnesses.review(probe)));
     }
 

@@ -51,7 +51,8 @@ public record ShopEntry(
             }
             if (operation instanceof AssetOperation.Redeem it && it.shop().equals(shop)) {
                 amounts.merge(new Purpose(null, sender, it.memo()), it.amount(), Math::addExact);
-            } else if (operation instanceof AssetOperation.Refund it && it.shop().equals(shop)) {
+            } else if (operation instanceof AssetOperation.Refund it
+                    && it.shop().equals(shop)) {
                 amounts.merge(new Purpose(it.sale(), it.recipient(), it.memo()), -it.amount(), Math::addExact);
             }
         }

@@ -158,7 +158,9 @@ class TillApiTest {
                 .body("sold.amount", equalTo(1200), "owed.amount", equalTo(0), "doubtful.amount", equalTo(0))
                 .extract()
                 .path("rows[1].id");
-        assertThat(as(ADMIN).get(settlement + ".csv?from=2020-01-01&asset=" + points).asString())
+        assertThat(as(ADMIN)
+                        .get(settlement + ".csv?from=2020-01-01&asset=" + points)
+                        .asString())
                 .contains(",\"sale\",\"4712\",120,", sale, ",\"owed\",,0,");
         refused(as(ADMIN).get("/wallets/faucet/settlement?asset=" + points).then(), 409, "shop-is-issuer");
 

@@ -92,7 +92,8 @@ class SettlementsTest {
                         "-100 []",
                         "50 []")
                 .isEqualTo(rows(today(-109, 159)));
-        assertThat(bench.database().number("SELECT COUNT(*) FROM packed_received")).isPositive();
+        assertThat(bench.database().number("SELECT COUNT(*) FROM packed_received"))
+                .isPositive();
         assertThat(today.differsFromNode()).isFalse();
         assertThat(today(50, 0).differsFromNode()).isTrue();
         assertThat(today(50, 0).sums()).isEqualTo(new Settlement.Sums(6, 50, 159));
@@ -170,6 +171,10 @@ class SettlementsTest {
     }
 
     private static List<String> rows(Settlement settlement) {
-        return settlement.entries().get().map(entry -> entry.amount() + " " + settlement.marksOf(entry)).toList();
+        return settlement
+                .entries()
+                .get()
+                .map(entry -> entry.amount() + " " + settlement.marksOf(entry))
+                .toList();
     }
 }

@@ -141,7 +141,8 @@ public record ShopStatement(Asset asset, String address, PeriodOptions.Days days
                 + Display.amount(figure(table, "refunded")) + ".");
         Quantity doubtful = figure(table, "doubtful");
         if (doubtful.value().signum() > 0) {
-            terminal.say("Doubtful refunds lower the sum by " + Display.amount(doubtful) + ". Ask the issuer about them.");
+            terminal.say(
+                    "Doubtful refunds lower the sum by " + Display.amount(doubtful) + ". Ask the issuer about them.");
         }
         if (!table.flag("complete")) {
             terminal.say("The table is incomplete, because the wallet has not read all blocks for this shop."

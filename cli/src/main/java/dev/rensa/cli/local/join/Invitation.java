@@ -22,7 +22,8 @@ public final class Invitation {
     public static Optional<String> line(NetworkHome home) throws IOException {
         NetworkSettings network = home.settings();
         Optional<Endpoint> address = network.peerAddress()
-                .filter(it -> MachineAddresses.toListenAt(it.host(), home.hasMembers()).isPresent());
+                .filter(it -> MachineAddresses.toListenAt(it.host(), home.hasMembers())
+                        .isPresent());
         if (address.isEmpty()) {
             return Optional.empty();
         }

@@ -25,7 +25,8 @@ public record AgreedRestore(String value) {
 
     public AgreedRestore {
         if (!FORM.matcher(value).matches()) {
-            throw CommandFailure.usage("--to takes the whole value HEIGHT:HASH:SLOT that the first restore has printed.");
+            throw CommandFailure.usage(
+                    "--to takes the whole value HEIGHT:HASH:SLOT that the first restore has printed.");
         }
         // No node would start with it, and the folder would refuse every true value as an earlier one.
         Instant now = Instant.now();
@@ -58,7 +59,8 @@ public record AgreedRestore(String value) {
         try (var _ = HomeAccess.lock(home, terminal)) {
             ChainSwap.recover(home, terminal);
             if (!isDone(home)) {
-                if (new HomeProcesses(home, terminal).anyRuns() || !home.nodesWithChains().isEmpty()) {
+                if (new HomeProcesses(home, terminal).anyRuns()
+                        || !home.nodesWithChains().isEmpty()) {
                     throw CommandFailure.usage("Your node may have newer payments. Save them with ./rensa down and"
                             + " ./rensa node backup node-1 FOLDER, which creates the folder. Then run"
                             + " ./rensa restore FOLDER --to " + value);

@@ -227,7 +227,8 @@ public final class NetworkRestore {
             built.unshown().forEach(terminal::note);
             throw CommandFailure.refused(built.code(), "Nothing was restored, and all chains are unchanged.")
                     .with("cause", built.unshown())
-                    .listing(home.nodesWithChains().isEmpty() || agreed.isPresent() ? List.of() : List.of(IF_TOO_SHORT));
+                    .listing(
+                            home.nodesWithChains().isEmpty() || agreed.isPresent() ? List.of() : List.of(IF_TOO_SHORT));
         }
         return built;
     }

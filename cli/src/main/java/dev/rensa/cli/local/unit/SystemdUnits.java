@@ -89,15 +89,15 @@ public final class SystemdUnits {
             LimitNOFILE=65536
             NoNewPrivileges=yes
             """.formatted(
-                        name,
-                        prefix,
-                        quoted(home.data(name)),
-                        Files.getOwner(home.settingsFile()).getName(),
-                        quoted("RENSA_HOME=" + home.folder()),
-                        quoted("JAVA_HOME=" + System.getProperty("java.home")),
-                        quoted("RENSA_PACKAGING=" + terminal.variable("RENSA_PACKAGING").orElse("jvm")),
-                        argument(home.root().resolve("rensa")),
-                        argument(script(name)));
+                name,
+                prefix,
+                quoted(home.data(name)),
+                Files.getOwner(home.settingsFile()).getName(),
+                quoted("RENSA_HOME=" + home.folder()),
+                quoted("JAVA_HOME=" + System.getProperty("java.home")),
+                quoted("RENSA_PACKAGING=" + terminal.variable("RENSA_PACKAGING").orElse("jvm")),
+                argument(home.root().resolve("rensa")),
+                argument(script(name)));
     }
 
     /** Writes the script that becomes the service. It leaves the process id where the other commands look for it. */

@@ -27,7 +27,8 @@ final class AddressOptions {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description = "open the peer port at this address of your machine, and print the line with which others join")
+            description =
+                    "open the peer port at this address of your machine, and print the line with which others join")
     @Nullable
     String listen;
 
@@ -37,7 +38,8 @@ final class AddressOptions {
     @Option(
             names = "--serve",
             paramLabel = "ADDRESS",
-            description = "open the wallet to tablets at this address; it then needs a key. The explorer opens too," + " except among members")
+            description = "open the wallet to tablets at this address; it then needs a key. The explorer opens too,"
+                    + " except among members")
     @Nullable
     String serve;
 
@@ -64,7 +66,8 @@ final class AddressOptions {
         if (listen == null) {
             return stopsListening ? links.with(LinkEntry.LISTEN, null) : links;
         }
-        boolean hasPort = listen.contains(":") && MachineAddresses.literal(listen).isEmpty();
+        boolean hasPort =
+                listen.contains(":") && MachineAddresses.literal(listen).isEmpty();
         Optional<Endpoint> whole = hasPort ? Optional.of(MemberLine.parseAddress(listen)) : Optional.empty();
         String host = host("--listen", whole.map(Endpoint::host).orElse(listen));
         if (!isClosed) {
@@ -76,7 +79,9 @@ final class AddressOptions {
 
     private OutsideLinks withServing(OutsideLinks links) throws IOException {
         if (stopsServing) {
-            return links.with(LinkEntry.SERVE, null).with(LinkEntry.CERTIFICATE, null).with(LinkEntry.CERTIFICATE_KEY, null);
+            return links.with(LinkEntry.SERVE, null)
+                    .with(LinkEntry.CERTIFICATE, null)
+                    .with(LinkEntry.CERTIFICATE_KEY, null);
         }
         if (serve == null) {
             return links;
@@ -84,8 +89,8 @@ final class AddressOptions {
         String host = host("--serve", serve);
         requireOwn(host);
         if (InetAddress.getAllByName(host)[0].equals(InetAddress.ofLiteral(NetworkSettings.HOST))) {
-            throw CommandFailure.usage(
-                    "No tablet can reach " + host + ". Give another address of this machine. " + MachineAddresses.describe());
+            throw CommandFailure.usage("No tablet can reach " + host + ". Give another address of this machine. "
+                    + MachineAddresses.describe());
         }
         return links.with(LinkEntry.SERVE, host);
     }
@@ -100,7 +105,8 @@ final class AddressOptions {
         try (InputStream in = Files.newInputStream(certificate)) {
             ((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in)).checkValidity();
         } catch (CertificateException e) {
-            throw CommandFailure.usage(certificate + " holds no certificate that is valid now: " + e.getMessage() + ".");
+            throw CommandFailure.usage(
+                    certificate + " holds no certificate that is valid now: " + e.getMessage() + ".");
         }
         if (!DurableFiles.readValue(certificateKey).orElse("").matches("(?s).*BEGIN (RSA |EC )?PRIVATE KEY.*")) {
             throw CommandFailure.usage(certificateKey + " holds no private key in PEM form without a password.");

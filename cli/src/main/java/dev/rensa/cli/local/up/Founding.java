@@ -79,7 +79,8 @@ final class Founding {
                             + " with --validator FOLDER.");
         }
         if (genesis.quorum().isPresent()) {
-            terms.add("These nodes only follow. To run your own validator instead, use ./rensa down and" + " ./rensa up --validator FOLDER. Its key must run nowhere else.");
+            terms.add("These nodes only follow. To run your own validator instead, use ./rensa down and"
+                    + " ./rensa up --validator FOLDER. Its key must run nowhere else.");
         }
     }
 
@@ -117,14 +118,18 @@ final class Founding {
                 .sorted(Comparator.comparing(Allocation::amount).reversed())
                 .toList();
         for (Allocation each : balances.subList(0, Math.min(balances.size(), SHOWN_BALANCES))) {
-            row("balance", new Address(genesis.addressPrefix(), each.account()) + " " + each.amount().toCoins() + symbol);
+            row(
+                    "balance",
+                    new Address(genesis.addressPrefix(), each.account()) + " "
+                            + each.amount().toCoins() + symbol);
         }
         balances.stream()
                 .skip(SHOWN_BALANCES)
                 .map(Allocation::amount)
                 .reduce(Amount::plus)
                 .ifPresent(rest -> row(
-                        "balance", (balances.size() - SHOWN_BALANCES) + " more accounts have " + rest.toCoins() + symbol));
+                        "balance",
+                        (balances.size() - SHOWN_BALANCES) + " more accounts have " + rest.toCoins() + symbol));
         if (!genesis.assetEntries().isEmpty()) {
             row("assets", genesis.assetEntries().size() + " entries; read them in " + document);
         }

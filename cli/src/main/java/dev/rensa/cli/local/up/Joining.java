@@ -93,7 +93,11 @@ final class Joining {
     }
 
     private List<String> inviters() {
-        return home.settings().links().find(LinkEntry.PEERS).map(all -> List.of(all.split(","))).orElse(List.of());
+        return home.settings()
+                .links()
+                .find(LinkEntry.PEERS)
+                .map(all -> List.of(all.split(",")))
+                .orElse(List.of());
     }
 
     private boolean isNewInviter() {

@@ -41,7 +41,8 @@ final class KeyReplacement {
         plan.runAs(own, own.line());
         if (home.hasMembers()) {
             String name = plan.links().find(LinkEntry.NAME).orElseThrow();
-            MemberLine line = own.line().orElse(new MemberLine(name, own.key(), home.settings().peerAddress()));
+            MemberLine line = own.line()
+                    .orElse(new MemberLine(name, own.key(), home.settings().peerAddress()));
             plan.listMembers(replace(home.membersFile(), former.orElse(own.key()), line));
         }
     }
@@ -51,7 +52,8 @@ final class KeyReplacement {
         String text = Files.readString(file);
         boolean isListed = Founding.parse(text, file).byKey(line.key()).isPresent();
         String others = text.lines()
-                .filter(each -> former.equals(line.key()) || MemberList.parse(each).byKey(former).isEmpty())
+                .filter(each -> former.equals(line.key())
+                        || MemberList.parse(each).byKey(former).isEmpty())
                 .collect(Collectors.joining("\n"));
         if (isListed) {
             return others;

@@ -141,7 +141,8 @@ public final class NetworkStart {
         NetworkSettings network = options.applyTo(home, validators(plan), plan);
         network.requireDistinctPorts();
         if (plan.isClosed() && network.links().has(LinkEntry.NETWORK) && network.nodeCount() > 1) {
-            throw CommandFailure.usage("A member runs one node, because the others admit only its key: leave --nodes out.");
+            throw CommandFailure.usage(
+                    "A member runs one node, because the others admit only its key: leave --nodes out.");
         }
         if (!running.isEmpty()) {
             requireExtension(home.settings(), network);
@@ -163,7 +164,9 @@ public final class NetworkStart {
     private void requireFreeNewAddresses(NetworkSettings network) throws IOException {
         for (ProcessName name : List.of(ProcessName.FIRST_NODE, ProcessName.WALLET, ProcessName.EXPLORER)) {
             LinkEntry entry = name.isNode() ? LinkEntry.LISTEN : LinkEntry.SERVE;
-            Optional<String> host = network.links().find(entry).filter(_ -> !home.settings().links().has(entry));
+            Optional<String> host = network.links()
+                    .find(entry)
+                    .filter(_ -> !home.settings().links().has(entry));
             if (host.flatMap(MachineAddresses::literal).isPresent() && MachineAddresses.has(host.orElseThrow())) {
                 processes.requireFreeOutside(name, network);
             }
@@ -226,7 +229,9 @@ public final class NetworkStart {
 
     /** Stops the processes that run with other addresses or without the list of members. */
     private void stopOutdated(List<RunningProcess> running, NetworkSettings network) throws IOException {
-        if (network.links().entries().isEmpty() && home.settings().links().entries().isEmpty() && !home.hasMembers()) {
+        if (network.links().entries().isEmpty()
+                && home.settings().links().entries().isEmpty()
+                && !home.hasMembers()) {
             return;
         }
         List<RunningProcess> outdated = new ArrayList<>();

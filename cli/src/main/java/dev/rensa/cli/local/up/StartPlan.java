@@ -70,7 +70,9 @@ final class StartPlan {
     /** Node-1 gets this key, and listens as the line says. */
     void runAs(OwnKey own, Optional<MemberLine> line) {
         key = Optional.of(own);
-        set(LinkEntry.NAME, line.map(MemberLine::name).or(() -> links.find(LinkEntry.NAME)).orElseGet(own::name));
+        set(
+                LinkEntry.NAME,
+                line.map(MemberLine::name).or(() -> links.find(LinkEntry.NAME)).orElseGet(own::name));
         line.flatMap(MemberLine::address).ifPresent(address -> {
             set(LinkEntry.LISTEN, address.host());
             set(LinkEntry.LISTEN_PORT, address.port());
@@ -102,7 +104,9 @@ final class StartPlan {
             key.get().write(home.ownKeyFile());
         }
         // A node that stands at the block of a restore needs its slot at every start.
-        boolean hasSlot = trustedBlock.filter(block -> block.indexOf(':') != block.lastIndexOf(':')).isPresent();
+        boolean hasSlot = trustedBlock
+                .filter(block -> block.indexOf(':') != block.lastIndexOf(':'))
+                .isPresent();
         write(hasSlot ? home.trustedBlockFile() : home.joinBlockFile(), trustedBlock);
         write(home.genesis(), genesis);
     }

@@ -78,18 +78,21 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
             terminal.say("Tablets and phones reach these addresses. docs/shop.md shows how a till gets its key.");
             terminal.say(row("till", till));
             if (LaunchSettings.mayServe(ProcessName.EXPLORER, home)) {
-                terminal.say(row("explorer", network.servedUrl(ProcessName.EXPLORER).orElseThrow()));
+                terminal.say(
+                        row("explorer", network.servedUrl(ProcessName.EXPLORER).orElseThrow()));
                 terminal.say("The explorer shows the whole ledger, and needs no key.");
             } else {
                 terminal.say("The explorer stays on this machine, because only members may read the ledger.");
             }
             TerminalQr.print(till, terminal);
             if (!network.links().has(LinkEntry.CERTIFICATE)) {
-                terminal.say("Without --certificate, others in this network can read keys and cards' codes, and browsers"
-                        + " refuse the camera.");
+                terminal.say(
+                        "Without --certificate, others in this network can read keys and cards' codes, and browsers"
+                                + " refuse the camera.");
             }
         }
-        if (Files.exists(home.walletKeyFile()) && !home.userSettings(ProcessName.WALLET).hasWalletKey()) {
+        if (Files.exists(home.walletKeyFile())
+                && !home.userSettings(ProcessName.WALLET).hasWalletKey()) {
             terminal.say("The wallet needs an API key. The administrator's is in " + home.walletKeyFile()
                     + ", where ./rensa finds it.");
         }

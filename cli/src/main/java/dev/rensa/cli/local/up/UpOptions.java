@@ -138,7 +138,9 @@ public final class UpOptions {
                     + " lower-case letters, digits, dots and hyphens, such as hanako.");
         }
         if (validator != null
-                && ValidatorSecrets.beside(validator.resolve(ValidatorSecrets.FILE)).size() > 1) {
+                && ValidatorSecrets.beside(validator.resolve(ValidatorSecrets.FILE))
+                                .size()
+                        > 1) {
             // Every machine with a copy of that folder would run its first key.
             throw CommandFailure.usage(validator + " holds the keys of several validators. --validator takes a folder"
                     + " from ./rensa validator-key.");

@@ -44,7 +44,8 @@ class SystemdUnitsTest {
         assumeTrue(Files.isExecutable(analyze), "systemd-analyze is not installed");
         List<String> command = new ArrayList<>(List.of(analyze.toString(), "verify", "--recursive-errors=no"));
         for (var unit : units.files().entrySet()) {
-            command.add(Files.writeString(temp.resolve(unit.getKey()), unit.getValue()).toString());
+            command.add(Files.writeString(temp.resolve(unit.getKey()), unit.getValue())
+                    .toString());
         }
 
         Process check = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -65,7 +66,8 @@ class SystemdUnitsTest {
         test.write("network/trusted-block", "7:ab:9\n");
         units.prepare(NODE);
 
-        Process service = new ProcessBuilder("bash", test.home.run().resolve("node-1.sh").toString()).start();
+        Process service =
+                new ProcessBuilder("bash", test.home.run().resolve("node-1.sh").toString()).start();
         try {
             assertThat(service.inputReader().readLine()).contains("-Drensa.trusted-block=7:ab:9");
             assertThatThrownBy(() -> test.processes().stopAll(_ -> {})).hasMessageContaining("bank.target");

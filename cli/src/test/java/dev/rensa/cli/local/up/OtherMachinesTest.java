@@ -63,8 +63,20 @@ class OtherMachinesTest {
         bank = member("own/validator", "bank", "11");
         shop = member("shop", "shop", "22");
         genesis = new Genesis(
-                "Members", "rns", "RNS", 1_000, QuorumRules.TARGET, QuorumRules.TARGET, Retargeting.NONE, 1_000, 1,
-                Amount.ZERO, 1, 1_000, 1_000_000, Amount.ZERO,
+                "Members",
+                "rns",
+                "RNS",
+                1_000,
+                QuorumRules.TARGET,
+                QuorumRules.TARGET,
+                Retargeting.NONE,
+                1_000,
+                1,
+                Amount.ZERO,
+                1,
+                1_000,
+                1_000_000,
+                Amount.ZERO,
                 List.of(new Allocation(shop.key(), Amount.ofCoins(70))),
                 Optional.of(new QuorumRules(new Validators(List.of(bank.key(), shop.key())), 60_000)));
         test.write("own/genesis.json", GenesisDocument.of(genesis).toJson());
@@ -167,7 +179,8 @@ class OtherMachinesTest {
 
         assertThatThrownBy(() -> new AgreedRestore(block + "1767229100000000").adopt(test.home, test.terminal))
                 .hasMessageContaining("has a later restore");
-        assertThat(settings(ProcessName.WALLET)).containsEntry("rensa.wallet.trusted-block", block + "1767229200000000");
+        assertThat(settings(ProcessName.WALLET))
+                .containsEntry("rensa.wallet.trusted-block", block + "1767229200000000");
     }
 
     @ParameterizedTest
@@ -251,8 +264,8 @@ class OtherMachinesTest {
     void shouldNotMergeTwoDevelopmentNetworks() throws IOException {
         test.write("node-1/chain/blocks", "");
         BlockHash network = DevelopmentGenesis.get().networkHash();
-        JoinText text =
-                new JoinText(shop.address().orElseThrow(), shop.key(), network, Optional.of("theirs"), Optional.empty());
+        JoinText text = new JoinText(
+                shop.address().orElseThrow(), shop.key(), network, Optional.of("theirs"), Optional.empty());
 
         assertRefused("--join " + text, "holds another network");
     }
@@ -301,7 +314,8 @@ class OtherMachinesTest {
         test.write("network/members.txt", bank.toString());
         assertThat(settings(ProcessName.EXPLORER)).doesNotContainKey("rensa.serve.host");
         assertThat(settings(ProcessName.WALLET)).containsEntry("rensa.serve.host", ABSENT);
-        assertThat(settings(ProcessName.WALLET).get("rensa.wallet.explorer-url")).contains("127.0.0.1");
+        assertThat(settings(ProcessName.WALLET).get("rensa.wallet.explorer-url"))
+                .contains("127.0.0.1");
 
         test.write("explorer/config/application.properties", "rensa.serve.host=" + ABSENT);
         assertThat(settings(ProcessName.EXPLORER)).containsEntry("rensa.serve.host", ABSENT);
@@ -346,7 +360,8 @@ class OtherMachinesTest {
     /** An {@code @} stands for the test's folder. Nothing listens at the ports, and no other test uses them. */
     private void assertRefused(String options, String cause) {
         UpOptions parsed = TestHome.options("--port-offset=-33 " + options.replace("@", folder.toString()));
-        assertThatThrownBy(new NetworkStart(test.home, parsed, test.terminal)::run).hasMessageContaining(cause);
+        assertThatThrownBy(new NetworkStart(test.home, parsed, test.terminal)::run)
+                .hasMessageContaining(cause);
     }
 
     private Map<String, String> settings(ProcessName name) throws IOException {

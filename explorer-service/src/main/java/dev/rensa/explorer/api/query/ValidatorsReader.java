@@ -102,9 +102,7 @@ public class ValidatorsReader {
                     .forEach(old -> tooOld.put(
                             old.nodeKey(),
                             new RulesInfo.OldNodeInfo(
-                                    known.orClaim(old.nodeKey(), old.name()),
-                                    old.agent(),
-                                    old.known())));
+                                    known.orClaim(old.nodeKey(), old.name()), old.agent(), old.known())));
             Integer needed = rules.needed();
             if (needed != null) {
                 stopped.add(new RulesInfo.StoppedNodeInfo(known.of(node), rules.known(), needed));

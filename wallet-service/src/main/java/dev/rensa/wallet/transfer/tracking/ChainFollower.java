@@ -257,7 +257,8 @@ final class ChainFollower {
         }
         if (height() > 0 && (sharesNothing || isOnlyShorter(fork, status))) {
             // The best node may have shown a longer chain to the health check.
-            FollowedBlock last = new FollowedBlock(height(), followed.lastEntry().getValue());
+            FollowedBlock last =
+                    new FollowedBlock(height(), followed.lastEntry().getValue());
             boolean allLackIt = allNodesAnswer && !(isQuorum && chain.isOnAnotherNode(last));
             if (!resetDetector.hasGoneBack(allLackIt, mayLag(fork, status), status.height())) {
                 return !sharesNothing;
@@ -400,7 +401,8 @@ final class ChainFollower {
             return fork == height();
         }
         if (writer.call(network, state -> state.recognition().catchUp().isInDoubt()) && isSubstitute.test(chain)) {
-            gaps.log("waiting for the first node before skipping blocks above " + fork + ": " + why.getMessage());
+            gaps.log("waiting for the first node before skipping blocks above " + fork
+                    + ". If it is gone, list another own node first in rensa.wallet.nodes: " + why.getMessage());
             stopsAtGap = true;
             return false;
         }

@@ -63,7 +63,8 @@ final class NonceSearch {
         return Optional.empty();
     }
 
-    private Optional<Transaction> latestUpTo(long nonce, PublicKey sender, CanonicalChain chain, long first, long last) {
+    private Optional<Transaction> latestUpTo(
+            long nonce, PublicKey sender, CanonicalChain chain, long first, long last) {
         Optional<Transaction> latest = Optional.empty();
         List<Block> run = reader.from(chain, first, last);
         while (!run.isEmpty()) {

@@ -23,6 +23,7 @@ import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.step.StepKind;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
+import dev.rensa.wallet.transfer.writer.FailureLog;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
@@ -69,6 +70,7 @@ final class Repayments {
 
     private ReplayOrder order = new ReplayOrder(List.of());
     private final Map<TransferId, RefundedSales.Missing> missingSales = new HashMap<>();
+    private final FailureLog waiting = new FailureLog(Repayments.class);
     private boolean isComplete;
 
     /** Whether this round's figures are not the own node's. Such figures give up no transfer. */
@@ -94,6 +96,10 @@ final class Repayments {
         List<LostTransfer> lost = store.lost(network);
         order = new ReplayOrder(lost);
         isSubstitute = nodes.isSubstitute(chain);
+        if (isSubstitute && !lost.isEmpty()) {
+            waiting.log("giving up a lost payment needs the first node. If it is gone, list another own node first in"
+                    + " rensa.wallet.nodes");
+        }
         missingSales.clear();
         for (LostTransfer each : lost) {
             monitor.report();

@@ -141,8 +141,8 @@ public final class Recognition {
     /** No divergence announces the faucet's unknown transactions, so they are always searched. */
     private Map<PublicKey, List<Transfer>> bySenderOfUnknown(List<Transfer> transfers) {
         return transfers.stream()
-                .filter(transfer -> senders.contains(transfer.sender())
-                        || transfer.sender().equals(DevelopmentGenesis.faucet()))
+                .filter(transfer ->
+                        senders.contains(transfer.sender()) || transfer.sender().equals(DevelopmentGenesis.faucet()))
                 .collect(Collectors.groupingBy(Transfer::sender));
     }
 

@@ -139,9 +139,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
                 transfers.getFirst().network(),
                 0,
                 List.of(),
-                transfers.stream()
-                        .map(each -> new Refusal(each, code, detail))
-                        .toList());
+                transfers.stream().map(each -> new Refusal(each, code, detail)).toList());
     }
 
     /** A transfer counts as submitted if at least one node accepted it. */

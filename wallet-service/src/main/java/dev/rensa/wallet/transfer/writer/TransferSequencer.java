@@ -67,6 +67,10 @@ public final class TransferSequencer {
                     && !transfer.isGapFiller()
                     && journal.open().queue(transfer.sender()).peekNonce()
                             > safeNonces.computeIfAbsent(transfer.sender(), recognition::nonceAfterProven)) {
+                if (transfer.reasonCode() == null) {
+                    String why = "the wallet has just started, and waits for its first node or a new block";
+                    journal.step(transfer, transfer.waiting(Transfer.RECONCILING, why, journal.now()), "held: " + why);
+                }
                 continue;
             }
             Optional<Problem> excess = refunds.excess(

@@ -101,10 +101,14 @@ class LyingNodeTest {
         Random random = new Random(seed);
         lie = (call, answer) -> {
             // Other lies are rarer, because each can exclude the liar before it is asked for a block.
-            if (answer instanceof Optional<?> it && it.orElse(null) instanceof CertifiedPage page && random.nextBoolean()) {
+            if (answer instanceof Optional<?> it
+                    && it.orElse(null) instanceof CertifiedPage page
+                    && random.nextBoolean()) {
                 return Optional.of(new CertifiedPage(
                         page.certificate(),
-                        page.blocks().stream().map(block -> (Block) FalseAnswers.changed(block, random)).toList()));
+                        page.blocks().stream()
+                                .map(block -> (Block) FalseAnswers.changed(block, random))
+                                .toList()));
             }
             return call.equals("isSilent") || random.nextInt(6) > 0 ? answer : FalseAnswers.changed(answer, random);
         };
@@ -166,7 +170,8 @@ class LyingNodeTest {
         honest.setDown(false);
         List<Transfer> all =
                 Stream.of(coins, issues, sales, refunds).flatMap(List::stream).toList();
-        wallet.runUntil(() -> all.stream().noneMatch(each -> wallet.current(each).state().isOpen()));
+        wallet.runUntil(() ->
+                all.stream().noneMatch(each -> wallet.current(each).state().isOpen()));
 
         assertNothingFalse(finals(all));
         assertThat(chain.balance(customer.key()))
@@ -174,7 +179,9 @@ class LyingNodeTest {
                 .isPositive()
                 .isEqualTo(finals(coins).size());
         assertThat(finals(refunds)).as("seed %d", seed).hasSizeBetween(1, SALE);
-        long gained = (long) finals(issues).size() + finals(refunds).size() - finals(sales).size();
+        long gained = (long) finals(issues).size()
+                + finals(refunds).size()
+                - finals(sales).size();
         assertThat(issuer.lots(customer.key())).as("seed %d", seed).containsExactly(100 - 2 * SALE + gained);
     }
 
@@ -286,7 +293,9 @@ class LyingNodeTest {
         clock.pass(Duration.ofSeconds(10));
         wallet.round();
 
-        assertThat(wallet.nodes().health()).map(NodeHealth::state).containsExactly(NodeState.UNPROVEN, NodeState.IN_USE);
+        assertThat(wallet.nodes().health())
+                .map(NodeHealth::state)
+                .containsExactly(NodeState.UNPROVEN, NodeState.IN_USE);
     }
 
     @Test
@@ -310,7 +319,8 @@ class LyingNodeTest {
         List<Transfer> transfers = submitted(0);
         if (!claim.equals("refused")) {
             lie = (call, answer) -> call.equals("blockOf") && claim.equals("mined")
-                    ? Optional.of(new Node.BlockPosition(chain.height(), chain.tip().hash()))
+                    ? Optional.of(
+                            new Node.BlockPosition(chain.height(), chain.tip().hash()))
                     : withNonce(answer, 3);
         }
 
@@ -352,7 +362,8 @@ class LyingNodeTest {
     @Test
     void shouldSubmitAlthoughTheSecondNodeLeavesOutItsRejections() {
         start(List.of(honest, liar));
-        lie = (_, answer) -> answer instanceof BatchView ? new BatchView(0, 1, Collections.singletonList(null)) : answer;
+        lie = (_, answer) ->
+                answer instanceof BatchView ? new BatchView(0, 1, Collections.singletonList(null)) : answer;
 
         assertThat(submitted(0)).allMatch(each -> wallet.isIn(each, TransferState.SUBMITTED));
     }
@@ -427,10 +438,15 @@ class LyingNodeTest {
         wallet = new WalletBench(home, chain, List.of(honest));
         wallet.round();
         TransferRequest request = new TransferRequest(
-                chain.network(), wallet.faucet(), Order.of(customer.key(), Amount.ofMon(1)), null, "", Transition.CLIENT);
+                chain.network(),
+                wallet.faucet(),
+                Order.of(customer.key(), Amount.ofMon(1)),
+                null,
+                "",
+                Transition.CLIENT);
 
-        Transfer transfer = WriterReplies.await(
-                        wallet.engine().writer().accept(request, (AccountView) withNonce(wallet.account(cafe.key()), 0)))
+        Transfer transfer = WriterReplies.await(wallet.engine().writer().accept(request, (AccountView)
+                        withNonce(wallet.account(cafe.key()), 0)))
                 .transfer();
 
         wallet.lookUntil(() -> wallet.isIn(transfer, TransferState.REPLACED));
@@ -438,7 +454,9 @@ class LyingNodeTest {
 
     /** A lie may refuse a request in any way, but the own node's answers must serve. */
     private void attempt(List<Transfer> accepted, Supplier<TransferRequest> request) {
-        boolean asksLiar = wallet.nodes().usable().stream().limit(1).noneMatch(node -> node.url().equals("honest"));
+        boolean asksLiar = wallet.nodes().usable().stream()
+                .limit(1)
+                .noneMatch(node -> node.url().equals("honest"));
         try {
             accepted.add(accept(request.get()));
         } catch (RuntimeException e) {
@@ -501,8 +519,11 @@ class LyingNodeTest {
         assertThat(wallet.received(customer.wallet(), null, null, 1_000))
                 .as("seed %d", seed)
                 .allMatch(each -> each.amount().mon() == 1
-                        && chain.blocks().stream().anyMatch(block -> block.hash().equals(each.block())));
-        assertThat(wallet.events(NoticeType.CHAIN_BEHIND, NoticeType.CHAIN_AHEAD)).as("seed %d", seed).isEmpty();
+                        && chain.blocks().stream()
+                                .anyMatch(block -> block.hash().equals(each.block())));
+        assertThat(wallet.events(NoticeType.CHAIN_BEHIND, NoticeType.CHAIN_AHEAD))
+                .as("seed %d", seed)
+                .isEmpty();
     }
 
     private static Object withNonce(Object answer, long nonce) {
@@ -513,7 +534,8 @@ class LyingNodeTest {
 
     /** Coins and points that wait in the mempool, with or without deadlines. */
     private List<Transfer> submitted(long validUntilMillis) {
-        Order coins = Order.of(customer.key(), Amount.ofMon(1)).withValidUntil(validUntilMillis == 0 ? 0 : chain.height() + 2);
+        Order coins = Order.of(customer.key(), Amount.ofMon(1))
+                .withValidUntil(validUntilMillis == 0 ? 0 : chain.height() + 2);
         List<Transfer> transfers = List.of(
                 wallet.pay(cafe, coins, null).join().transfer(),
                 new AssetClient(wallet, cafe).request("points", validUntilMillis, issue()));

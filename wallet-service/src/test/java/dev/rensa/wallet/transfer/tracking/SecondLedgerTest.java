@@ -278,7 +278,10 @@ class SecondLedgerTest {
         assertThat(wallet.nodes().usable()).map(Node::url).containsExactly(foreign.url());
 
         restart(node);
-        assertThat(wallet.nodes().usable()).as("it leaves a test network").map(Node::url).containsExactly(node.url());
+        assertThat(wallet.nodes().usable())
+                .as("it leaves a test network")
+                .map(Node::url)
+                .containsExactly(node.url());
     }
 
     @Test
