@@ -247,8 +247,9 @@ class OtherMachinesTest {
 
     @Test
     void shouldNotChooseAmongTheKeysOfSeveralValidators() throws IOException {
-        String keys = "stringData:\n  node-0.key: \"%s\"\n  node-1.key: \"%s\"\n";
-        test.write("all/secrets.yaml", keys.formatted("11".repeat(32), "22".repeat(32)));
+        String keys =
+                "stringData:\n  node-0.key: \"%s\"\n  node-1.key: \"%s\"\n".formatted("11".repeat(32), "22".repeat(32));
+        test.write("all/secrets.yaml", keys);
 
         assertRefused("--genesis '@/own/genesis.json' --validator '@/all'", "several validators");
     }
