@@ -327,7 +327,7 @@ public final class Tracker {
                     new Repayments(store, new RefundedSales(store, reconciliationStore), writer, assets, nodes, clock);
             OverdueTransfers overdue = new OverdueTransfers(store, network.minimumFee());
             UnpaidEvidence evidence =
-                    new UnpaidEvidence(network, nodes, new NonceSearch(monitor), reconciliationStore, follower);
+                    new UnpaidEvidence(network, nodes, new NonceLookup(monitor), reconciliationStore, follower);
             session = new Session(
                     follower,
                     new StalledTransferCheck(

@@ -26,14 +26,14 @@ final class UnpaidEvidence {
 
     private final Network network;
     private final Nodes nodes;
-    private final NonceSearch search;
+    private final NonceLookup search;
     private final ReconciliationStore reconciliation;
     private final ChainFollower follower;
 
     UnpaidEvidence(
             Network network,
             Nodes nodes,
-            NonceSearch search,
+            NonceLookup search,
             ReconciliationStore reconciliation,
             ChainFollower follower) {
         this.network = network;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Reads the chain backwards to find the transaction that has used a transfer's nonce. The wallet needs that only if it
  * has not read that block before. For the tracker thread.
  */
-final class NonceSearch {
+final class NonceLookup {
 
     /** These two limit how long new blocks wait. The next check continues. */
     private static final int BLOCKS_PER_STEP = 200;
@@ -37,7 +37,7 @@ final class NonceSearch {
 
     private int steps;
 
-    NonceSearch(ProgressMonitor monitor) {
+    NonceLookup(ProgressMonitor monitor) {
         this.reader = new RunOfBlocks.Reader(run -> run.bytes() >= MAX_BYTES, monitor::report);
     }
 
