@@ -114,31 +114,36 @@ public final class NodeProgram {
 
     public Ending run(List<String> arguments) throws IOException {
         try (CommandFolders folders = new CommandFolders(terminal)) {
-            Path temporary = folders.createIn(workplace);
-            Path result = temporary.resolve("result.json");
-            Path output = temporary.resolve("output");
-            List<String> command = new ArrayList<>(
-                    command(temporary, folders, arguments.getFirst().equals("verify")));
-            command.addAll(arguments);
-            boolean isRead = isQuiet || terminal.wantsJson();
-            // A scheduled backup must also work until the node of an earlier release, which lacks this option, is
-            // rebuilt.
-            if (isRead && WITH_RESULT.contains(arguments.getFirst())) {
-                command.add("--result=" + result);
-            }
-            ProcessBuilder builder =
-                    isRead ? ServiceCommand.logging(command, output) : new ProcessBuilder(command).inheritIO();
-            if (node != null) {
-                builder.directory(Files.createDirectories(home.data(node)).toFile());
-            } else if (directory != null) {
-                builder.directory(directory.toFile());
-            }
-            int status = ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), folders::close);
-            return new Ending(
-                    status,
-                    DurableFiles.readValue(result).map(JsonObject::parse).orElse(JsonObject.EMPTY),
-                    LogTail.of(output).lines());
+            return run(arguments, folders);
         }
+    }
+
+    /** A signal that ends the program also deletes the folders that the caller has created. */
+    public Ending run(List<String> arguments, CommandFolders folders) throws IOException {
+        Path temporary = folders.createIn(workplace);
+        Path result = temporary.resolve("result.json");
+        Path output = temporary.resolve("output");
+        List<String> command =
+                new ArrayList<>(command(temporary, folders, arguments.getFirst().equals("verify")));
+        command.addAll(arguments);
+        boolean isRead = isQuiet || terminal.wantsJson();
+        // A scheduled backup must also work until the node of an earlier release, which lacks this option, is
+        // rebuilt.
+        if (isRead && WITH_RESULT.contains(arguments.getFirst())) {
+            command.add("--result=" + result);
+        }
+        ProcessBuilder builder =
+                isRead ? ServiceCommand.logging(command, output) : new ProcessBuilder(command).inheritIO();
+        if (node != null) {
+            builder.directory(Files.createDirectories(home.data(node)).toFile());
+        } else if (directory != null) {
+            builder.directory(directory.toFile());
+        }
+        int status = ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), folders::close);
+        return new Ending(
+                status,
+                DurableFiles.readValue(result).map(JsonObject::parse).orElse(JsonObject.EMPTY),
+                LogTail.of(output).lines());
     }
 
     /** The check of a backup builds a whole store, which must not fill the disk of running nodes. */

@@ -112,7 +112,7 @@ final class Joining {
         terminal.announce("Asking " + text.peer() + " for its network …");
         try (CommandFolders folders = new CommandFolders(terminal)) {
             Path answer = folders.createIn(home.run());
-            JsonObject result = fetch(answer, network);
+            JsonObject result = fetch(answer, folders, network);
             if (!home.hasMembers()) {
                 DurableFiles.readValue(answer.resolve("members.txt")).ifPresent(plan::listMembers);
             }
@@ -135,14 +135,14 @@ final class Joining {
                 .anyMatch(text.nodeKey().toHex()::equals);
     }
 
-    private JsonObject fetch(Path answer, NetworkSettings network) throws IOException {
+    private JsonObject fetch(Path answer, CommandFolders folders, NetworkSettings network) throws IOException {
         Path keyFile = answer.resolve("node.key");
         own.write(keyFile);
         NodeProgram.Ending ending = new NodeProgram(home, terminal)
                 .with(LaunchSettings.KEY_FILE, keyFile)
                 .withSettingsOf(ProcessName.FIRST_NODE)
                 .quiet()
-                .run(List.of("join", text.toString(), answer.toString()));
+                .run(List.of("join", text.toString(), answer.toString()), folders);
         if (ending.code().equals("join-refused")) {
             throw refusal(network);
         }

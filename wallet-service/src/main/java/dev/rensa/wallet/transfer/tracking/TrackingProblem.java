@@ -15,9 +15,10 @@ public enum TrackingProblem {
             "Start or restore the nodes of the wallet's network. To move to the new network instead, set"
                     + " rensa.wallet.network-hash to its hash, and restart the wallet."),
     HISTORY_MISSING(
-            "The wallet cannot tell whether some transfers were paid, because no node has the blocks that it missed.",
-            "Add a node with all blocks to rensa.wallet.nodes. The node's command `import FOLDER` makes one from the"
-                    + " ledger's backup. Do not pay these transfers again.");
+            "The wallet cannot tell whether some transfers were paid, because it cannot get the blocks that it missed.",
+            "Start the first node of rensa.wallet.nodes if it is down, or list another own node first. If that node"
+                    + " lacks the blocks, add a node with all blocks. The node's command `import FOLDER` makes one from"
+                    + " the ledger's backup. Do not pay these transfers again.");
 
     private final String detail;
     private final String step;
