@@ -12,6 +12,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Reversal;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,12 +178,19 @@ public record OperationList(
         return operation instanceof Reclaim && operation.amount() == Placeholders.EVERYTHING;
     }
 
+    /** Release 0.4 marks no shop, and a repeated sale must still recognise its transaction. */
+    private static boolean hasSameMemo(AssetOperation one, AssetOperation other) {
+        return one.memo().equals(other.memo())
+                || ShopMark.plainMemo(one).equals(other.memo())
+                || one.memo().equals(ShopMark.plainMemo(other));
+    }
+
     /** Whether two operations differ at most in their lots, amounts and totals. */
     static boolean isAlike(AssetOperation one, AssetOperation other) {
         return one.kind() == other.kind()
                 && OperationView.recipientOf(one).equals(OperationView.recipientOf(other))
                 && OperationView.holderOf(one).equals(OperationView.holderOf(other))
-                && one.memo().equals(other.memo())
+                && hasSameMemo(one, other)
                 && one.asset().equals(other.asset())
                 && (!(one instanceof Reversal mine && other instanceof Reversal theirs)
                         || mine.sale().equals(theirs.sale()))

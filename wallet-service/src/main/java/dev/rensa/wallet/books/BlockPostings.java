@@ -13,6 +13,7 @@ import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,8 @@ final class BlockPostings {
             case AssetOperation.Revoke it -> new Parties(EntryKind.REVOKE, it.holder(), sender);
         };
         PublicKey other = change.change() < 0 ? parties.to() : parties.from();
-        add(BookKey.of(change.lot()), parties.kind(), change.change(), other, transaction.id(), movement.memo());
+        String memo = ShopMark.plainMemo(movement);
+        add(BookKey.of(change.lot()), parties.kind(), change.change(), other, transaction.id(), memo);
     }
 
     private void add(

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.asset.OperationBytes;
 import dev.rensa.wallet.asset.Validity;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,9 @@ final class RequestHashes {
 
     private static String of(List<AssetOperation> operations, Map<AssetId, Validity> validities, String fields) {
         MessageDigest digest = Sha256.newDigest();
+        // A sale keeps its hash whether or not the release that ordered it marks the shop.
         operations.stream()
+                .map(ShopMark::plain)
                 .gather(Gatherers.windowFixed(AssetBody.MAX_OPERATIONS))
                 .forEachOrdered(some -> digest.update(OperationBytes.of(some)));
         for (Validity validity : new TreeMap<>(validities).values()) {

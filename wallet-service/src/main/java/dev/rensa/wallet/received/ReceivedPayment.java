@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
@@ -126,7 +127,7 @@ public record ReceivedPayment(
                 account,
                 sender,
                 Amount.ZERO,
-                assets.operations().getFirst().memo(),
+                ShopMark.plainMemo(assets.operations().getFirst()),
                 place,
                 assets);
     }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.sale;
 
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
@@ -71,7 +72,8 @@ public final class Earnings {
     }
 
     private static Issue issue(Sale.Terms terms) {
-        return new Issue(terms.asset(), terms.holder(), Placeholders.DEFAULT_LAST_DAY, terms.earned(), terms.order());
+        String memo = ShopMark.of(terms.shop(), terms.till()).on(terms.order());
+        return new Issue(terms.asset(), terms.holder(), Placeholders.DEFAULT_LAST_DAY, terms.earned(), memo);
     }
 
     /** Reads a sale again, and orders its points if their time has come. */

@@ -2,6 +2,7 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.ReceivedAssets;
@@ -56,7 +57,7 @@ final class OperationRows {
     }
 
     private static List<Object> values(int position, AssetOperation operation, PublicKey counterparty) {
-        return List.of(
-                position, operation.asset().toHex(), counterparty.toHex(), ReceivedPayment.storable(operation.memo()));
+        String memo = ReceivedPayment.storable(ShopMark.plainMemo(operation));
+        return List.of(position, operation.asset().toHex(), counterparty.toHex(), memo);
     }
 }

@@ -16,6 +16,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.api.asset.AssetViews;
 import dev.rensa.wallet.api.asset.OperationPresenter;
 import dev.rensa.wallet.api.common.AssetLookup;
@@ -171,7 +172,7 @@ public class IncomingResource {
                 presenter.address(account.key()),
                 0,
                 Amount.ZERO.toCoins(),
-                operations.getFirst().memo(),
+                ShopMark.plainMemo(operations.getFirst()),
                 new OperationPresenter(presenter.prefix(), key(transaction.sender()), account.key())
                         .show(operations, assets::definition));
     }
