@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -17,9 +18,59 @@ import java.util.stream.Stream;
 /**
  * A sale as it is now. A part whose amount is 0 is {@link SaleStep#DONE}.
  *
+ * @param spending all its parts together
  * @param refunds oldest first
+ * @param parts the transfers that spend. There are several if the lots do not fit into one transaction
+ * @param cancelled whether the seller ended it while it was waiting
  */
-public record Sale(Terms terms, SaleStep spending, SaleStep earning, List<SaleRefund> refunds) {
+public record Sale(
+        Terms terms,
+        SaleStep spending,
+        SaleStep earning,
+        List<SaleRefund> refunds,
+        List<Part> parts,
+        boolean cancelled) {
+
+    public static final Transfer.Reason CANCELLED =
+            new Transfer.Reason("cancelled", "the sale was cancelled, and the card keeps its points or gets them back");
+
+    /** The idempotency key of a spending is this, and the sale's id. Further parts add their numbers. */
+    public static final String SPENDING_KEY = "sale ";
+
+    /** The same for the earned points. Further attempts add their numbers. */
+    public static final String EARNING_KEY = "earn ";
+
+    /** A sale that spends with at most one transfer, and was not cancelled. */
+    public Sale(Terms terms, SaleStep spending, SaleStep earning, List<SaleRefund> refunds) {
+        this(terms, spending, earning, refunds, Part.whole(terms, spending), false);
+    }
+
+    /** What one transfer spends. */
+    public record Part(long units, SaleStep step) {
+
+        public static List<Part> whole(Terms terms, SaleStep spending) {
+            return terms.spent() == 0 ? List.of() : List.of(new Part(terms.spent(), spending));
+        }
+
+        /** The state of a spending. It is final only if its parts are final and have its whole amount. */
+        public static SaleStep together(Terms terms, List<Part> parts) {
+            if (parts.isEmpty()) {
+                return SaleStep.DONE;
+            }
+            List<SaleStep> steps = parts.stream().map(Part::step).toList();
+            SaleStep last = parts.stream().mapToLong(Part::units).sum() == terms.spent()
+                    ? steps.getLast()
+                    : new SaleStep(
+                            SaleStep.State.FAILED,
+                            steps.getLast().transfer(),
+                            new Transfer.Reason("expired", "only a part of the sale reached the ledger"));
+            return steps.stream()
+                    .filter(SaleStep::isPending)
+                    .findFirst()
+                    .or(() -> steps.stream().filter(SaleStep::isFailed).findFirst())
+                    .orElse(last);
+        }
+    }
 
     /**
      * What was agreed at the till. It never changes.
@@ -57,6 +108,40 @@ public record Sale(Terms terms, SaleStep spending, SaleStep earning, List<SaleRe
         return terms.spent() > 0 ? spending : earning;
     }
 
+    /** What a till is told. A sale that is abandoned is never final, and has failed once nothing is left of it. */
+    public SaleStep result() {
+        SaleStep outcome = outcome();
+        if (!isAbandoned()) {
+            return outcome;
+        }
+        return new SaleStep(
+                isEmpty() ? SaleStep.State.FAILED : SaleStep.State.PENDING,
+                outcome.transfer(),
+                cancelled ? CANCELLED : outcome.reason());
+    }
+
+    /** Whether the wallet returns it by itself, because it was cancelled or only some of its parts were paid. */
+    boolean isAbandoned() {
+        return cancelled || (spending.isFailed() && taken() > 0);
+    }
+
+    /** Whether its own transfers have not ended, whatever its refunds do. */
+    boolean isWaiting() {
+        return spending.isPending() || earning.isPending();
+    }
+
+    private boolean isEmpty() {
+        return !isPending() && spentLeft() == 0 && earnedLeft() == 0;
+    }
+
+    /** What its parts have taken from the card, or may still take. */
+    public long taken() {
+        return parts.stream()
+                .filter(part -> !part.step().isFailed())
+                .mapToLong(Part::units)
+                .sum();
+    }
+
     /** The transfer that the sale or its last refund waits for. */
     public Optional<TransferId> awaited() {
         return steps().filter(SaleStep::isPending).findFirst().map(SaleStep::transfer);
@@ -80,7 +165,7 @@ public record Sale(Terms terms, SaleStep spending, SaleStep earning, List<SaleRe
 
     /** What was spent, and is not returned or being returned. */
     long spentLeft() {
-        return left(spending.isFailed() ? 0 : terms.spent(), SaleRefund::refunded);
+        return left(taken(), SaleRefund::refunded);
     }
 
     /** What was earned, and no refund has dealt with. */
@@ -100,15 +185,15 @@ public record Sale(Terms terms, SaleStep spending, SaleStep earning, List<SaleRe
 
     /** Whether refunds have left nothing of it. */
     public boolean isUndone() {
-        return !refunds.isEmpty() && !isPending() && spentLeft() == 0 && earnedLeft() == 0;
+        return !refunds.isEmpty() && isEmpty();
     }
 
     Sale with(SaleRefund next) {
-        return new Sale(
-                terms,
-                spending,
-                earning,
-                Stream.concat(refunds.stream(), Stream.of(next)).toList());
+        return withRefunds(Stream.concat(refunds.stream(), Stream.of(next)).toList());
+    }
+
+    public Sale withRefunds(List<SaleRefund> all) {
+        return new Sale(terms, spending, earning, all, parts, cancelled);
     }
 
     public Optional<SaleRefund> refund(String id) {

@@ -26,13 +26,28 @@ public interface SaleStore {
      */
     boolean add(Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis);
 
+    /** Adds the transfers of a divided spending, in the transaction that adds its sale. */
+    void addParts(String id, List<Sale.Part> parts);
+
     Optional<Sale> find(String id);
 
-    /** Records the transfer that gives the earned points. */
-    void earn(String id, TransferId transfer);
+    /** Records the transfer that gives the earned points. False if the sale was cancelled. */
+    boolean earn(String id, TransferId transfer);
 
     /** Records that the points will not be given, unless they were ordered meanwhile. */
     void giveUpEarning(String id, Transfer.Reason reason);
+
+    /** Records why the points cannot be given now, and when to try again. */
+    void postponeEarning(String id, Transfer.Reason reason, long untilMillis);
+
+    /** Records that the seller has ended a sale. Points that are not ordered yet are never given. */
+    void cancel(String id, long nowMillis);
+
+    /** Returns divided, cancelled and postponed sales, and hides them from other calls until a time. */
+    List<String> claimChecks(long nowMillis, long untilMillis);
+
+    /** Records that a claimed sale needs no further check, unless it got a new cause since the claim. */
+    void endChecks(String id, long claimedUntilMillis);
 
     /** Returns sales whose earned points are not ordered, and hides them from other calls until a time. */
     List<String> claimDue(long nowMillis, long untilMillis);

@@ -61,10 +61,12 @@ public final class JdbcArchive implements Archive {
             "sale",
             "sale_refund",
             "till_day",
-            "recovery");
+            "recovery",
+            "sale_part");
 
     /** Older backups end with one of these tables. */
-    private static final Set<String> EARLIER_ENDS = Set.of("webhook_delivery", "divergence", "asset_validity");
+    private static final Set<String> EARLIER_ENDS =
+            Set.of("webhook_delivery", "divergence", "asset_validity", "recovery");
 
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;

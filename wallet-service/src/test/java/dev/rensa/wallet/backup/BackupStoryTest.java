@@ -89,6 +89,7 @@ class BackupStoryTest {
             "mined_refund",
             "card",
             "sale",
+            "sale_part",
             "sale_refund",
             "till_day",
             "recovery");

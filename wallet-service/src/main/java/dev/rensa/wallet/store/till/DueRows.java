@@ -13,13 +13,18 @@ final class DueRows {
 
     /** Returns the ids of rows that are due, and postpones them, so that no other replica works on them meanwhile. */
     static List<String> claim(Database database, String table, long nowMillis, long untilMillis) {
-        String due = "SELECT id FROM " + table + " WHERE due_at <= ? ORDER BY due_at LIMIT ?";
+        return claim(database, table, "due_at", nowMillis, untilMillis);
+    }
+
+    /** The same by another column. */
+    static List<String> claim(Database database, String table, String column, long nowMillis, long untilMillis) {
+        String due = "SELECT id FROM " + table + " WHERE " + column + " <= ? ORDER BY " + column + " LIMIT ?";
         if (database.first(due, row -> row.getString(1), nowMillis, 1).isEmpty()) {
             return List.of();
         }
         String unlocked = due + (database.isShared() ? " FOR UPDATE SKIP LOCKED" : "");
         return database.writeAndGet(sql -> sql.query(
-                "UPDATE " + table + " SET due_at = ? WHERE id IN (" + unlocked + ") RETURNING id",
+                "UPDATE " + table + " SET " + column + " = ? WHERE id IN (" + unlocked + ") RETURNING id",
                 row -> row.getString(1),
                 untilMillis,
                 nowMillis,

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -74,8 +75,55 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     @Override
-    public void earn(String id, TransferId transfer) {
-        database.update("UPDATE sale SET earn_transfer = ?, due_at = NULL" + BY_ID, transfer.value(), id);
+    public void addParts(String id, List<Sale.Part> parts) {
+        for (int number = 1; number <= parts.size(); number++) {
+            Sale.Part part = parts.get(number - 1);
+            database.update(
+                    Sql.insert("sale_part", "sale_id, number, transfer_id, units"),
+                    id,
+                    number,
+                    Objects.requireNonNull(part.step().transfer()).value(),
+                    part.units());
+        }
+        database.update("UPDATE sale SET parts = ?, check_at = 0" + BY_ID, parts.size(), id);
+    }
+
+    @Override
+    public boolean earn(String id, TransferId transfer) {
+        String update = "UPDATE sale SET earn_transfer = ?, due_at = NULL" + BY_ID + " AND cancelled_at IS NULL";
+        return database.update(update, transfer.value(), id) == 1;
+    }
+
+    @Override
+    public void postponeEarning(String id, Transfer.Reason reason, long untilMillis) {
+        database.update(
+                "UPDATE sale SET earn_code = ?, earn_reason = ?, due_at = NULL, check_at = ?" + BY_ID
+                        + " AND earn_transfer IS NULL AND cancelled_at IS NULL",
+                reason.code(),
+                reason.detail(),
+                untilMillis,
+                id);
+    }
+
+    @Override
+    public void cancel(String id, long nowMillis) {
+        database.update(
+                "UPDATE sale SET cancelled_at = ?, earn_code = ?, earn_reason = ?, due_at = NULL, check_at = 0" + BY_ID
+                        + " AND cancelled_at IS NULL",
+                nowMillis,
+                Sale.CANCELLED.code(),
+                Sale.CANCELLED.detail(),
+                id);
+    }
+
+    @Override
+    public List<String> claimChecks(long nowMillis, long untilMillis) {
+        return DueRows.claim(database, "sale", "check_at", nowMillis, untilMillis);
+    }
+
+    @Override
+    public void endChecks(String id, long claimedUntilMillis) {
+        database.update("UPDATE sale SET check_at = NULL" + BY_ID + " AND check_at = ?", id, claimedUntilMillis);
     }
 
     @Override
@@ -204,6 +252,6 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     private static Sale withRefunds(Sale sale, List<SaleRefund> refunds) {
-        return new Sale(sale.terms(), sale.spending(), sale.earning(), refunds);
+        return sale.withRefunds(refunds);
     }
 }

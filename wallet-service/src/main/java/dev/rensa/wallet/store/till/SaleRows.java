@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads sales and refunds together with the states of their transfers. A transfer without a row is packed, and only
@@ -24,10 +25,17 @@ import java.util.stream.Stream;
  */
 final class SaleRows {
 
+    /** The parts of a divided sale as one text. Commas separate the parts, and spaces their fields. */
+    private static final String PARTS = "CASE WHEN sale.parts IS NOT NULL THEN (SELECT string_agg("
+            + "part.units || ' ' || part.transfer_id || ' ' || COALESCE(p.state, 'final') || ' '"
+            + " || COALESCE(p.chain, 0) || ' ' || COALESCE(p.reason_code, ''), ',' ORDER BY part.number)"
+            + " FROM sale_part AS part LEFT JOIN transfer AS p ON p.id = part.transfer_id"
+            + " WHERE part.sale_id = sale.id) END AS part_list";
+
     static final String SALES =
             "SELECT sale.id, sale.network, sale.shop, till, order_number, sale.wallet_id, holder, sale.asset,"
                     + " day, sale.at, spent, earned, spend_transfer, earn_transfer, earn_code, earn_reason, "
-                    + columns("s")
+                    + "cancelled_at, check_at, " + PARTS + ", " + columns("s")
                     + ", " + columns("e") + " FROM sale LEFT JOIN transfer AS s ON s.id = spend_transfer"
                     + " LEFT JOIN transfer AS e ON e.id = earn_transfer";
 
@@ -57,16 +65,34 @@ final class SaleRows {
                 row.getLong("at"),
                 row.getLong("spent"),
                 row.getLong("earned"));
-        SaleStep spending = step(row, "spend_transfer", "s");
+        String divided = row.getString("part_list");
+        List<Sale.Part> parts = divided == null
+                ? Sale.Part.whole(terms, step(row, "spend_transfer", "s"))
+                : Stream.of(divided.split(",", -1)).map(SaleRows::part).toList();
+        SaleStep spending = Sale.Part.together(terms, parts);
+        boolean isCancelled = row.getObject("cancelled_at") != null;
         boolean isUnordered = terms.earned() > 0 && row.getString("earn_transfer") == null;
-        return new Sale(
-                terms, spending, isUnordered ? unordered(row, spending) : step(row, "earn_transfer", "e"), List.of());
+        SaleStep earning = isUnordered ? unordered(row, spending, isCancelled) : step(row, "earn_transfer", "e");
+        return new Sale(terms, spending, earning, List.of(), parts, isCancelled);
     }
 
-    private static SaleStep unordered(ResultSet row, SaleStep spending) throws SQLException {
+    private static Sale.Part part(String text) {
+        String[] fields = text.split(" ", -1);
+        String code = fields[4].isEmpty() ? null : fields[4];
+        String detail = "a part of the sale is not paid; see transfer " + fields[1];
+        return new Sale.Part(
+                Long.parseLong(fields[0]),
+                step(new TransferId(fields[1]), fields[2], Integer.parseInt(fields[3]), code, detail));
+    }
+
+    private static SaleStep unordered(ResultSet row, SaleStep spending, boolean isCancelled) throws SQLException {
         String code = row.getString("earn_code");
         if (code != null) {
-            return new SaleStep(SaleStep.State.FAILED, null, new Transfer.Reason(code, row.getString("earn_reason")));
+            boolean isPostponed = row.getObject("check_at") != null && !isCancelled && !spending.isFailed();
+            return new SaleStep(
+                    isPostponed ? SaleStep.State.PENDING : SaleStep.State.FAILED,
+                    null,
+                    new Transfer.Reason(code, row.getString("earn_reason")));
         }
         return spending.isFailed()
                 ? new SaleStep(SaleStep.State.FAILED, null, spending.reason())
@@ -90,20 +116,26 @@ final class SaleRows {
         if (id == null) {
             return SaleStep.DONE;
         }
-        TransferId transfer = new TransferId(id);
-        String stored = row.getString(alias + "_state");
+        return step(
+                new TransferId(id),
+                row.getString(alias + "_state"),
+                row.getInt(alias + "_chain"),
+                row.getString(alias + "_reason_code"),
+                row.getString(alias + "_reason"));
+    }
+
+    private static SaleStep step(
+            TransferId transfer, @Nullable String stored, int chain, @Nullable String code, @Nullable String detail) {
         TransferState state = stored == null ? TransferState.FINAL : TransferState.ofCode(stored);
         if (state == TransferState.FINAL) {
-            return row.getInt(alias + "_chain") < 0
+            return chain < 0
                     ? new SaleStep(
                             SaleStep.State.FAILED,
                             transfer,
                             new Transfer.Reason(Transfer.NETWORK_RESET, "the network was reset after this payment"))
                     : new SaleStep(SaleStep.State.FINAL, transfer, null);
         }
-        String code = row.getString(alias + "_reason_code");
-        Transfer.Reason reason =
-                new Transfer.Reason(Objects.requireNonNullElse(code, state.code()), row.getString(alias + "_reason"));
+        Transfer.Reason reason = new Transfer.Reason(Objects.requireNonNullElse(code, state.code()), detail);
         return state.isOpen()
                 ? new SaleStep(SaleStep.State.PENDING, transfer, code == null ? null : reason)
                 : new SaleStep(SaleStep.State.FAILED, transfer, reason);
