@@ -41,7 +41,7 @@ public final class AssetCommands {
                 "Only its validity, its issuer and its guardian can be changed later."
             },
             footer = {
-                "asset create POINT --issuer cafe --valid-months 6 --controllable",
+                "asset create POINT --issuer cafe --valid-months 6 --month-end --controllable",
                 "asset create GIFT --issuer cafe --name \"Gift card\" --utc-offset +09:00 --not-transferable"
             })
     static void create(

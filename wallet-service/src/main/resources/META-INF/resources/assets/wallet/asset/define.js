@@ -16,13 +16,16 @@ const MAX_NAME_BYTES = 100;
 const FEE = exact("1");
 const FLAGS = ["transferable", "membersOnly", "controllable"];
 
+/** With expiry at a month's end, a daily customer has one lot per month and not one per day. */
+const PROPOSED_VALIDITY = { months: 6, monthEnd: true };
+
 export async function defineView() {
   requireAssets();
   const parts = copy("view-define");
   const issuer = await pickWallets(parts.issuer, { paying: true });
   setText(parts.fee, say("defineFee", sentence(FEE, symbol())));
   offerOffsets(parts.offset);
-  offerValidity(parts);
+  offerValidity(parts, PROPOSED_VALIDITY);
   forgiveEdits(parts.form);
   const order = orderOf(parts, "define");
   submits(parts.form, parts.error, () => review(parts, issuer.chosen()[0], order));
