@@ -8,6 +8,7 @@ import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.recovery.Recoveries;
 import dev.rensa.wallet.sale.Earnings;
+import dev.rensa.wallet.sale.totals.TillJournal;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
@@ -36,6 +37,7 @@ class ScheduledJobs {
     private final Dispatcher dispatcher;
     private final Earnings earnings;
     private final Recoveries recoveries;
+    private final TillJournal journal;
 
     ScheduledJobs(
             NodePool<Node> pool,
@@ -50,6 +52,7 @@ class ScheduledJobs {
             VaultOpener opener,
             Dispatcher dispatcher,
             Earnings earnings,
+            TillJournal journal,
             Recoveries recoveries) {
         this.pool = pool;
         this.nodes = nodes;
@@ -64,6 +67,7 @@ class ScheduledJobs {
         this.dispatcher = dispatcher;
         this.earnings = earnings;
         this.recoveries = recoveries;
+        this.journal = journal;
     }
 
     /**
@@ -131,6 +135,11 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void continueRecoveries() {
         recoveries.round();
+    }
+
+    @Scheduled(every = "2s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void countSales() {
+        journal.round();
     }
 
     /** Delivers events to webhooks. */

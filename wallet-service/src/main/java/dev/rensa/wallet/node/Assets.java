@@ -185,8 +185,16 @@ public final class Assets {
 
     /** The day of an asset that exists, by the ledger time. */
     public Day today(AssetId asset) {
+        return Day.of(LocalDate.parse(requireView(asset).today()));
+    }
+
+    /** The ledger time, read together with an asset. */
+    public long nowMillis(AssetId asset) {
+        return requireView(asset).timeMillis();
+    }
+
+    private AssetView requireView(AssetId asset) {
         return nodes.ask(node -> node.asset(asset.toHex()))
-                .map(view -> Day.of(LocalDate.parse(view.today())))
                 .orElseThrow(() -> new ProblemException(
                         RejectionReason.UNKNOWN_ASSET, "the network of the nodes has no asset " + asset));
     }

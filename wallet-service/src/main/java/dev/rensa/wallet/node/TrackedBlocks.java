@@ -30,6 +30,16 @@ public final class TrackedBlocks {
         }
     }
 
+    /** The time of a block, if it is here. */
+    public synchronized Optional<Long> timeOf(BlockHash hash) {
+        return Optional.ofNullable(blocks.get(hash)).map(block -> block.header().timestampMillis());
+    }
+
+    /** The time of the block that was read last. */
+    public synchronized Optional<Long> latestMillis() {
+        return Optional.ofNullable(blocks.lastEntry()).flatMap(last -> timeOf(last.getKey()));
+    }
+
     /** Changes with every block, before the wallet reports anything about that block. */
     long addedCount() {
         return addedCount;

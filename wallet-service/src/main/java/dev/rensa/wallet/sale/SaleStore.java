@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** Stores sales, their refunds and the daily sums of tills. Safe for concurrent threads and replicas. */
 public interface SaleStore {
 
-    /** One day of one asset at a till, or at all tills of a shop if the seller is an administrator. */
-    record Journal(BlockHash network, Seller seller, AssetId asset, Day day) {}
-
     /** Names one daily sum of a till. */
     record Tally(Seller seller, AssetId asset, Day day, LimitKind kind) {}
 
@@ -59,11 +56,6 @@ public interface SaleStore {
 
     /** Adds to a daily sum, unless it would then exceed the limit. */
     boolean use(Tally tally, long units, long limit);
-
-    /** Newest first. */
-    List<Sale> list(Journal journal, Sale.@Nullable Terms before, int limit);
-
-    DayTotals totals(Journal journal);
 
     /** The last sales of a wallet's cards, newest first. */
     List<Sale> latest(BlockHash network, WalletId wallet, int limit);

@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.till.ChangedSales;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
@@ -61,6 +62,7 @@ final class FormerChain {
     /** The network was reset: all that ended before belongs to its former chain. */
     static void leave(Sql sql, Dialect dialect, BlockHash network) throws SQLException {
         unpack(sql, dialect, network);
+        ChangedSales.ofNetwork(sql, network);
         for (String step : LEAVE) {
             sql.update(step, network.toHex());
         }
@@ -80,6 +82,7 @@ final class FormerChain {
         }
         // A packed transfer may have reused a key.
         unpack(sql, dialect, network);
+        ChangedSales.ofTransfers(sql, returned, parameters);
         String payouts = "chain < 0 AND id IN (SELECT payout_id FROM payout_line WHERE transfer_id IN"
                 + " (SELECT id FROM transfer WHERE " + returned + "))";
         for (String step : List.of(

@@ -9,6 +9,7 @@ import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.wallet.store.packed.Segments;
+import dev.rensa.wallet.store.till.ChangedSales;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
 import java.io.Reader;
@@ -62,7 +63,8 @@ public final class JdbcArchive implements Archive {
             "sale_refund",
             "till_day",
             "recovery",
-            "sale_part");
+            "sale_part",
+            "till_hour");
 
     /** Older backups end with one of these tables. */
     private static final Set<String> EARLIER_ENDS =
@@ -158,6 +160,7 @@ public final class JdbcArchive implements Archive {
                                 "an older version has used this database: restore the backup into a new one");
                     }
                     RestoredRows.mark(sql, nowMillis);
+                    ChangedSales.ofBackup(sql);
                     return count(sql);
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);

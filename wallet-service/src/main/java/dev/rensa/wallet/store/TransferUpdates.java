@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.TransferRows.Change;
+import dev.rensa.wallet.store.till.ChangedSales;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.List;
@@ -21,9 +22,10 @@ final class TransferUpdates {
 
     /**
      * Updates only the previous version, because a lost update would lose a payment. Open transfers always belong to
-     * the current chain.
+     * the current chain. The first attempt skips transfers that have ended.
      */
-    private static final String GUARD = ", chain = CASE WHEN ? = 1 THEN 0 ELSE chain END WHERE version = ? AND id";
+    private static final String GUARD = ", chain = CASE WHEN ? = 1 THEN 0 ELSE chain END WHERE version = ?"
+            + " AND (? = 1 OR state NOT IN ('final', 'failed', 'replaced', 'expired')) AND id";
 
     private static final String UPDATE_ONE =
             update(TransferRows.PROGRESS_COLUMNS + ", " + TransferRows.SIGNING_COLUMNS) + " = ?";
@@ -35,8 +37,8 @@ final class TransferUpdates {
         return "UPDATE transfer SET " + columns.replace(",", " = ?,") + " = ?" + GUARD;
     }
 
-    private static List<Object> guard(Change change) {
-        return List.of(change.after().state().isOpen() ? 1 : 0, change.firstVersion() - 1);
+    private static List<Object> guard(Change change, boolean alsoEnded) {
+        return List.of(change.after().state().isOpen() ? 1 : 0, change.firstVersion() - 1, alsoEnded ? 1 : 0);
     }
 
     static void write(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
@@ -68,49 +70,51 @@ final class TransferUpdates {
     }
 
     private static void writeTogether(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
-        int changed = updateTogether(sql, changes);
+        int changed = updateTogether(sql, changes, false);
         if (changed < changes.size()) {
-            unpack(sql, dialect, changes);
-            changed += updateTogether(sql, changes);
+            prepareEnded(sql, dialect, changes);
+            changed += updateTogether(sql, changes, true);
         }
         requireCurrent(changed == changes.size());
     }
 
     private static void writeEach(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
-        List<Change> missed = updateEach(sql, changes);
+        List<Change> missed = updateEach(sql, changes, false);
         if (!missed.isEmpty()) {
-            unpack(sql, dialect, missed);
-            requireCurrent(updateEach(sql, missed).isEmpty());
+            prepareEnded(sql, dialect, missed);
+            requireCurrent(updateEach(sql, missed, true).isEmpty());
         }
     }
 
-    /** A final transfer changes if the chain loses its block, and it may be packed by then. */
-    private static void unpack(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
-        SentPayments.unpack(
-                sql,
-                dialect,
-                changes.stream().map(change -> change.after().id().value()).toList());
+    /** A final transfer changes if the chain loses its block. By then it may be packed, and counted for a till. */
+    private static void prepareEnded(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
+        List<String> ids =
+                changes.stream().map(change -> change.after().id().value()).toList();
+        SentPayments.unpack(sql, dialect, ids);
+        for (List<String> some : Sql.chunks(ids)) {
+            ChangedSales.ofTransfers(sql, "id IN " + Sql.placeholders(some.size()), some);
+        }
     }
 
-    private static int updateTogether(Sql sql, List<Change> changes) throws SQLException {
+    private static int updateTogether(Sql sql, List<Change> changes, boolean alsoEnded) throws SQLException {
         Change first = changes.getFirst();
         // A plan that was stored while the table was small would go on reading the whole table.
         return sql.updateWithFreshPlan(
                 UPDATE_MANY + Sql.placeholders(changes.size()),
                 TransferRows.progress(first.after()),
-                guard(first),
+                guard(first, alsoEnded),
                 changes.stream().map(change -> change.after().id().value()).toList());
     }
 
     /** Returns the changes that found no row. */
-    private static List<Change> updateEach(Sql sql, List<Change> changes) throws SQLException {
+    private static List<Change> updateEach(Sql sql, List<Change> changes, boolean alsoEnded) throws SQLException {
         int[] changed = sql.batch(
                 UPDATE_ONE,
                 changes,
                 change -> Sql.values(
                         TransferRows.progress(change.after()),
                         TransferRows.signing(change.after()),
-                        guard(change),
+                        guard(change, alsoEnded),
                         change.after().id().value()));
         return IntStream.range(0, changed.length)
                 .filter(index -> changed[index] == 0)

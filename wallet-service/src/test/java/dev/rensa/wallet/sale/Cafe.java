@@ -16,6 +16,7 @@ import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.ShopBench;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.sale.totals.TillDay;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -117,7 +118,13 @@ final class Cafe implements AutoCloseable {
     }
 
     DayTotals totals() {
-        return shop.store.totals(new SaleStore.Journal(chain.network(), till, points.id(), today()));
+        return totals(till, today());
+    }
+
+    DayTotals totals(Seller seller, Day day) {
+        return shop.journal
+                .read(new TillDay(chain.network(), seller, points, day, 0), null, 1)
+                .totals();
     }
 
     TestDatabase snapshot() {

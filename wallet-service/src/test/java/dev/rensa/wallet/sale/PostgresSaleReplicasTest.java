@@ -48,9 +48,6 @@ class PostgresSaleReplicasTest {
 
             assertThat(cafe.balance()).isEqualTo(470);
             assertThat(cafe.totals()).isEqualTo(new DayTotals(2, 0, 150, 5, 2, 120, 5));
-            SaleStore.Journal today = new SaleStore.Journal(cafe.chain.network(), till, cafe.points.id(), cafe.today());
-            Sale newest = other.store.list(today, null, 1).getFirst();
-            assertThat(other.store.list(today, newest.terms(), 9)).hasSize(1).doesNotContain(newest);
             other.cards.replaceAll(cafe.hanako.wallet(), "local");
             assertRefused("card-revoked", () -> cafe.charge("2", 1, 0));
             assertThat(other.cards.list(cafe.hanako.wallet()).getFirst().revokedAtMillis())

@@ -228,7 +228,7 @@ class SaleStoryTest {
         cafe.undo("1", null, null, null);
 
         assertThat(cafe.lots()).isEqualTo(Map.of(cafe.today(), 95L, Day.NEVER, 20L));
-        assertThat(cafe.totals()).isEqualTo(new DayTotals(0, 0, 0, 0, 2, 120, 5));
+        assertThat(cafe.totals()).isEqualTo(new DayTotals(0, 0, 0, 0, 2, 120, 5, 7, 0, 0));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api.till;
 
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.till.SaleViews.Figure;
 import dev.rensa.wallet.node.Assets;
@@ -8,7 +9,10 @@ import dev.rensa.wallet.sale.DayTotals;
 import dev.rensa.wallet.sale.Sale;
 import dev.rensa.wallet.sale.SaleRefund;
 import dev.rensa.wallet.sale.SaleStep;
+import dev.rensa.wallet.sale.totals.TillDay;
+import dev.rensa.wallet.sale.totals.TillJournal;
 import jakarta.inject.Singleton;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Shows sales. */
@@ -17,13 +21,35 @@ final class SalePresenter {
 
     private final Presenter presenter;
     private final Assets assets;
+    private final TillJournal journal;
 
-    SalePresenter(Presenter presenter, Assets assets) {
+    SalePresenter(Presenter presenter, TillJournal journal, Assets assets) {
         this.presenter = presenter;
         this.assets = assets;
+        this.journal = journal;
+    }
+
+    SaleViews.SalePage page(TillDay day, @Nullable Sale before, int limit) {
+        TillJournal.DayPage page = journal.read(day, before, limit);
+        List<SaleViews.SaleView> sales =
+                page.sales().stream().map(it -> sale(it.sale(), it.day(), false)).toList();
+        return new SaleViews.SalePage(
+                day.day().toString(),
+                day.begins(),
+                day.fromMillis(),
+                day.untilMillis(),
+                day.asset().id().toHex(),
+                day.asset().symbol(),
+                totals(day.asset(), page.totals()),
+                sales,
+                sales.size() < limit ? null : sales.getLast().order());
     }
 
     SaleViews.SaleView sale(Sale sale, boolean repeated) {
+        return sale(sale, journal.dayOf(sale), repeated);
+    }
+
+    private SaleViews.SaleView sale(Sale sale, Day day, boolean repeated) {
         Sale.Terms terms = sale.terms();
         AssetDefinition asset = assets.definition(terms.asset());
         SaleStep outcome = sale.outcome();
@@ -33,7 +59,7 @@ final class SalePresenter {
                 terms.till().isEmpty() ? null : terms.till(),
                 terms.asset().toHex(),
                 asset.symbol(),
-                terms.day().toString(),
+                day.toString(),
                 terms.atMillis(),
                 repeated,
                 outcome.state().code(),
@@ -65,7 +91,7 @@ final class SalePresenter {
                 transfer(step));
     }
 
-    static SaleViews.SaleTotals totals(AssetDefinition asset, DayTotals totals) {
+    private static SaleViews.SaleTotals totals(AssetDefinition asset, DayTotals totals) {
         return new SaleViews.SaleTotals(
                 totals.sales(),
                 totals.pending(),
@@ -74,7 +100,10 @@ final class SalePresenter {
                 totals.refunds(),
                 Figure.of(asset, totals.refunded()),
                 Figure.of(asset, totals.takenBack()),
-                Figure.of(asset, totals.spent() - totals.refunded()));
+                Figure.of(asset, totals.spent() - totals.refunded()),
+                Figure.of(asset, totals.kept()),
+                Figure.of(asset, totals.owed()),
+                Figure.of(asset, totals.promised()));
     }
 
     private static @Nullable String code(SaleStep step) {

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.till;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
@@ -19,16 +20,18 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.sale.Earnings;
 import dev.rensa.wallet.sale.Sale;
 import dev.rensa.wallet.sale.SaleStep;
-import dev.rensa.wallet.sale.SaleStore;
 import dev.rensa.wallet.sale.Sales;
 import dev.rensa.wallet.sale.Seller;
 import dev.rensa.wallet.sale.TillRefunds;
+import dev.rensa.wallet.sale.totals.TillDay;
 import dev.rensa.wallet.transfer.TransferId;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
@@ -41,7 +44,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -61,7 +63,6 @@ public class SaleResource {
     private final Sales sales;
     private final Earnings earnings;
     private final TillRefunds refunds;
-    private final SaleStore store;
     private final SellerLookup sellers;
     private final SalePresenter presenter;
     private final Waits waits;
@@ -74,7 +75,6 @@ public class SaleResource {
             Sales sales,
             Earnings earnings,
             TillRefunds refunds,
-            SaleStore store,
             SellerLookup sellers,
             SalePresenter presenter,
             Waits waits,
@@ -85,7 +85,6 @@ public class SaleResource {
         this.sales = sales;
         this.earnings = earnings;
         this.refunds = refunds;
-        this.store = store;
         this.sellers = sellers;
         this.presenter = presenter;
         this.waits = waits;
@@ -126,6 +125,7 @@ public class SaleResource {
 
     @GET
     @Compressed
+    @RolesAllowed({"till", "reader"})
     @Operation(summary = "Lists the sales of one day, newest first, with the day's totals")
     @APIResponse(responseCode = "200", description = "The sales")
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-asset, or unknown-order for `before`")
@@ -137,28 +137,28 @@ public class SaleResource {
                     @Schema(description = "A day of the asset; today when left out", format = "date")
                     @Nullable
                     String day,
+            @QueryParam("dayBegins")
+                    @DefaultValue("0")
+                    @Min(0)
+                    @Max(23)
+                    @Schema(description = "The hour at which the day begins, in the asset's offset from UTC")
+                    int dayBegins,
             @QueryParam("before") @WalletInputs.PageCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("100") @WalletInputs.PageLimit int limit) {
-        Seller seller = sellers.seller(shop);
+        Seller seller = sellers.reader(shop);
         AssetDefinition definition = sellers.asset(asset);
-        SaleStore.Journal journal = new SaleStore.Journal(
-                nodes.requireNetwork().hash(),
-                seller,
-                definition.id(),
-                day == null ? assets.today(definition.id()) : OperationReader.day(day, "day"));
-        List<Sale> page = store.list(
-                journal, before == null ? null : sales.find(seller, before).terms(), limit);
-        return new SaleViews.SalePage(
-                journal.day().toString(),
-                journal.asset().toHex(),
-                definition.symbol(),
-                SalePresenter.totals(definition, store.totals(journal)),
-                page.stream().map(sale -> presenter.sale(sale, false)).toList(),
-                page.size() < limit ? null : page.getLast().terms().order());
+        Day chosen = day == null
+                ? TillDay.dayAt(definition, assets.nowMillis(definition.id()), dayBegins)
+                : OperationReader.day(day, "day");
+        return presenter.page(
+                new TillDay(nodes.requireNetwork().hash(), seller, definition, chosen, dayBegins),
+                before == null ? null : sales.find(seller, before),
+                limit);
     }
 
     @GET
     @Path("{order}")
+    @RolesAllowed({"till", "reader"})
     @Operation(summary = "Returns a sale with its refunds")
     @APIResponse(responseCode = "200", description = "The sale")
     @APIResponse(responseCode = "403", description = "other-till, other-shop or role-missing")
@@ -167,12 +167,13 @@ public class SaleResource {
             @PathParam("order") String order,
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             HttpServerRequest request) {
-        return presenter.sale(follow(request, sales.find(sellers.seller(shop), order)), false);
+        return presenter.sale(follow(request, sales.find(sellers.reader(shop), order)), false);
     }
 
     @GET
     @Compressed
     @Path("{order}/receipt")
+    @RolesAllowed({"till", "reader"})
     @Operation(
             summary = "Returns a document that proves offline that a sale is final",
             description = "It proves what the card has spent. If it has spent nothing, it proves what it has earned.")
@@ -182,7 +183,7 @@ public class SaleResource {
     @APIResponse(responseCode = "409", description = "no-receipt")
     public ReceiptDocument getSaleReceipt(
             @PathParam("order") String order, @QueryParam("shop") @SellerLookup.Shop @Nullable String shop) {
-        SaleStep outcome = sales.find(sellers.seller(shop), order).outcome();
+        SaleStep outcome = sales.find(sellers.reader(shop), order).outcome();
         TransferId transfer = outcome.transfer();
         if (!outcome.isFinal() || transfer == null) {
             throw new ProblemException(

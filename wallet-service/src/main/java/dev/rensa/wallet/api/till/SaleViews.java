@@ -43,6 +43,7 @@ public final class SaleViews {
      * A sale as it is now.
      *
      * @param till absent if an administrator made it
+     * @param day of the block that made it final; until then, the day that accepted it
      * @param repeated whether an earlier request made it
      * @param state that of the spending, or of the earning if nothing is spent
      * @param earnState absent if nothing is earned
@@ -98,10 +99,13 @@ public final class SaleViews {
     public record UndoneSale(boolean repeated, SaleRefundView refund, SaleView sale) {}
 
     /**
-     * What is final of a whole day. Refunds count on their own day.
+     * What is final of a whole day. Each amount counts at the time of its block.
      *
      * @param pending sales and refunds whose result is not known yet
      * @param net what was spent, minus what was refunded
+     * @param kept earned points that refunds could not take back, less the debts that were settled
+     * @param owed what cards still owe, from sales of any day
+     * @param promised points that paid sales of any day have not given yet
      */
     public record SaleTotals(
             int sales,
@@ -111,16 +115,23 @@ public final class SaleViews {
             int refunds,
             Figure refunded,
             Figure takenBack,
-            Figure net) {}
+            Figure net,
+            Figure kept,
+            Figure owed,
+            Figure promised) {}
 
     /**
      * The sales of one day, newest first.
      *
+     * @param untilMillis the first millisecond after the day
      * @param next give it as {@code before} to get the next page; absent on the last page
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SalePage(
             String day,
+            int dayBegins,
+            long fromMillis,
+            long untilMillis,
             String asset,
             String symbol,
             SaleTotals totals,

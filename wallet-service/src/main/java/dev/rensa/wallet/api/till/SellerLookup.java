@@ -1,17 +1,21 @@
 package dev.rensa.wallet.api.till;
 
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup;
+import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.sale.Seller;
 import jakarta.inject.Singleton;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.Locale;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -23,27 +27,49 @@ final class SellerLookup {
     private final Caller caller;
     private final WalletLookup wallets;
     private final AssetLookup assets;
+    private final Presenter presenter;
 
-    SellerLookup(Caller caller, WalletLookup wallets, AssetLookup assets) {
+    SellerLookup(Caller caller, WalletLookup wallets, AssetLookup assets, Presenter presenter) {
         this.caller = caller;
         this.wallets = wallets;
         this.assets = assets;
+        this.presenter = presenter;
     }
 
     /** The parameter {@code shop}. */
     @Retention(RetentionPolicy.RUNTIME)
-    @Schema(description = "For an administrator: the id of the shop's wallet", minLength = 1)
+    @Schema(description = "Without a till's key: the id of the shop's wallet. A GET also takes its address", minLength = 1)
     @interface Shop {}
 
     /** The caller as a till; empty for an administrator. A token can claim the role, but has no shop. */
     Optional<Seller> till() {
-        Optional<Seller> till = caller.key()
-                .flatMap(key -> Optional.ofNullable(key.till())
-                        .map(it -> new Seller(it.shop(), key.name(), it.assets(), caller.actor())));
+        Optional<Seller> till = tillOfKey();
         if (till.isEmpty() && !caller.has(Role.ADMIN)) {
             throw needsTillKey();
         }
         return till;
+    }
+
+    private Optional<Seller> tillOfKey() {
+        return caller.key()
+                .flatMap(key -> Optional.ofNullable(key.till())
+                        .map(it -> new Seller(it.shop(), key.name(), it.assets(), caller.actor())));
+    }
+
+    /** Whose sales the caller reads. A reader sees all tills of a shop. A partner's shop has only an address here. */
+    Seller reader(@Nullable String shop) {
+        if (!caller.has(Role.READER)) {
+            return seller(shop);
+        }
+        if (shop == null) {
+            throw ProblemException.malformed(
+                    "give the id of the shop's wallet or its address as `shop`, or use the key of a till");
+        }
+        boolean isAddress = shop.toLowerCase(Locale.ROOT).startsWith(presenter.prefix() + "1") && !shop.contains("-");
+        PublicKey key = isAddress
+                ? RequestReader.address(shop, "shop", presenter.prefix())
+                : wallets.wallet(shop).accounts().getFirst().key();
+        return Seller.administrator(key, caller.actor());
     }
 
     static ProblemException needsTillKey() {
@@ -73,7 +99,7 @@ final class SellerLookup {
 
     /** A till's key has the definitions of its assets, so it needs no node for them. */
     AssetDefinition asset(@Nullable String name) {
-        Optional<Seller> till = till();
+        Optional<Seller> till = caller.has(Role.READER) ? Optional.empty() : till();
         if (name != null) {
             return till.map(it -> it.allowance(name).definition()).orElseGet(() -> assets.definition(name));
         }

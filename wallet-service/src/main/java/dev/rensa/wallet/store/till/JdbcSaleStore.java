@@ -5,7 +5,6 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.sale.DayTotals;
 import dev.rensa.wallet.sale.Sale;
 import dev.rensa.wallet.sale.SaleRefund;
 import dev.rensa.wallet.sale.SaleStore;
@@ -185,47 +184,6 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     @Override
-    public List<Sale> list(Journal journal, Sale.@Nullable Terms before, int limit) {
-        return select(
-                where("sale", journal) + (before == null ? "" : " AND (sale.at, sale.order_number) < (?, ?)")
-                        + " ORDER BY sale.at DESC, sale.order_number DESC LIMIT ?",
-                parameters(journal),
-                before == null ? List.of() : List.of(before.atMillis(), before.order()),
-                limit);
-    }
-
-    @Override
-    public DayTotals totals(Journal journal) {
-        DayTotals[] totals = {DayTotals.ZERO};
-        return database.snapshot(sql -> {
-            sql.forEach(
-                    SaleRows.SALES + where("sale", journal),
-                    row -> totals[0] = totals[0].plus(SaleRows.sale(row)),
-                    parameters(journal));
-            sql.forEach(
-                    SaleRows.REFUNDS + " JOIN sale ON sale.id = sale_id" + where("sale_refund", journal),
-                    row -> totals[0] = totals[0].plus(SaleRows.refund(row)),
-                    parameters(journal));
-            return totals[0];
-        });
-    }
-
-    private static String where(String dated, Journal journal) {
-        return " WHERE " + dated + ".shop = ? AND " + dated + ".day = ?" + " AND sale.network = ? AND sale.asset = ?"
-                + (journal.seller().isTill() ? " AND sale.till = ?" : "");
-    }
-
-    private static List<Object> parameters(Journal journal) {
-        Seller seller = journal.seller();
-        return List.of(
-                seller.shop().toHex(),
-                journal.day().number(),
-                journal.network().toHex(),
-                journal.asset().toHex(),
-                seller.isTill() ? List.of(seller.till()) : List.of());
-    }
-
-    @Override
     public List<Sale> latest(BlockHash network, WalletId wallet, int limit) {
         return select(
                 " WHERE sale.wallet_id = ? AND sale.network = ? ORDER BY sale.at DESC LIMIT ?",
@@ -234,7 +192,7 @@ public final class JdbcSaleStore implements SaleStore {
                 limit);
     }
 
-    private List<Sale> select(String condition, Object... parameters) {
+    List<Sale> select(String condition, Object... parameters) {
         List<Sale> sales = database.query(SaleRows.SALES + condition, SaleRows::sale, parameters);
         Map<String, List<SaleRefund>> refunds = new HashMap<>();
         for (List<String> ids :
