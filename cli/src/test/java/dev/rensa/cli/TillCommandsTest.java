@@ -46,6 +46,33 @@ class TillCommandsTest {
         assertThat(written().contains("Final:")).isEqualTo(state.equals("final"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        final   | 'earlierDay':true,'day':'2027-03-31'           | 1 | order 7 was completed on 2027-03-31
+        final   | 'earlierDay':false                             | 4 | They follow later.
+        pending | 'reasonCode':'standstill','reason':'no blocks' | 4 | is not final yet (no blocks)
+        pending | 'cancelled':true                               | 4 | You can take another payment.
+        """)
+    void shouldNeitherSucceedNorKeepTheCustomerWaiting(String state, String fields, int status, String sentence) {
+        wallet.on("POST /sales", 202, "{" + fields + "," + SALE.formatted(state, "pending").substring(1));
+        wallet.on("GET /sales/7", 200, SALE.formatted("final", "final"));
+
+        CliRun run = run(CHARGE.replace("--timeout 0", "--timeout 60"));
+
+        assertThat(run.status()).isEqualTo(status);
+        assertThat(run.err()).contains(sentence);
+    }
+
+    @Test
+    void shouldReportThatAStandstillChargedNothing() {
+        wallet.on("POST /sales", 503, "{'status':503,'code':'standstill','detail':'it makes no blocks'}");
+
+        CliRun run = run(CHARGE);
+
+        assertThat(run.status()).isEqualTo(3);
+        assertThat(run.err()).contains("makes no blocks");
+    }
+
     @Test
     void shouldSayThatASaleIsARepetition() {
         wallet.on("POST /sales", 202, SALE.formatted("final", "final")).replays = true;

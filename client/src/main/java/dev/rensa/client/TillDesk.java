@@ -122,6 +122,11 @@ public final class TillDesk {
         return WalletCalls.await(accepted, time, ended, hold -> get(accepted.order(), hold));
     }
 
+    /** Whether a sale or a refund waits for a network that makes no blocks. */
+    static boolean standsStill(JsonObject outcome) {
+        return outcome.findText("reasonCode").equals(Optional.of("standstill"));
+    }
+
     /** Throws unless a sale or a refund is final. Both have the same fields for their state. */
     static void requireFinal(String what, JsonObject outcome, WalletCalls.Waited<ShopSale> waited) {
         String state = outcome.text("state");

@@ -56,19 +56,26 @@ public final class TillOrder {
 
     /**
      * Returns only a final sale. It also waits for the earned points, but a paid sale stands without them: {@link
-     * ShopSale#isEarned()} tells. It also throws what {@link #send()} throws.
+     * ShopSale#isEarned()} tells. Also check {@link ShopSale#isOfEarlierDay()}.
+     * It also throws what {@link #send()} throws.
      *
      * @throws SaleFailedException if it was accepted and has ended unpaid
-     * @throws SaleNotFinalException if it is still open after this time
+     * @throws SaleNotFinalException if it is still open after this time, is being cancelled, or the network stands still
      */
     @CanIgnoreReturnValue
     public ShopSale sendAndWait(Duration limit) {
         RetryPauses time = new RetryPauses(limit);
         ShopSale accepted = submit(WalletCalls.hold(limit));
-        WalletCalls.Waited<ShopSale> waited =
-                till.await(accepted, time, sale -> sale.hasFailed() || (sale.isFinal() && !sale.isEarning()));
+        WalletCalls.Waited<ShopSale> waited = till.await(accepted, time, TillOrder::endsWaiting);
         TillDesk.requireFinal("order " + accepted.order(), waited.last().json(), waited);
-        return new ShopSale(waited.last().json().with("repeated", accepted.isRepeated()));
+        return new ShopSale(waited.last().json().with("repeated", accepted.isRepeated()).with("earlierDay", accepted.isOfEarlierDay()));
+    }
+
+    /** Points that wait for a reason, such as the issuer's limit, can take days. */
+    private static boolean endsWaiting(ShopSale sale) {
+        return sale.isFinal()
+                ? !sale.isEarning() || sale.json().findText("earnReasonCode").isPresent()
+                : sale.hasFailed() || sale.isCancelled() || TillDesk.standsStill(sale.json());
     }
 
     private ShopSale submit(Duration hold) {

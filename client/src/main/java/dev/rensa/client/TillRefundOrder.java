@@ -54,7 +54,7 @@ public final class TillRefundOrder {
      * Returns only a final refund.
      *
      * @throws SaleFailedException if it was accepted and has returned nothing
-     * @throws SaleNotFinalException if it is still open after this time
+     * @throws SaleNotFinalException if it is still open after this time, or the network stands still
      */
     @CanIgnoreReturnValue
     public ShopRefund sendAndWait(Duration limit) {
@@ -62,7 +62,7 @@ public final class TillRefundOrder {
         ShopRefund accepted = submit(WalletCalls.hold(limit));
         WalletCalls.Waited<ShopSale> waited = till.await(accepted.sale(), time, sale -> {
             ShopRefund now = within(sale, accepted);
-            return now.isFinal() || now.hasFailed();
+            return now.isFinal() || now.hasFailed() || TillDesk.standsStill(now.json().object("refund"));
         });
         ShopRefund refund = within(waited.last(), accepted);
         TillDesk.requireFinal("the refund of order " + order, refund.json().object("refund"), waited);

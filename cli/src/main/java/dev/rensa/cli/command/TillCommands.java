@@ -140,6 +140,9 @@ public final class TillCommands {
     }
 
     private static String stateOf(ShopSale sale) {
+        if (sale.isCancelled()) {
+            return "cancelled";
+        }
         if (sale.isUndone()) {
             return "undone";
         }
@@ -157,6 +160,15 @@ public final class TillCommands {
 
     private static void sell(TillOrder request, OrderOptions order, Terminal terminal) {
         ShopSale sale = order.send(request::sendAndWait, " A new attempt needs a new --order.", terminal);
+        if (sale.isOfEarlierDay()) {
+            throw new CommandFailure(
+                            ExitStatus.REFUSED,
+                            "order-of-earlier-day",
+                            "Nothing was charged or given now: order " + sale.order() + " was completed on "
+                                    + sale.json().text("day") + ". A new purchase needs a new --order, for example"
+                                    + " with the date and the till.")
+                    .with("sale", sale.json());
+        }
         List<String> parts = new ArrayList<>();
         describe(parts, "spends", sale.spent());
         if (sale.isEarned()) {
@@ -177,7 +189,7 @@ public final class TillCommands {
         String what = "The sale is paid, but its " + Display.amount(sale.earned());
         String code = sale.json().findText("earnReasonCode").orElse("failed");
         return sale.isEarning()
-                ? new CommandFailure(ExitStatus.OPEN, "not-final", what + " are not given yet." + REPEAT)
+                ? new CommandFailure(ExitStatus.OPEN, "not-final", what + " are not given yet. They follow later.")
                 : new CommandFailure(
                         ExitStatus.PARTIAL, code, what + " could not be given (" + code + "). Do not charge it again.");
     }
@@ -261,11 +273,18 @@ public final class TillCommands {
                         "unknown-outcome",
                         "The wallet's answer was lost, and it may still be carried out." + REPEAT);
             } catch (SaleNotFinalException e) {
-                throw new CommandFailure(ExitStatus.OPEN, "not-final", sentence(e) + REPEAT)
+                throw new CommandFailure(ExitStatus.OPEN, "not-final", sentence(e) + whileOpen(e.sale()))
                         .with("sale", e.sale().json());
             } catch (SaleFailedException e) {
                 throw new CommandFailure(ExitStatus.REFUSED, e.code(), sentence(e) + afterFailure);
             }
+        }
+
+        private String whileOpen(ShopSale sale) {
+            if (sale.isCancelled()) {
+                return " You can take another payment.";
+            }
+            return REPEAT + (sale.isFinal() ? "" : " To end the sale instead, use `refund --order " + number + "`.");
         }
 
         private static String sentence(RuntimeException failure) {

@@ -96,6 +96,7 @@ final class RefusalAdvice {
             case "symbol-taken" -> terminal.command("asset list") + " shows the symbols that are in use.";
             case "unknown-transfer" -> terminal.command("history --ids") + " shows the ids.";
             case "unknown-approval" -> terminal.command("approval list") + " shows the ids.";
+            case "order-undone" -> "Give a new --order.";
             case "order-taken" -> "Repeat that sale unchanged, or give a new --order.";
             case "unknown-order" -> terminal.command("sales") + " shows the order numbers.";
             case "unknown-key" -> terminal.command("key list") + " shows the ids.";

@@ -75,6 +75,8 @@ public enum RefusalReason {
     TILL_LIMIT,
     /** The order number belongs to a different sale. */
     ORDER_TAKEN,
+    /** The sale with this order number was undone, wholly or in part. */
+    ORDER_UNDONE,
     /** The shop has no sale with this order number. */
     UNKNOWN_ORDER,
     /** The network's rules do not have this operation yet. */

@@ -17,8 +17,16 @@ public final class SaleNotFinalException extends RensaException {
      * @param cause why the wallet could not be asked any more; null if the time ran out
      */
     public SaleNotFinalException(String what, ShopSale sale, @Nullable Throwable cause) {
-        super(what + " is not final yet, and may still be carried out", cause);
+        super(what + " is not final yet" + prospect(sale), cause);
         this.sale = sale.json().toJson();
+    }
+
+    private static String prospect(ShopSale sale) {
+        if (sale.isCancelled()) {
+            return ". The sale is cancelled: the card keeps its points, or gets them back";
+        }
+        return sale.json().findText("reason").map(reason -> " (" + reason + ")").orElse("")
+                + ", and may still be carried out";
     }
 
     /** The sale as it was last seen. */

@@ -97,6 +97,10 @@ final class FailedAttempt extends Exception {
         String code = problem.code();
         Duration pause = retryAfter(headers.firstValue("Retry-After").orElse(""));
         String message = String.valueOf(problem.getMessage());
+        // A customer waits at the till, and a standstill can last for hours.
+        if (code.equals("standstill")) {
+            return new FailedAttempt(message, null, code, false, false, pause);
+        }
         // A proxy can send 408 after it has passed the request on.
         if (status >= 500 || status == 408) {
             return new FailedAttempt(message, null, code, !UNCHANGED.contains(code), true, pause);

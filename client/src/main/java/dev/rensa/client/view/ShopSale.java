@@ -75,6 +75,16 @@ public record ShopSale(JsonObject json) {
         return json.flag("repeated");
     }
 
+    /** Whether the request repeated the order number of an earlier day. Today's purchase is then not paid. */
+    public boolean isOfEarlierDay() {
+        return json.flag("earlierDay");
+    }
+
+    /** Whether it was undone while it waited. The card keeps its points, or the wallet returns them by itself. */
+    public boolean isCancelled() {
+        return json.flag("cancelled");
+    }
+
     Quantity quantity(JsonObject parent, String field) {
         return Quantity.of(parent.object(field).text("quantity"), json.text("symbol"));
     }

@@ -7,7 +7,7 @@ import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.recovery.Recoveries;
-import dev.rensa.wallet.sale.Earnings;
+import dev.rensa.wallet.sale.SaleProgress;
 import dev.rensa.wallet.sale.totals.TillJournal;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
@@ -35,7 +35,7 @@ class ScheduledJobs {
     private final Vault vault;
     private final VaultOpener opener;
     private final Dispatcher dispatcher;
-    private final Earnings earnings;
+    private final SaleProgress saleProgress;
     private final Recoveries recoveries;
     private final TillJournal journal;
 
@@ -51,8 +51,8 @@ class ScheduledJobs {
             Vault vault,
             VaultOpener opener,
             Dispatcher dispatcher,
-            Earnings earnings,
             TillJournal journal,
+            SaleProgress saleProgress,
             Recoveries recoveries) {
         this.pool = pool;
         this.nodes = nodes;
@@ -65,7 +65,7 @@ class ScheduledJobs {
         this.vault = vault;
         this.opener = opener;
         this.dispatcher = dispatcher;
-        this.earnings = earnings;
+        this.saleProgress = saleProgress;
         this.recoveries = recoveries;
         this.journal = journal;
     }
@@ -128,8 +128,8 @@ class ScheduledJobs {
     }
 
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void giveEarnedPoints() {
-        earnings.round();
+    void continueSales() {
+        saleProgress.round();
     }
 
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)

@@ -33,7 +33,7 @@ import java.util.NavigableMap;
  * @param lots of the sender, and of the holders from whom it reclaims or revokes
  * @param standings of the accounts that were asked for. Other accounts count as members that are not frozen
  * @param totals of the days to certify that are over
- * @param expired lots of the sender that can be cleared
+ * @param expired lots that can be cleared: those of the sender, and of the recipient of a single issue
  */
 public record PlanningState(
         PublicKey sender,

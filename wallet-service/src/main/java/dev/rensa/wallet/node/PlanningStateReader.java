@@ -25,6 +25,7 @@ import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
@@ -60,6 +61,7 @@ final class PlanningStateReader {
     private final NavigableMap<LotKey, Long> lots = new TreeMap<>();
     private final Map<StandingKey, Standing> standings = new HashMap<>();
     private final Map<PlanningState.AssetDay, AssetTotals> totals = new HashMap<>();
+    private final List<LotKey> expired = new ArrayList<>();
 
     PlanningStateReader(Node node, Network network) {
         this.node = node;
@@ -119,14 +121,11 @@ final class PlanningStateReader {
         readOthers(sender, requested, withRecipients);
 
         LotsView own = page(sender, null, null);
-        List<LotKey> expired = new ArrayList<>();
         for (AssetId asset : assets.keySet()) {
             // The lots of other assets can fill the first page.
             LotsView view = own.next() == null ? own : lots(sender, asset);
             add(new StandingKey(sender, asset), view);
-            view.lots().stream()
-                    .filter(lot -> lot.expired() && lot.asset().equals(asset.toHex()))
-                    .forEach(lot -> expired.add(Assets.key(sender, lot)));
+            addExpired(new StandingKey(sender, asset), view);
         }
         long nextNonce = own.next() == null
                 ? own.nextNonce()
@@ -173,6 +172,8 @@ final class PlanningStateReader {
     }
 
     private void readOthers(PublicKey sender, List<AssetOperation> requested, boolean withRecipients) {
+        // A customer who only earns sends no transaction that could clear expired lots.
+        boolean clears = requested.size() == 1 && requested.getFirst() instanceof Issue;
         Set<StandingKey> others = new HashSet<>();
         for (AssetOperation operation : requested) {
             AssetState asset = assets.get(operation.asset());
@@ -187,7 +188,8 @@ final class PlanningStateReader {
             if (operation instanceof Movement) {
                 OperationView.holderOf(operation).ifPresent(holder -> others.add(new StandingKey(holder, asset.id())));
             }
-            if (asset.definition().is(AssetFlag.CONTROLLABLE)
+            if (clears
+                    || asset.definition().is(AssetFlag.CONTROLLABLE)
                     || asset.definition().is(AssetFlag.MEMBERS_ONLY)) {
                 recipient.ifPresent(others::add);
             }
@@ -195,7 +197,18 @@ final class PlanningStateReader {
         others.stream()
                 .filter(key -> !key.account().equals(sender))
                 .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, key -> Map.entry(key, lots(key.account(), key.asset()))))
-                .forEach(answer -> add(answer.getKey(), answer.getValue()));
+                .forEach(answer -> {
+                    add(answer.getKey(), answer.getValue());
+                    if (clears) {
+                        addExpired(answer.getKey(), answer.getValue());
+                    }
+                });
+    }
+
+    private void addExpired(StandingKey key, LotsView view) {
+        view.lots().stream()
+                .filter(lot -> lot.expired() && lot.asset().equals(key.asset().toHex()))
+                .forEach(lot -> expired.add(Assets.key(key.account(), lot)));
     }
 
     private void add(StandingKey key, LotsView view) {

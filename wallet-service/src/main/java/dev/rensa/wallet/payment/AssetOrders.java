@@ -2,6 +2,7 @@ package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -98,6 +99,12 @@ public final class AssetOrders {
     public long refunded(AssetId asset, Transfer sale) {
         preparer.requireRules(OperationKind.REFUND);
         return refunds.refunded(assets.definition(asset), sale);
+    }
+
+    /** Whether this service can refund redemptions of an asset. */
+    public boolean canRefund(AssetId asset) {
+        int needed = RulesVersion.of(OperationKind.REFUND);
+        return assets.rules(needed) >= needed && issuer(asset).isPresent();
     }
 
     /** The account of an asset's present issuer, if this service has its key. */

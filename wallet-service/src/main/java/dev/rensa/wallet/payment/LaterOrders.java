@@ -27,13 +27,20 @@ public final class LaterOrders {
      * @return why it is refused for good; empty if it was accepted, or is to be tried again
      */
     public static Optional<Transfer.Reason> attempt(String subject, Runnable order) {
+        Optional<Transfer.Reason> refusal = refusal(subject, order);
+        refusal.ifPresent(reason -> LOG.warnf("gave up %s: %s", subject, reason.detail()));
+        return refusal;
+    }
+
+    /** The same for an order that the caller does not give up. */
+    public static Optional<Transfer.Reason> refusal(String subject, Runnable order) {
         try {
             order.run();
             return Optional.empty();
         } catch (TransferRefusedException e) {
-            return lasting(subject, e.document());
+            return lasting(e.document());
         } catch (ProblemException e) {
-            return lasting(subject, e.problem());
+            return lasting(e.problem());
         } catch (NodeUnavailableException
                 | VaultLockedException
                 | RejectedExecutionException
@@ -45,11 +52,10 @@ public final class LaterOrders {
         }
     }
 
-    private static Optional<Transfer.Reason> lasting(String subject, Problem problem) {
+    private static Optional<Transfer.Reason> lasting(Problem problem) {
         if (problem.status() >= SERVER_ERRORS) {
             return Optional.empty();
         }
-        LOG.warnf("gave up %s: %s", subject, problem.detail());
         return Optional.of(new Transfer.Reason(problem.code(), problem.detail()));
     }
 }

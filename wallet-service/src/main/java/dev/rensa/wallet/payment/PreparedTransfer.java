@@ -3,8 +3,11 @@ package dev.rensa.wallet.payment;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.asset.PlanningState;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRequest;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -19,6 +22,29 @@ public record PreparedTransfer(TransferRequest request, AccountView sender, bool
     /** A transfer that is not stored with a deadline of assets. */
     public PreparedTransfer(TransferRequest request, AccountView sender) {
         this(request, sender, false);
+    }
+
+    /** The redemption of a sale, which the writer may divide. */
+    public PreparedTransfer forSale(PlanningInput.Division division) {
+        PlanningInput planning = Objects.requireNonNull(request.planning());
+        return with(request.with(new PlanningInput(planning.state(), planning.minimumFee(), division)));
+    }
+
+    /** Shortens the default deadline of operations. The request keeps its hash, so it can be repeated later. */
+    public PreparedTransfer validAtMost(Duration time) {
+        long now = Objects.requireNonNull(request.planning()).state().timeMillis();
+        Order.Assets order = (Order.Assets) request.order();
+        long deadline = Math.min(order.operations().validUntilMillis(), now + time.toMillis());
+        return with(request.withOrder(order.withDeadline(deadline)));
+    }
+
+    /** Operations that outlast any outage. */
+    public PreparedTransfer withoutDeadline() {
+        return with(request.withOrder(((Order.Assets) request.order()).withDeadline(0)));
+    }
+
+    private PreparedTransfer with(TransferRequest changed) {
+        return new PreparedTransfer(changed, sender, namesDeadline);
     }
 
     /** The day of an asset when the lots were read. Empty if the ledger lacks the asset. */

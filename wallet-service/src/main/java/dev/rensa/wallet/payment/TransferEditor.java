@@ -25,7 +25,7 @@ public final class TransferEditor {
     private final TransferReplacements replacements;
     private final SpendingRules rules;
 
-    TransferEditor(
+    public TransferEditor(
             Wallets wallets,
             Nodes nodes,
             AccountViews accounts,

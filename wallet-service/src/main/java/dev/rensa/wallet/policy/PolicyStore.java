@@ -1,6 +1,7 @@
 package dev.rensa.wallet.policy;
 
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,9 @@ public interface PolicyStore {
      * @return the first claim for which there is no room; empty if all were counted
      */
     Optional<Excess> count(String wallet, List<Claim> claims, long nowMillis, long sinceMillis);
+
+    /** What is counted of an asset after a time. */
+    long counted(String wallet, AssetId asset, long sinceMillis);
 
     /** Releases the claim of a call that accepted nothing. The amount stays counted while other calls hold the name. */
     void release(String name);

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.policy;
 
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.wallet.policy.PolicyStore.Claim;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +63,11 @@ public final class RememberedPolicies implements PolicyStore {
     @Override
     public Optional<Excess> count(String wallet, List<Claim> claims, long nowMillis, long sinceMillis) {
         return store.count(wallet, claims, nowMillis, sinceMillis);
+    }
+
+    @Override
+    public long counted(String wallet, AssetId asset, long sinceMillis) {
+        return store.counted(wallet, asset, sinceMillis);
     }
 
     @Override

@@ -125,6 +125,15 @@ public final class SpendingRules {
         return count(wallet, policy, Spending.ofFee(Amount.ofMon(more)), name);
     }
 
+    /** Rejects an amount of an asset for which the daily limit has no room now. It counts nothing. */
+    public void requireRoom(String wallet, Policy policy, AssetDefinition asset, long units) {
+        AssetLimits limits = policy.assets().get(asset.id());
+        Long maxDay = limits == null ? null : limits.maxDay();
+        if (maxDay != null && units > maxDay - policies.counted(wallet, asset.id(), clock.millis() - DAY.toMillis())) {
+            throw refusal(new PolicyStore.Excess(new PolicyStore.Claim("", asset, units, maxDay), false));
+        }
+    }
+
     /** Releases counted amounts. */
     public void release(List<String> counted) {
         counted.forEach(policies::release);

@@ -55,6 +55,7 @@ public enum WalletProblem implements ProblemCode {
     NO_RECEIPT(409),
     NOT_CHANGEABLE(409),
     ORDER_TAKEN(409),
+    ORDER_UNDONE(409),
     OTHER_NETWORK(409),
     PERMITS_EVERYBODY(409),
     RECOVERY_OPEN(409),
@@ -107,6 +108,7 @@ public enum WalletProblem implements ProblemCode {
     HISTORY_MISSING(503),
     NO_ANSWER_IN_TIME(503),
     NO_NODE(503),
+    STANDSTILL(503),
     TOO_MANY_APPROVALS(503),
     TOO_MANY_LISTENERS(503),
     TOO_MANY_OPEN_TRANSFERS(503);

@@ -1,8 +1,12 @@
 package dev.rensa.wallet.sale;
 
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.ShopMark;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
@@ -10,11 +14,15 @@ import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.CurrentNetwork;
 import dev.rensa.wallet.payment.IssuerAccounts;
 import dev.rensa.wallet.payment.LaterOrders;
+import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.writer.TransferJournal;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
@@ -28,7 +36,12 @@ public final class Earnings {
     /** The time that a waiting request has to order the points itself. */
     static final long DUE_AFTER_MILLIS = 1_000;
 
-    private static final long RETRY_MILLIS = 3_000;
+    static final long RETRY_MILLIS = 3_000;
+
+    private static final long MAX_PAUSE_MILLIS = 600_000;
+
+    /** A refused order waits for this fraction of its sale's age, so that lasting refusals cost little. */
+    private static final long AGE_PER_PAUSE = 10;
 
     /** Sales of one round that are ordered at the same time, so that they share commits. */
     private static final int MAX_AT_ONCE = 32;
@@ -61,14 +74,31 @@ public final class Earnings {
     /** Refuses a sale before anything is spent, if it is known that the issuer cannot give its points. */
     void requirePossible(Sale.Terms terms) {
         String wallet = issuers.of(terms.asset()).wallet().value();
-        rules.policy(wallet)
-                .ifPresent(policy -> rules.requireAllowedAtOnce(
-                        wallet, policy, Spending.of(List.of(issue(terms)), assets::definition, Amount.ZERO)));
+        AssetDefinition asset = assets.definition(terms.asset());
+        rules.policy(wallet).ifPresent(policy -> {
+            rules.requireAllowedAtOnce(
+                    wallet, policy, Spending.of(List.of(issue(terms)), assets::definition, Amount.ZERO));
+            rules.requireRoom(wallet, policy, asset, terms.earned());
+        });
+        long growth = terms.earned() - terms.spent();
+        if (asset.cap() != 0 && growth > 0 && growth > asset.cap() - outstanding(asset)) {
+            throw new ProblemException(
+                    RejectionReason.CAP_EXCEEDED,
+                    "giving " + asset.format(terms.earned()) + " would exceed the cap of " + asset.format(asset.cap()));
+        }
     }
 
-    Acceptance order(Sale.Terms terms, String actor, Companion row) {
-        return orders.order(
-                issuers.of(terms.asset()), List.of(issue(terms)), terms.order(), "earn " + terms.id(), actor, row);
+    private long outstanding(AssetDefinition asset) {
+        return assets.ask(node -> node.asset(asset.id().toHex()))
+                .map(view -> view.totals().outstanding())
+                .orElse(0L);
+    }
+
+    /** Prepares the issue. Attempts are counted from 1, and each has its own idempotency key. */
+    PreparedTransfer prepare(Sale.Terms terms, int attempt, String actor) {
+        String key = Sale.EARNING_KEY + terms.id() + (attempt == 1 ? "" : " " + attempt);
+        return orders.prepare(
+                issuers.of(terms.asset()), assets.definition(terms.asset()), issue(terms), terms.order(), key, actor);
     }
 
     private static Issue issue(Sale.Terms terms) {
@@ -79,23 +109,43 @@ public final class Earnings {
     /** Reads a sale again, and orders its points if their time has come. */
     public Sale advance(String id) {
         Sale sale = store.find(id).orElseThrow();
-        if (!sale.earning().isPending()
-                || sale.earning().transfer() != null
-                || !sale.spending().isFinal()) {
+        if (!sale.owesPoints()) {
             return sale;
         }
-        LaterOrders.attempt("the points of sale " + id, () -> give(sale.terms()))
-                .ifPresent(refusal -> store.giveUpEarning(id, refusal));
+        LaterOrders.refusal("the points of sale " + id, () -> give(sale.terms())).ifPresent(refusal -> {
+            if (refusal.code().equals(WalletProblem.OTHER_NETWORK.code())) {
+                store.giveUpEarning(id, refusal);
+            } else {
+                store.postponeEarning(id, refusal, nextAttemptMillis(sale, clock.millis()));
+            }
+        });
         return store.find(id).orElseThrow();
     }
 
+    static long nextAttemptMillis(Sale refused, long now) {
+        return now + Math.clamp((now - refused.terms().atMillis()) / AGE_PER_PAUSE, RETRY_MILLIS, MAX_PAUSE_MILLIS);
+    }
+
+    /** Passes over the attempts that the ledger has refused. Their nonces are used, so they are never paid. */
     private void give(Sale.Terms terms) {
         CurrentNetwork.require(nodes, "the sale", terms.network());
         String actor = terms.till().isEmpty() ? Transition.WALLET : "key:" + terms.till();
-        Acceptance acceptance = order(terms, actor, transfer -> store.earn(terms.id(), transfer.id()));
+        Companion row = transfer -> store.earn(terms.id(), transfer.id());
+        Acceptance acceptance;
+        int attempt = 0;
+        do {
+            attempt++;
+            acceptance = orders.order(prepare(terms, attempt, actor).withoutDeadline(), row);
+        } while (wasRefused(acceptance.transfer()));
         if (acceptance.replayed()) {
             store.earn(terms.id(), acceptance.transfer().id());
         }
+    }
+
+    /** Whether an issue has ended unpaid, and is to be ordered again. One that somebody has cancelled is not. */
+    public static boolean wasRefused(Transfer issue) {
+        return !issue.state().isOpen()
+                && (Obstacle.isRuleCode(issue.reasonCode()) || TransferJournal.ENDED_BEFORE.equals(issue.reasonCode()));
     }
 
     /** Continues the sales that no request waits for. */

@@ -5,7 +5,9 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +49,12 @@ public record Sale(
 
     /** What one transfer spends. */
     public record Part(long units, SaleStep step) {
+
+        public static Part accepted(Transfer transfer) {
+            Order.Assets order = (Order.Assets) transfer.order();
+            Redeem redeem = (Redeem) order.operations().requested().getFirst();
+            return new Part(redeem.amount(), SaleStep.pending(transfer.id()));
+        }
 
         public static List<Part> whole(Terms terms, SaleStep spending) {
             return terms.spent() == 0 ? List.of() : List.of(new Part(terms.spent(), spending));
@@ -120,6 +128,19 @@ public record Sale(
                 cancelled ? CANCELLED : outcome.reason());
     }
 
+    /** The undoing of a cancelled sale as one refund, which exists before it is known whether anything was taken. */
+    public SaleRefund cancellation() {
+        return new SaleRefund(
+                terms.id(),
+                terms.day(),
+                terms.atMillis(),
+                null,
+                undone(SaleRefund::refunded),
+                undone(SaleRefund::takenBack),
+                undone(SaleRefund::kept),
+                isEmpty() ? SaleStep.DONE : SaleStep.pending(null));
+    }
+
     /** Whether the wallet returns it by itself, because it was cancelled or only some of its parts were paid. */
     boolean isAbandoned() {
         return cancelled || (spending.isFailed() && taken() > 0);
@@ -128,6 +149,14 @@ public record Sale(
     /** Whether its own transfers have not ended, whatever its refunds do. */
     boolean isWaiting() {
         return spending.isPending() || earning.isPending();
+    }
+
+    /** Whether the points are to be ordered. A version that gives up refused points may have undone the sale since. */
+    boolean owesPoints() {
+        return spending.isFinal()
+                && earning.isPending()
+                && earning.transfer() == null
+                && (earning.reason() == null || spentLeft() > 0);
     }
 
     private boolean isEmpty() {

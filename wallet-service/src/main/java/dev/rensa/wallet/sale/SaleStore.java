@@ -28,8 +28,8 @@ public interface SaleStore {
 
     Optional<Sale> find(String id);
 
-    /** Records the transfer that gives the earned points. False if the sale was cancelled. */
-    boolean earn(String id, TransferId transfer);
+    /** Records the transfer that gives the earned points. If the sale was cancelled, they are taken back. */
+    void earn(String id, TransferId transfer);
 
     /** Records that the points will not be given, unless they were ordered meanwhile. */
     void giveUpEarning(String id, Transfer.Reason reason);
@@ -37,14 +37,14 @@ public interface SaleStore {
     /** Records why the points cannot be given now, and when to try again. */
     void postponeEarning(String id, Transfer.Reason reason, long untilMillis);
 
-    /** Records that the seller has ended a sale. Points that are not ordered yet are never given. */
+    /** Records that the seller has ended a sale. Points that are not ordered yet are given up. */
     void cancel(String id, long nowMillis);
 
     /** Returns divided, cancelled and postponed sales, and hides them from other calls until a time. */
     List<String> claimChecks(long nowMillis, long untilMillis);
 
-    /** Records that a claimed sale needs no further check, unless it got a new cause since the claim. */
-    void endChecks(String id, long claimedUntilMillis);
+    /** Sets the next check of a claimed sale, or none. A sale that has changed its time since the claim keeps it. */
+    void checkAgain(String id, long claimedUntilMillis, @Nullable Long atMillis);
 
     /** Returns sales whose earned points are not ordered, and hides them from other calls until a time. */
     List<String> claimDue(long nowMillis, long untilMillis);

@@ -1,34 +1,53 @@
 package dev.rensa.wallet.sale;
 
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
+import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.card.Card;
 import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.card.Cards;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Accepts and finds sales. Thread-safe. */
 @Singleton
 public final class Sales {
+
+    /** How long a sale may wait for its block. The clocks of validators may differ by a minute. */
+    private static final Duration VALID_FOR = Duration.ofMinutes(2);
+
+    /** How long after its day a repetition still counts as the same purchase, whose answer was lost. */
+    private static final Duration AFTER_MIDNIGHT = Duration.ofHours(1);
 
     private final SaleStore store;
     private final Cards cards;
@@ -92,11 +111,39 @@ public final class Sales {
                     || !cards.belongsTo(charge.card(), terms.wallet())) {
                 throw orderTaken(charge.order());
             }
+            if (!sale.isAbandoned() && sale.refunds().stream().anyMatch(each -> !each.step().isFailed())) {
+                throw new TransferRefusedException(
+                        WalletProblem.ORDER_UNDONE,
+                        "order " + charge.order() + " was undone, wholly or in part, and is not charged again:"
+                                + " use a new order number");
+            }
             return new Charged(sale, true);
         });
     }
 
+    /** Whether a repetition comes so late that it is probably another purchase with a used order number. */
+    public boolean isOfEarlierDay(Sale sale, AssetDefinition asset) {
+        Optional<StatusView.LedgerView> ledger;
+        try {
+            ledger = Optional.ofNullable(nodes.ask(Node::status).ledger());
+        } catch (NodeUnavailableException e) {
+            ledger = Optional.empty();
+        }
+        long now = ledger.map(StatusView.LedgerView::timeMillis).orElseGet(clock::millis);
+        return sale.terms().day().isBefore(asset.dayAt(now - AFTER_MIDNIGHT.toMillis()));
+    }
+
+    /** Why no sale becomes final now, by the last health checks of the nodes. */
+    public Optional<Transfer.Reason> standstill() {
+        return NodeHealth.standstillOf(nodes.health())
+                .map(_ -> new Transfer.Reason(WalletProblem.STANDSTILL.code(), "the network makes no blocks now"));
+    }
+
     private Charged accept(BlockHash network, String id, Charge charge) {
+        standstill().ifPresent(reason -> {
+            throw new ProblemException(
+                    WalletProblem.STANDSTILL, reason.detail() + ", so nothing was charged: take another payment");
+        });
         Seller seller = charge.seller();
         Account holder = account(cards.presented(charge.card(), seller.guesser()));
         // The lots come with the day. A sale that earns has other calls to make first, and its lots would age
@@ -104,7 +151,7 @@ public final class Sales {
         Optional<PreparedTransfer> spending =
                 charge.earned() == 0 ? Optional.of(prepareSpending(holder, id, charge)) : Optional.empty();
         AssetId asset = charge.asset().id();
-        Day day = spending.flatMap(it -> it.dayOf(asset)).orElseGet(() -> assets.today(asset));
+        Day day = spending.flatMap(it -> it.dayOf(asset)).orElseGet(() -> today(charge));
         Sale.Terms terms = terms(network, charge, holder, day);
         DailyLimits limits =
                 new DailyLimits(store, seller, charge.asset(), terms.day()).ofSale(terms.spent(), terms.earned());
@@ -113,25 +160,88 @@ public final class Sales {
             earnings.requirePossible(terms);
         }
         Long due = hasTwoParts ? terms.atMillis() + Earnings.DUE_AFTER_MILLIS : null;
-        Companion row = first -> {
-            if (!store.add(terms, first.id(), due)) {
-                throw orderTaken(terms.order());
-            }
-            limits.count();
-        };
+        Rows rows = new Rows(terms, due, limits);
         Acceptance acceptance = terms.spent() > 0
-                ? orders.order(spending.orElseGet(() -> prepareSpending(holder, id, charge)), row)
-                : earnings.order(terms, seller.actor(), row);
+                ? spend(spending.orElseGet(() -> prepareSpending(holder, id, charge)), rows)
+                : orders.order(earnings.prepare(terms, 1, seller.actor()).validAtMost(VALID_FOR), rows);
         TransferId first = acceptance.transfer().id();
         if (acceptance.replayed()) {
             // The backup of an earlier version has the transfer without its sale.
             store.add(terms, first, due);
             return earlier(terms.id(), charge).orElseThrow();
         }
+        if (rows.isDivided) {
+            return new Charged(store.find(id).orElseThrow(), false);
+        }
         SaleStep earning = terms.earned() == 0 ? SaleStep.DONE : SaleStep.pending(hasTwoParts ? null : first);
         return new Charged(
                 new Sale(terms, terms.spent() > 0 ? SaleStep.pending(first) : SaleStep.DONE, earning, List.of()),
                 false);
+    }
+
+    /** Divides only what fits no single transaction, and only if the wallet could return a part. */
+    private Acceptance spend(PreparedTransfer prepared, Rows rows) {
+        PreparedTransfer spending = prepared.validAtMost(VALID_FOR);
+        try {
+            return orders.order(spending.forSale(PlanningInput.Division.FOUND), rows);
+        } catch (TransferRefusedException e) {
+            if (!e.document().code().equals(RejectionReason.SIZE_LIMIT.code())
+                    || !orders.canRefund(rows.terms.asset())) {
+                throw e;
+            }
+            return orders.order(spending.forSale(PlanningInput.Division.ALLOWED), rows);
+        }
+    }
+
+    /** What the commit of a sale's first transfers stores. */
+    private final class Rows implements Companion {
+
+        private final Sale.Terms terms;
+        private final @Nullable Long dueAtMillis;
+        private final DailyLimits limits;
+
+        /** Set by the writer thread. It only makes the request read the stored sale, so a rollback may leave it. */
+        private volatile boolean isDivided;
+
+        Rows(Sale.Terms terms, @Nullable Long dueAtMillis, DailyLimits limits) {
+            this.terms = terms;
+            this.dueAtMillis = dueAtMillis;
+            this.limits = limits;
+        }
+
+        @Override
+        public void write(Transfer accepted) {
+            if (!store.add(terms, accepted.id(), dueAtMillis)) {
+                throw orderTaken(terms.order());
+            }
+            limits.count();
+        }
+
+        @Override
+        public void writeParts(List<Transfer> parts) {
+            write(parts.getLast());
+            store.addParts(terms.id(), parts.stream().map(Sale.Part::accepted).toList());
+            isDivided = true;
+        }
+    }
+
+    /** Also refuses the points of a frozen shop. The ledger checks the shop only in a redemption. */
+    private Day today(Charge charge) {
+        AssetDefinition asset = charge.asset();
+        if (charge.spent() > 0 || !asset.is(AssetFlag.CONTROLLABLE)) {
+            return assets.today(asset.id());
+        }
+        String shop = new Address(nodes.requireNetwork().addressPrefix(), charge.seller().shop()).toString();
+        LotsView view = assets.ask(node -> node.lots(shop, asset.id().toHex(), null, AssetApi.MAX_LOTS));
+        if (view.next() != null) {
+            view = assets.lots(charge.seller().shop(), asset.id());
+        }
+        if (Assets.standing(view, asset.id()).frozen()) {
+            throw new ProblemException(
+                    RejectionReason.ACCOUNT_FROZEN,
+                    "the issuer of " + asset.symbol() + " has frozen the shop's account");
+        }
+        return asset.dayAt(view.timeMillis());
     }
 
     private Sale.Terms terms(BlockHash network, Charge charge, Account holder, Day day) {
@@ -153,7 +263,7 @@ public final class Sales {
         Seller seller = charge.seller();
         Redeem redeem =
                 new Redeem(charge.asset().id(), seller.shop(), Placeholders.NO_LOT, charge.spent(), charge.order());
-        return orders.prepare(holder, charge.asset(), redeem, charge.order(), "sale " + id, seller.actor());
+        return orders.prepare(holder, charge.asset(), redeem, charge.order(), Sale.SPENDING_KEY + id, seller.actor());
     }
 
     /** The account from which a card spends. */

@@ -1,12 +1,14 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
+import dev.rensa.wallet.policy.PolicyStore.Claim;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -98,6 +100,15 @@ public final class JdbcPolicyStore implements PolicyStore {
             }
             return Optional.empty();
         });
+    }
+
+    @Override
+    public long counted(String wallet, AssetId asset, long sinceMillis) {
+        return database.number(
+                "SELECT SUM(units) FROM policy_spend WHERE wallet_id = ? AND asset = ? AND at > ?",
+                wallet,
+                asset.toHex(),
+                sinceMillis);
     }
 
     private static String column(Claim claim) {

@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.refund.RefundRows;
+import dev.rensa.wallet.store.till.UnpaidSaleSteps;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
@@ -36,6 +37,7 @@ final class TransitionWriter {
         FormerTransactions.write(sql, transitions);
         for (TransferRows.Change change : changes) {
             RefundRows.follow(sql, change.after());
+            UnpaidSaleSteps.follow(sql, change.after());
         }
         JdbcReconciliationStore.forgetRecognised(sql, transitions);
         JdbcTransferFeed.append(sql, INSERT_EVENT, transitions, TransitionWriter::event);

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.transfer;
 
+import java.util.List;
+
 /** Rows that are stored in the transaction that accepts a transfer. Both are committed, or neither. */
 @FunctionalInterface
 public interface Companion {
@@ -12,4 +14,9 @@ public interface Companion {
      *     refusals before the request too
      */
     void write(Transfer accepted);
+
+    /** Runs instead of {@link #write} for a request that became parts. Only a sale permits that. */
+    default void writeParts(List<Transfer> parts) {
+        throw new IllegalStateException("this request cannot be divided");
+    }
 }

@@ -66,6 +66,11 @@ public record TransferRequest(
                 network, from, other, idempotencyKey, requestHash, actor, approval, planning, companion);
     }
 
+    public TransferRequest with(PlanningInput input) {
+        return new TransferRequest(
+                network, from, order, idempotencyKey, requestHash, actor, approval, input, companion);
+    }
+
     public TransferRequest with(Companion rows) {
         return new TransferRequest(network, from, order, idempotencyKey, requestHash, actor, approval, planning, rows);
     }

@@ -66,6 +66,7 @@ class TillApiTest {
         provesAndSettlesTheSale();
         servesTablets();
         showsTheCardsPage();
+        cancelsAWaitingSale();
         replacesALostCard();
     }
 
@@ -142,6 +143,7 @@ class TillApiTest {
                 .body("refund.state", equalTo("final"), "sale.undone", equalTo(true))
                 .body("refund.takenBack.quantity", equalTo("5"));
         post(till, "/sales/4712/refunds", "{}").statusCode(202).body("repeated", equalTo(true));
+        refused(post(till, "/sales", sale), 409, "order-undone");
         for (var day : List.of(as(till).get("/sales"), as(ADMIN).get("/sales?shop=" + bakery + "&asset=" + points))) {
             day.then()
                     .body("sales.till", contains("till 1"), "totals.spent.amount", equalTo(1200))
@@ -198,6 +200,19 @@ class TillApiTest {
                 .body("code", equalTo(card.get("code")), "balances.quantity", contains("500"))
                 .body("balances.expiresNext.quantity", contains("500"), "sales.shopName", contains("bakery"));
         refused(page(card.get("code")), 404, "unknown-card");
+    }
+
+    private void cancelsAWaitingSale() {
+        String sale = sale("'quantity':'7','earnQuantity':'1'").replace("4712", "cash");
+        post(till, "/sales", sale).body("state", equalTo("pending"), "cancelled", equalTo(false));
+
+        post(till, "/sales/cash/refunds", "{}")
+                .statusCode(202)
+                .body("refund.state", equalTo("pending"), "sale.cancelled", equalTo(true));
+
+        awaited(till, "/sales/cash/refunds", "{}").body("refund.state", equalTo("final"), "repeated", equalTo(true));
+        post(till, "/sales", sale).body("state", equalTo("failed"), "reasonCode", equalTo("cancelled"));
+        refused(as(till).get("/sales/cash/receipt").then(), 409, "no-receipt");
     }
 
     private void replacesALostCard() {

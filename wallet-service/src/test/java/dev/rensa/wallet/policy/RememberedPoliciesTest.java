@@ -3,6 +3,8 @@ package dev.rensa.wallet.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.wallet.policy.PolicyStore.Claim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -143,6 +145,11 @@ class RememberedPoliciesTest {
         @Override
         public Optional<Excess> count(String wallet, List<Claim> claims, long nowMillis, long sinceMillis) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public long counted(String wallet, AssetId asset, long sinceMillis) {
+            return 0;
         }
 
         @Override

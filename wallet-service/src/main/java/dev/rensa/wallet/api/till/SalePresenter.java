@@ -9,6 +9,7 @@ import dev.rensa.wallet.sale.DayTotals;
 import dev.rensa.wallet.sale.Sale;
 import dev.rensa.wallet.sale.SaleRefund;
 import dev.rensa.wallet.sale.SaleStep;
+import dev.rensa.wallet.sale.Sales;
 import dev.rensa.wallet.sale.totals.TillDay;
 import dev.rensa.wallet.sale.totals.TillJournal;
 import jakarta.inject.Singleton;
@@ -22,17 +23,19 @@ final class SalePresenter {
     private final Presenter presenter;
     private final Assets assets;
     private final TillJournal journal;
+    private final Sales sales;
 
-    SalePresenter(Presenter presenter, TillJournal journal, Assets assets) {
+    SalePresenter(Presenter presenter, TillJournal journal, Assets assets, Sales sales) {
         this.presenter = presenter;
         this.assets = assets;
         this.journal = journal;
+        this.sales = sales;
     }
 
     SaleViews.SalePage page(TillDay day, @Nullable Sale before, int limit) {
         TillJournal.DayPage page = journal.read(day, before, limit);
-        List<SaleViews.SaleView> sales =
-                page.sales().stream().map(it -> sale(it.sale(), it.day(), false)).toList();
+        List<SaleViews.SaleView> views =
+                page.sales().stream().map(it -> sale(it.sale(), it.day(), false, false)).toList();
         return new SaleViews.SalePage(
                 day.day().toString(),
                 day.begins(),
@@ -41,18 +44,23 @@ final class SalePresenter {
                 day.asset().id().toHex(),
                 day.asset().symbol(),
                 totals(day.asset(), page.totals()),
-                sales,
-                sales.size() < limit ? null : sales.getLast().order());
+                views,
+                views.size() < limit ? null : views.getLast().order());
     }
 
     SaleViews.SaleView sale(Sale sale, boolean repeated) {
-        return sale(sale, journal.dayOf(sale), repeated);
+        return sale(sale, repeated, false);
     }
 
-    private SaleViews.SaleView sale(Sale sale, Day day, boolean repeated) {
+    SaleViews.SaleView sale(Sale sale, boolean repeated, boolean earlierDay) {
+        return sale(sale, journal.dayOf(sale), repeated, earlierDay);
+    }
+
+    private SaleViews.SaleView sale(Sale sale, Day day, boolean repeated, boolean earlierDay) {
         Sale.Terms terms = sale.terms();
         AssetDefinition asset = assets.definition(terms.asset());
-        SaleStep outcome = sale.outcome();
+        SaleStep outcome = sale.cancelled() ? sale.result() : withStandstill(sale.result());
+        List<SaleRefund> refunds = sale.cancelled() ? List.of(sale.cancellation()) : sale.refunds();
         return new SaleViews.SaleView(
                 terms.order(),
                 presenter.address(terms.shop()),
@@ -62,6 +70,8 @@ final class SalePresenter {
                 day.toString(),
                 terms.atMillis(),
                 repeated,
+                earlierDay,
+                sale.cancelled(),
                 outcome.state().code(),
                 code(outcome),
                 detail(outcome),
@@ -69,16 +79,16 @@ final class SalePresenter {
                 Figure.of(asset, terms.spent()),
                 Figure.of(asset, terms.earned()),
                 terms.earned() == 0 ? null : sale.earning().state().code(),
-                code(sale.earning()),
+                code(withStandstill(sale.earning())),
                 Figure.of(asset, sale.undone(SaleRefund::refunded)),
                 Figure.of(asset, sale.undone(SaleRefund::takenBack)),
                 sale.isUndone(),
-                sale.refunds().stream().map(each -> refund(sale, each)).toList());
+                refunds.stream().map(each -> refund(sale, each)).toList());
     }
 
     SaleViews.SaleRefundView refund(Sale sale, SaleRefund refund) {
         AssetDefinition asset = assets.definition(sale.terms().asset());
-        SaleStep step = refund.step();
+        SaleStep step = withStandstill(refund.step());
         return new SaleViews.SaleRefundView(
                 refund.id(),
                 step.state().code(),
@@ -104,6 +114,14 @@ final class SalePresenter {
                 Figure.of(asset, totals.kept()),
                 Figure.of(asset, totals.owed()),
                 Figure.of(asset, totals.promised()));
+    }
+
+    private SaleStep withStandstill(SaleStep step) {
+        return step.isPending()
+                ? sales.standstill()
+                        .map(reason -> new SaleStep(step.state(), step.transfer(), reason))
+                        .orElse(step)
+                : step;
     }
 
     private static @Nullable String code(SaleStep step) {

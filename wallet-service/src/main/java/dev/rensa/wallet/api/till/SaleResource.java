@@ -17,8 +17,9 @@ import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.sale.Earnings;
+import dev.rensa.wallet.sale.Cancellations;
 import dev.rensa.wallet.sale.Sale;
+import dev.rensa.wallet.sale.SaleProgress;
 import dev.rensa.wallet.sale.SaleStep;
 import dev.rensa.wallet.sale.Sales;
 import dev.rensa.wallet.sale.Seller;
@@ -45,6 +46,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Objects;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -61,8 +63,9 @@ import org.jspecify.annotations.Nullable;
 public class SaleResource {
 
     private final Sales sales;
-    private final Earnings earnings;
+    private final SaleProgress progress;
     private final TillRefunds refunds;
+    private final Cancellations cancellations;
     private final SellerLookup sellers;
     private final SalePresenter presenter;
     private final Waits waits;
@@ -73,8 +76,9 @@ public class SaleResource {
 
     SaleResource(
             Sales sales,
-            Earnings earnings,
+            SaleProgress progress,
             TillRefunds refunds,
+            Cancellations cancellations,
             SellerLookup sellers,
             SalePresenter presenter,
             Waits waits,
@@ -83,8 +87,9 @@ public class SaleResource {
             TransferLookup transfers,
             ReceiptReader receipts) {
         this.sales = sales;
-        this.earnings = earnings;
+        this.progress = progress;
         this.refunds = refunds;
+        this.cancellations = cancellations;
         this.sellers = sellers;
         this.presenter = presenter;
         this.waits = waits;
@@ -102,13 +107,14 @@ public class SaleResource {
     @APIResponseSchema(value = SaleViews.SaleView.class, responseCode = "202", responseDescription = "The sale")
     @APIResponse(responseCode = "400", description = "card-mistyped, too-many-decimals or malformed-request")
     @APIResponse(responseCode = "404", description = "unknown-card, unknown-wallet or unknown-asset")
-    @APIResponse(responseCode = "409", description = "order-taken, issuer-elsewhere or no-assets")
+    @APIResponse(responseCode = "409", description = "order-taken, order-undone, issuer-elsewhere or no-assets")
     @APIResponse(responseCode = "410", description = "card-revoked")
     @APIResponse(
             responseCode = "422",
             description = "insufficient-funds, till-limit, asset-not-allowed, account-frozen, …")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "429", description = "too-many-guesses or too-many-requests")
+    @APIResponse(responseCode = "503", description = "standstill, no-node or busy: nothing was charged")
     public Response createSale(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @NotNull @Valid TillBodies.NewSale body,
@@ -120,7 +126,9 @@ public class SaleResource {
         requirePositive(spent, earned);
         Sales.Charged charged =
                 sales.charge(new Sales.Charge(seller, body.order(), CardCode.parse(body.card()), asset, spent, earned));
-        return accepted(presenter.sale(follow(request, charged.sale()), charged.repeated()), charged.repeated());
+        boolean isOld = charged.repeated() && sales.isOfEarlierDay(charged.sale(), asset);
+        Sale sale = follow(request, charged.sale());
+        return accepted(presenter.sale(sale, charged.repeated(), isOld), charged.repeated());
     }
 
     @GET
@@ -183,7 +191,7 @@ public class SaleResource {
     @APIResponse(responseCode = "409", description = "no-receipt")
     public ReceiptDocument getSaleReceipt(
             @PathParam("order") String order, @QueryParam("shop") @SellerLookup.Shop @Nullable String shop) {
-        SaleStep outcome = sales.find(sellers.reader(shop), order).outcome();
+        SaleStep outcome = sales.find(sellers.reader(shop), order).result();
         TransferId transfer = outcome.transfer();
         if (!outcome.isFinal() || transfer == null) {
             throw new ProblemException(
@@ -199,7 +207,8 @@ public class SaleResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Undoes a sale or a part of it: returns what it spent, and takes back what it earned",
-            description = "A part needs an `Idempotency-Key`. Only the refund's state `final` means success.")
+            description = "Undoing all of a sale that waits cancels it."
+                    + " A part needs an `Idempotency-Key`. Only the refund's state `final` means success.")
     @APIResponseSchema(value = SaleViews.UndoneSale.class, responseCode = "202", responseDescription = "The refund")
     @APIResponse(responseCode = "403", description = "other-till, other-shop or role-missing")
     @APIResponse(responseCode = "404", description = "unknown-order or unknown-wallet")
@@ -228,6 +237,13 @@ public class SaleResource {
                         "a refund of a part needs the header Idempotency-Key, so that a repetition is not paid again");
             }
         }
+        Optional<Sale> cancelled = part.isWhole() ? cancellations.cancel(seller, found) : Optional.empty();
+        if (cancelled.isPresent()) {
+            // The cashier must know at once that the sale is ended. Only a repetition waits for the ledger.
+            boolean repeated = found.cancelled();
+            SaleViews.SaleView view = presenter.sale(repeated ? follow(request, found) : cancelled.get(), false);
+            return accepted(new SaleViews.UndoneSale(repeated, view.refunds().getFirst(), view), repeated);
+        }
         TillRefunds.Refunded refunded = refunds.refund(seller, found.terms().id(), part, key);
         Sale sale = follow(request, refunded.sale());
         return accepted(
@@ -243,7 +259,8 @@ public class SaleResource {
                 request,
                 sale,
                 Sale::awaited,
-                last -> earnings.advance(last.terms().id()));
+                last -> progress.advance(last.terms().id()),
+                () -> sales.standstill().isPresent());
     }
 
     /** Null if both fields are left out. */

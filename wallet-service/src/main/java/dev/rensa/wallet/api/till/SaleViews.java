@@ -45,6 +45,8 @@ public final class SaleViews {
      * @param till absent if an administrator made it
      * @param day of the block that made it final; until then, the day that accepted it
      * @param repeated whether an earlier request made it
+     * @param earlierDay whether this request repeats the order of an earlier day, and so pays no new purchase
+     * @param cancelled whether it was undone while it waited. It then never becomes final
      * @param state that of the spending, or of the earning if nothing is spent
      * @param earnState absent if nothing is earned
      * @param undone whether refunds have left nothing of it
@@ -59,6 +61,8 @@ public final class SaleViews {
             String day,
             long atMillis,
             boolean repeated,
+            boolean earlierDay,
+            boolean cancelled,
 
             @Schema(enumeration = {"pending", "final", "failed"})
             String state,

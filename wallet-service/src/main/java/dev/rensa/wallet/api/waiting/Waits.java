@@ -8,6 +8,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jboss.logging.Logger;
@@ -17,6 +18,9 @@ import org.jboss.logging.Logger;
 public final class Waits {
 
     private static final Logger LOG = Logger.getLogger(Waits.class);
+
+    /** How often a wait checks whether it still makes sense. */
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final EndWatch watch;
 
@@ -32,6 +36,16 @@ public final class Waits {
      */
     public <T> T follow(
             HttpServerRequest request, T first, Function<T, Optional<TransferId>> awaited, UnaryOperator<T> next) {
+        return follow(request, first, awaited, next, () -> false);
+    }
+
+    /** The same, but it ends early while a condition holds. It still waits a moment, so that no client spins. */
+    public <T> T follow(
+            HttpServerRequest request,
+            T first,
+            Function<T, Optional<TransferId>> awaited,
+            UnaryOperator<T> next,
+            BooleanSupplier endsEarly) {
         Optional<Integer> seconds = WaitFilter.seconds(request);
         if (seconds.isEmpty()) {
             return first;
@@ -43,13 +57,17 @@ public final class Waits {
                 state = next.apply(state);
             }
             while (awaited.apply(state).isPresent() && end - System.nanoTime() > 0) {
+                Duration time = Duration.ofNanos(Math.min(LOOK_NANOS, end - System.nanoTime()));
                 var over = watch.watch(
-                        awaited.apply(state).orElseThrow(), false, Duration.ofNanos(end - System.nanoTime()));
+                        awaited.apply(state).orElseThrow(), false, time);
                 if (over.isEmpty()) {
                     return state;
                 }
                 over.get().join();
                 state = next.apply(state);
+                if (endsEarly.getAsBoolean()) {
+                    break;
+                }
             }
             PreferHeader.confirm(request, "wait=" + seconds.get());
         } catch (DatabaseException e) {

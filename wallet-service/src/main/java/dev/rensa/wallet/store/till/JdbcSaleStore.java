@@ -88,9 +88,12 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     @Override
-    public boolean earn(String id, TransferId transfer) {
-        String update = "UPDATE sale SET earn_transfer = ?, due_at = NULL" + BY_ID + " AND cancelled_at IS NULL";
-        return database.update(update, transfer.value(), id) == 1;
+    public void earn(String id, TransferId transfer) {
+        database.update(
+                "UPDATE sale SET earn_transfer = ?, due_at = NULL,"
+                        + " check_at = CASE WHEN cancelled_at IS NULL THEN check_at ELSE 0 END" + BY_ID,
+                transfer.value(),
+                id);
     }
 
     @Override
@@ -107,8 +110,8 @@ public final class JdbcSaleStore implements SaleStore {
     @Override
     public void cancel(String id, long nowMillis) {
         database.update(
-                "UPDATE sale SET cancelled_at = ?, earn_code = ?, earn_reason = ?, due_at = NULL, check_at = 0" + BY_ID
-                        + " AND cancelled_at IS NULL",
+                "UPDATE sale SET cancelled_at = COALESCE(cancelled_at, ?), earn_code = ?, earn_reason = ?,"
+                        + " due_at = NULL, check_at = 0" + BY_ID,
                 nowMillis,
                 Sale.CANCELLED.code(),
                 Sale.CANCELLED.detail(),
@@ -121,8 +124,12 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     @Override
-    public void endChecks(String id, long claimedUntilMillis) {
-        database.update("UPDATE sale SET check_at = NULL" + BY_ID + " AND check_at = ?", id, claimedUntilMillis);
+    public void checkAgain(String id, long claimedUntilMillis, @Nullable Long atMillis) {
+        database.update(
+                "UPDATE sale SET check_at = ?" + BY_ID + " AND check_at = ?",
+                Sql.typed(atMillis, JDBCType.BIGINT),
+                id,
+                claimedUntilMillis);
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -99,6 +100,22 @@ public final class Recognition {
     /** Whether a view has transactions that are not stored. This serves for an account that another replica holds. */
     boolean isBehind(PublicKey sender, AccountView view) {
         return store.isBehind(network, sender, view);
+    }
+
+    /**
+     * The unknown transactions from a sender to a recipient.
+     *
+     * @param isReconciled whether this replica knows already that all used nonces are explained
+     * @throws TransferRefusedException if the view has transactions that are not stored yet
+     */
+    List<Transaction> unknown(PublicKey sender, PublicKey recipient, AccountView view, boolean isReconciled) {
+        if (!isReconciled && view.pendingNextNonce() > store.nonceAfterFinal(network, sender)) {
+            if (isBehind(sender, view)) {
+                throw TransferRefusedException.reconciling();
+            }
+            refresh();
+        }
+        return senders.contains(sender) ? store.unknown(network, sender, Set.of(recipient)) : List.of();
     }
 
     /** Whether the unknown transactions up to the block of a view are stored. */

@@ -3,9 +3,13 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.wallet.asset.OpenOperations;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.asset.PlanningState;
+import dev.rensa.wallet.asset.RedemptionParts;
+import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
@@ -13,12 +17,16 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.Transition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,15 +68,68 @@ final class TransferAdmission {
     }
 
     /**
-     * Adds a request without committing.
+     * Adds a request without committing, and returns the first steps of its transfers. Only a sale can have several.
      *
      * @param view the sender's account as a node sees it
      * @param foreign was read for this request, after the last commit
      * @throws TransferRefusedException if the account cannot pay it, or too many are open
      */
-    Transfer request(TransferRequest request, AccountView view, ForeignSpending.Stored foreign) {
-        Transfer transfer = Transfer.requested(journal.nextId(), request, kindOf(request.order()), journal.now());
-        return admit(List.of(transfer), view, request.planning(), foreign).getFirst();
+    List<Transition> request(TransferRequest request, AccountView view, ForeignSpending.Stored foreign) {
+        List<TransferRequest> parts = partsOf(request, view, foreign);
+        List<Transfer> offered = (parts.isEmpty() ? Stream.of(request) : parts.stream())
+                .map(each -> Transfer.requested(journal.nextId(), each, kindOf(each.order()), journal.now()))
+                .toList();
+        List<Transfer> admitted = admit(offered, view, request.planning(), foreign);
+        if (parts.isEmpty()) {
+            return List.of(Transition.accepted(admitted.getFirst(), request));
+        }
+        Companion rows = Objects.requireNonNull(request.companion());
+        parts.set(0, parts.getFirst().with(_ -> rows.writeParts(admitted)));
+        return IntStream.range(0, parts.size())
+                .mapToObj(index -> Transition.accepted(admitted.get(index), parts.get(index)))
+                .toList();
+    }
+
+    /**
+     * Divides a sale, or returns no parts. A sale that the database has forgotten must be divided as before, because
+     * {@link Recognition} compares amounts.
+     */
+    private List<TransferRequest> partsOf(TransferRequest request, AccountView view, ForeignSpending.Stored foreign) {
+        List<TransferRequest> requests = new ArrayList<>();
+        PlanningInput planning = request.planning();
+        if (planning == null || planning.division() == PlanningInput.Division.NONE) {
+            return requests;
+        }
+        Order.Assets order = (Order.Assets) request.order();
+        OperationList list = order.operations();
+        Redeem whole = (Redeem) list.requested().getFirst();
+        RedemptionParts parts = new RedemptionParts(whole, planning.state());
+        if (!parts.arePossible()) {
+            return requests;
+        }
+        PublicKey sender = request.from().key();
+        AccountQueue queue = journal.open().queue(sender);
+        boolean here = leases.holds(sender);
+        if (here) {
+            recognition.learn(queue, sender, view);
+        }
+        Map<Integer, Long> amounts =
+                parts.paidBy(recognition.unknown(sender, whole.shop(), view, here && queue.isReconciled()));
+        if (amounts.isEmpty() && planning.division() == PlanningInput.Division.ALLOWED) {
+            amounts = parts.fromLots(list.definition(whole.asset()), reservedLots(queue, planning.state(), foreign));
+        }
+        amounts.forEach((number, units) -> {
+            OperationList part =
+                    OperationList.of(list.definitions(), List.of(parts.part(number, units)), list.validUntilMillis());
+            requests.add(new TransferRequest(
+                    request.network(),
+                    request.from(),
+                    new Order.Assets(part, order.fee(), order.memo()),
+                    parts.memo(number).key(Objects.requireNonNull(request.idempotencyKey())),
+                    request.requestHash(),
+                    request.actor()));
+        });
+        return requests;
     }
 
     /**

@@ -402,8 +402,9 @@ public final class TransferWriter implements AutoCloseable {
         if (approval != null && !store.isApproved(approval)) {
             throw new TransferRefusedException(WalletProblem.DECIDED, "this transfer was refused meanwhile");
         }
-        Transfer transfer = current.admission().request(request, accept.view(), foreign);
-        requested.add(Transition.accepted(transfer, request));
+        List<Transition> steps = current.admission().request(request, accept.view(), foreign);
+        requested.addAll(steps);
+        Transfer transfer = steps.getFirst().after();
         keys.add(transfer);
         return new Acceptance(transfer, false);
     }

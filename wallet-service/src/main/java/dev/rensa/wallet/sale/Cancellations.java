@@ -1,0 +1,71 @@
+package dev.rensa.wallet.sale;
+
+import dev.rensa.wallet.payment.LaterOrders;
+import dev.rensa.wallet.payment.TransferEditor;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.Transition;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Ends sales that wait, and returns what cancelled or partly paid sales have taken. Thread-safe. */
+@Singleton
+public final class Cancellations {
+
+    private final SaleStore store;
+    private final TransferStore transfers;
+    private final TransferEditor editor;
+    private final TillRefunds refunds;
+    private final Clock clock;
+
+    public Cancellations(
+            SaleStore store, TransferStore transfers, TransferEditor editor, TillRefunds refunds, Clock clock) {
+        this.store = store;
+        this.transfers = transfers;
+        this.editor = editor;
+        this.refunds = refunds;
+        this.clock = clock;
+    }
+
+    /**
+     * Cancels a sale. This needs only the database, so it works without nodes and with a locked vault.
+     *
+     * @return empty if the sale does not wait, so that only a refund undoes it
+     */
+    public Optional<Sale> cancel(Seller seller, Sale sale) {
+        if (!sale.isAbandoned() && !sale.isWaiting()) {
+            return Optional.empty();
+        }
+        store.cancel(sale.terms().id(), clock.millis());
+        Sale cancelled = store.find(sale.terms().id()).orElseThrow();
+        stopTransfers(cancelled, seller.actor());
+        return Optional.of(cancelled);
+    }
+
+    /** Takes the next step for an abandoned sale. Returns why its refund is refused, if it is. */
+    Optional<Transfer.Reason> advance(Sale sale) {
+        if (sale.isPending()) {
+            stopTransfers(sale, Transition.WALLET);
+            return Optional.empty();
+        }
+        String id = sale.terms().id();
+        Seller wallet = Seller.administrator(sale.terms().shop(), Transition.WALLET);
+        return LaterOrders.refusal(
+                "the return of sale " + id, () -> refunds.refund(wallet, id, TillRefunds.Part.WHOLE, null));
+    }
+
+    /** A refusal does no harm: a transfer that is not stopped expires, or is paid and then refunded. */
+    private void stopTransfers(Sale sale, String actor) {
+        Stream.concat(sale.parts().reversed().stream().map(Sale.Part::step), Stream.of(sale.earning()))
+                .filter(SaleStep::isPending)
+                .flatMap(step -> Optional.ofNullable(step.transfer()).flatMap(transfers::find).stream())
+                // Refunds may name a transfer that the chain has lost, so that one is paid again first.
+                .filter(transfer -> !transfer.isBeingCancelled() && !transfers.wasFinal(transfer.id()))
+                .forEach(transfer -> {
+                    var _ = LaterOrders.refusal(
+                            "the cancellation of " + transfer.id(), () -> editor.cancel(transfer, actor));
+                });
+    }
+}
