@@ -6,6 +6,8 @@ CLUSTER_RELEASED=4eac4c9
 CLUSTER_RELEASED_QUORUM=a892541d
 # The last release, which .ci/rehearsal and ./rensa test upgrade start from.
 CLUSTER_RELEASED_LAST=105ee3c9
+# The first release with tills. ./rensa test upgrade runs its wallet beside this one.
+CLUSTER_RELEASED_SALES=12932791
 CLUSTER_TAG=cluster-test
 
 cluster_test() {
@@ -62,15 +64,22 @@ cluster_unpack() {
         || fail "The released commit $1 could not be unpacked. A shallow checkout needs git fetch --unshallow."
 }
 
-# Builds the node of the last release once, and upgrades a network of it. That needs neither images nor a cluster.
+# Runs released programs beside those of this checkout. That needs neither images nor a cluster.
 upgrade_test() {
-    local last=$home/released/$CLUSTER_RELEASED_LAST
     test_prepare
-    cluster_unpack "$CLUSTER_RELEASED_LAST" "$last"
-    [ -f "$last/node-service/target/quarkus-app/quarkus-run.jar" ] \
-        || root=$last build_maven -Dunchecked -Dmaven.test.skip -pl node-service -am package \
-        || fail "The release $CLUSTER_RELEASED_LAST could not be built."
-    test_named MixedReleasesIT -Dit.tags=cluster "-Dreleased.last.checkout=$last" "$@"
+    upgrade_build "$CLUSTER_RELEASED_LAST" node-service
+    upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
+    test_named MixedReleasesIT -Dit.tags=cluster "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" "$@"
+    test_named MixedReplicasIT -Dit.tags=cluster "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" "$@"
+}
+
+# Takes a commit and a service, and builds it once.
+upgrade_build() {
+    local folder=$home/released/$1
+    cluster_unpack "$1" "$folder"
+    [ -f "$folder/$2/target/quarkus-app/quarkus-run.jar" ] \
+        || root=$folder build_maven -Dunchecked -Dmaven.test.skip -pl "$2" -am package \
+        || fail "The release $1 could not be built."
 }
 
 # Takes a commit and a folder. The released version builds its programs and images with its own script, once.

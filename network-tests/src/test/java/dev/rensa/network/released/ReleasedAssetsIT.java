@@ -18,18 +18,13 @@ import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,18 +40,14 @@ class ReleasedAssetsIT {
     /** Hanako's redemption of 120 POINT, from a lot that has expired since. */
     private static final String SALE = "38ab8bcbe356cb92a610950af57e39d62a6e07c3bbdde37e886926c8a342e3aa";
 
-    /** Fields of a whole answer that say when it was read. */
-    private static final Set<String> OF_THE_MOMENT = Set.of("/height", "/timeMillis", "/confirmations");
-
     @TempDir
     Path home;
 
-    private final SoftAssertions softly = new SoftAssertions();
     private LocalNetwork network;
     private LocalWallet wallet;
     private LocalExplorer explorer;
     private Rensa rensa;
-    private String adminKey;
+    private ReleasedAnswers answers;
 
     @BeforeEach
     void prepare() throws IOException {
@@ -64,9 +55,9 @@ class ReleasedAssetsIT {
         network = RELEASED.validators(home, Map.of("rensa.lab.enabled", "true"));
         wallet = new LocalWallet(network, "wallet", Map.of());
         explorer = new LocalExplorer(network, "explorer", Map.of());
-        adminKey = RELEASED.expected().path("adminKey").asText();
+        answers = new ReleasedAnswers(RELEASED, network, wallet, explorer);
         rensa = Rensa.builder(wallet.url().toString())
-                .apiKey(adminKey)
+                .apiKey(RELEASED.expected().path("adminKey").asText())
                 .retryTime(BOUND)
                 .build();
     }
@@ -99,7 +90,7 @@ class ReleasedAssetsIT {
 
         network.awaitAgreement();
         assertRefunded(refund);
-        assertReleasedAnswers();
+        answers.assertKept();
         ReceiptVerifier verifier = ReceiptVerifier.of(RELEASED.text("genesis.json"));
         assertThat(verifier.verify(RELEASED.text("receipt-asset.json")).operations())
                 .hasSize(1);
@@ -128,9 +119,9 @@ class ReleasedAssetsIT {
     }
 
     private void assertRefunded(Payment refund) throws IOException {
-        JsonNode undone = JSON.readTree(get("node", "/assets/POINT/reversals/" + SALE));
+        JsonNode undone = JSON.readTree(answers.get("node", "/assets/POINT/reversals/" + SALE));
         assertThat(undone.path("refunded").asLong()).isEqualTo(120);
-        String shop = JSON.readTree(get("node", "/transactions/" + SALE))
+        String shop = JSON.readTree(answers.get("node", "/transactions/" + SALE))
                 .at("/operations/0/recipient")
                 .asText();
         LocalDate july = LocalDate.parse("2027-07-01");
@@ -140,56 +131,8 @@ class ReleasedAssetsIT {
                 "the explorer has the refund",
                 () -> explorer.client().get("/api/index").path("height").asLong()
                         >= refund.height().orElseThrow());
-        assertThat(get("explorer", "/tx/" + refund.transactionId().orElseThrow()))
+        assertThat(answers.get("explorer", "/tx/" + refund.transactionId().orElseThrow()))
                 .contains("/tx/" + SALE, shop);
-    }
-
-    /** Lists have newer entries at their beginning. All else, such as a closed period, is as it was. */
-    private void assertReleasedAnswers() throws IOException {
-        for (JsonNode call : RELEASED.answers()) {
-            String path = call.path("path").asText();
-            JsonNode answer = JSON.readTree(get(call.path("service").asText(), path));
-            assertKept(path, "", call.path("answer"), answer);
-        }
-        for (String service : List.of("node", "wallet", "explorer")) {
-            softly.assertThat(RELEASED.apiBreaks(service, urlOf(service)))
-                    .as(service)
-                    .isEmpty();
-        }
-        softly.assertAll();
-    }
-
-    private void assertKept(String call, String place, JsonNode was, JsonNode is) {
-        if (was.isObject()) {
-            was.forEachEntry((name, value) -> assertKept(call, place + "/" + name, value, is.path(name)));
-        } else if (was.isArray()) {
-            int newer = place.equals("/transfers") || place.equals("/received") ? is.size() - was.size() : 0;
-            softly.assertThat(is.size()).as("%s %s", call, place).isEqualTo(was.size() + newer);
-            for (int i = 0; i < was.size(); i++) {
-                assertKept(call, place + "/" + i, was.get(i), is.path(newer + i));
-            }
-        } else if (!OF_THE_MOMENT.contains(place)) {
-            softly.assertThat(is).as("%s %s", call, place).isEqualTo(was);
-        }
-    }
-
-    private String get(String service, String path) throws IOException {
-        URLConnection connection = urlOf(service).resolve(path).toURL().openConnection();
-        connection.setRequestProperty("Accept", "*/*");
-        if (service.equals("wallet")) {
-            connection.setRequestProperty("X-Rensa-Api-Key", adminKey);
-        }
-        try (var body = connection.getInputStream()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
-
-    private URI urlOf(String service) {
-        return switch (service) {
-            case "wallet" -> wallet.url();
-            case "explorer" -> explorer.url();
-            default -> network.nodes().getFirst().url();
-        };
     }
 
     private RensaWallet wallet(String label) throws IOException {

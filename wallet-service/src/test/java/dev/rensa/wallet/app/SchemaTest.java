@@ -73,7 +73,7 @@ class SchemaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"44", "46", "70"})
+    @ValueSource(strings = {"44", "46", "70", "76"})
     void shouldTakeNothingFromTheReleasedVersion(String lastReleasedMigration) throws SQLException {
         flyway().target(lastReleasedMigration).load().migrate();
         TableColumns released = new TableColumns(source());

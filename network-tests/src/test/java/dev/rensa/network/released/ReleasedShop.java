@@ -1,0 +1,97 @@
+package dev.rensa.network.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.client.Rensa;
+import dev.rensa.client.TillDesk;
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.network.cluster.LocalWallet;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The bakery in the data of release 0.4. Hanako has the sales 1 to 3 of POINT, of which the first is undone, and has
+ * lost her card since. Taro has the sales 4 and 5 of YEN, of which the first is undone in part.
+ */
+final class ReleasedShop implements AutoCloseable {
+
+    static final ReleasedData DATA = new ReleasedData("12932791");
+    static final Duration BOUND = Duration.ofMinutes(2);
+
+    /** The clock of this network was moved ahead. */
+    static final Map<String, String> NODE = Map.of("rensa.lab.enabled", "true");
+
+    private final JsonNode expected = DATA.expected();
+    private final Rensa admin;
+    private final Rensa till;
+
+    ReleasedShop(LocalWallet wallet) throws IOException {
+        admin = client(wallet, "adminKey");
+        till = client(wallet, "tillKey");
+    }
+
+    private Rensa client(LocalWallet wallet, String key) {
+        return Rensa.builder(wallet.url().toString())
+                .apiKey(expected.path(key).asText())
+                .retryTime(BOUND)
+                .build();
+    }
+
+    Rensa admin() {
+        return admin;
+    }
+
+    TillDesk till() {
+        return till.till();
+    }
+
+    String walletId(String label) {
+        return expected.path("wallets").path(label).asText();
+    }
+
+    long balance(String label, String asset) {
+        return admin.wallets().get(walletId(label)).balance(asset).value().longValueExact();
+    }
+
+    void assertSalesRepeat() {
+        long before = balance("hanako", "POINT");
+        String card = expected.path("lostCard").asText();
+
+        assertThat(List.of(
+                        till().sale("2", card).spend(Quantity.of(80, "POINT")).send(),
+                        till().sale("3", card).earn(Quantity.of(7, "POINT")).send()))
+                .allMatch(sale -> sale.isRepeated() && sale.isFinal());
+        assertThat(balance("hanako", "POINT")).isEqualTo(before);
+    }
+
+    /** Undoes each sale here, and then again at another replica or the same one. */
+    void assertSalesAreUndoneOnce(ReleasedShop other) {
+        long yen = balance("太郎", "YEN");
+
+        for (String order : List.of("1", "2", "3", "4", "5")) {
+            till().refund(order).sendAndWait(BOUND);
+            other.till().refund(order).sendAndWait(BOUND);
+            assertThat(other.till().find(order).orElseThrow().isUndone())
+                    .as(order)
+                    .isTrue();
+        }
+
+        assertThat(balance("太郎", "YEN")).isEqualTo(yen + 700 - 7 + 50);
+        assertThat(total("POINT", "refunded")).isEqualTo(80);
+        assertThat(total("YEN", "refunded")).isEqualTo(750);
+    }
+
+    /** A sum of the till for today. */
+    long total(String asset, String name) {
+        return till().day(asset, null).json().object("totals").object(name).number("amount");
+    }
+
+    @Override
+    public void close() {
+        admin.close();
+        till.close();
+    }
+}
