@@ -37,7 +37,7 @@ public final class Cafe {
     /** Gives a customer a card, and returns its code. The wallet service shows the code only this once. */
     public String enrol(String customer) {
         return rensa.cards()
-                .create(rensa.wallets().getOrCreate(customer).id())
+                .create(rensa.wallets().createCustomer(customer, customer).id())
                 .code()
                 .orElseThrow();
     }

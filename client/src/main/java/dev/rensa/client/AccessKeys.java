@@ -34,6 +34,11 @@ public final class AccessKeys {
         return create(till.json().with("name", name).with("role", "till"));
     }
 
+    /** Creates an enroller's key that admits its customers to these assets for members. */
+    public AccessKey createEnroller(String name, List<String> assets) {
+        return create(body(name, AccessKey.Role.ENROLLER).with("admits", assets));
+    }
+
     /** All keys without their secrets, including revoked ones. */
     public List<AccessKey> list() {
         return calls.http.json(HttpCall.get("keys")).list("keys", AccessKey::new);

@@ -8,7 +8,7 @@ import dev.rensa.client.view.RecoveryReport;
 import java.time.Duration;
 import java.util.List;
 
-/** The cards that customers show at a till. The role enroller reaches the wallets that an enroller has created. */
+/** The cards that customers show at a till. The role enroller reaches only enrollers' and permitted wallets. */
 public final class CardDesk {
 
     private final WalletCalls calls;
@@ -27,6 +27,16 @@ public final class CardDesk {
         // A repetition revokes the card whose code was lost with the first answer.
         HttpCall call = HttpCall.of("POST", "wallets", walletId, "cards", "lost");
         return calls.http.send(call.repeatable(), CardDesk::withCode);
+    }
+
+    /** Lets enrollers manage the cards of a customer whom none of them has created. It needs the role admin. */
+    public void permitEnrollers(String walletId) {
+        calls.http.json(HttpCall.of("POST", "wallets", walletId, "enrollers").repeatable());
+    }
+
+    /** Withdraws that permission. The cards stay valid. */
+    public void excludeEnrollers(String walletId) {
+        calls.http.json(HttpCall.of("DELETE", "wallets", walletId, "enrollers").repeatable());
     }
 
     /** Up to 100 cards of a wallet without their codes, the valid ones first. */

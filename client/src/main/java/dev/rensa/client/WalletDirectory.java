@@ -44,6 +44,15 @@ public final class WalletDirectory {
         return wallet(calls.http.json(WalletCalls.withDistinctName(creation(wallet))));
     }
 
+    /**
+     * Creates a customer's wallet, or returns the one with this reference. Nobody sees its words. The same reference
+     * finds the same points again after the service has gone back to a backup. It needs the role admin or enroller.
+     */
+    public RensaWallet createCustomer(String label, String reference) {
+        HttpCall call = creation(NewWallet.labelled(label).reference(reference));
+        return wallet(calls.http.json(call.query("customer", true)));
+    }
+
     private static HttpCall creation(NewWallet wallet) {
         HttpCall call = HttpCall.of("POST", "wallets").body(wallet.json());
         return wallet.json().has("reference") ? call.repeatable() : call;

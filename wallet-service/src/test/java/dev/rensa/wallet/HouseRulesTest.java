@@ -49,6 +49,9 @@ class HouseRulesTest extends PackageRules {
             Map.entry(
                     "sale",
                     Set.of("problem", "asset", "access", "key", "policy", "node", "transfer", "payment", "card")),
+            Map.entry(
+                    "customer",
+                    Set.of("asset", "access", "key", "node", "received", "transfer", "payment", "listing", "card")),
             Map.entry("recovery", Set.of("problem", "asset", "key", "node", "transfer", "payment")),
             Map.entry("books", Set.of("problem", "key", "node", "transfer")),
             Map.entry(
@@ -92,6 +95,7 @@ class HouseRulesTest extends PackageRules {
                             "card",
                             "sale",
                             "recovery",
+                            "customer",
                             "settlement",
                             "books")),
             Map.entry("web", Set.of("api")),

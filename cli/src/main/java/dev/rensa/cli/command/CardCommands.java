@@ -7,6 +7,7 @@ import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.client.RensaWallet;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RefusalReason;
 import dev.rensa.client.json.JsonObject;
@@ -53,17 +54,18 @@ public final class CardCommands {
 
     /** A known name may be that of another customer. A wallet without cards is left from an interrupted command. */
     private static String enrol(String name, WalletSession session) {
-        String id = session.rensa()
+        RensaWallet wallet = session.rensa()
                 .wallets()
-                .createDistinct(NewWallet.labelled(name).reference(name))
-                .id();
-        if (!session.rensa().cards().list(id).isEmpty()) {
+                .createDistinct(NewWallet.labelled(name).reference(name));
+        String id = wallet.id();
+        if (wallet.json().has("returned") || !session.rensa().cards().list(id).isEmpty()) {
             throw new CommandFailure(
                     ExitStatus.REFUSED,
                     "name-taken",
                     "A customer called " + name + " has had a card already. Give a new customer another name, such as"
                             + " a member number. For the same customer, run "
-                            + session.terminal().command("card create " + id) + ".");
+                            + session.terminal().command("card create " + id) + ", or "
+                            + session.terminal().command("card lost " + id) + " to replace the cards.");
         }
         return id;
     }
@@ -117,6 +119,24 @@ public final class CardCommands {
         session.rensa().cards().revoke(walletId(name, session), id);
         session.terminal().result(JsonObject.EMPTY.with("revoked", id));
         session.terminal().say("Revoked the card.");
+    }
+
+    @Command(
+            name = "permit",
+            description = "Let enrollers create and replace the cards of a customer whom none of them has created.",
+            footer = {"card permit hanako", "card permit hanako --withdraw"})
+    static void permit(
+            @Parameters(paramLabel = "WALLET", description = WALLET) String name,
+            @Option(names = "--withdraw", description = "end the permission") boolean withdraw,
+            @Mixin WalletSession session) {
+        String wallet = session.names().wallet(name).id();
+        if (withdraw) {
+            session.rensa().cards().excludeEnrollers(wallet);
+        } else {
+            session.rensa().cards().permitEnrollers(wallet);
+        }
+        session.terminal().result(JsonObject.EMPTY.with("wallet", wallet).with("permitted", !withdraw));
+        session.terminal().say((withdraw ? "Withdrew the permission for " : "Enrollers may serve ") + name + ".");
     }
 
     @Command(

@@ -66,13 +66,22 @@ public final class KeyCommands {
                             description = "write the secret to this new file, which Git ignores")
                     @Nullable
                     Path file,
+            @Option(
+                            names = "--admit",
+                            paramLabel = "ASSET",
+                            description = "an enroller admits its customers to this asset for members")
+                    @Nullable
+                    List<String> admits,
             @ArgGroup(exclusive = false) @Nullable TillOptions till,
             @Mixin WalletSession session) {
         if ((role == AccessKey.Role.TILL) != (till != null) || (till != null && wallets != null)) {
             throw CommandFailure.usage("--role till, --shop and --asset belong together, and take no --wallet.");
         }
+        if (admits != null && (role != AccessKey.Role.ENROLLER || wallets != null)) {
+            throw CommandFailure.usage("--admit needs --role enroller, and takes no --wallet.");
+        }
         Supplier<AccessKey> creation = () -> till == null
-                ? create(name, role, wallets, session)
+                ? create(name, role, wallets, admits, session)
                 : session.rensa().keys().create(name, till.read(session));
         Terminal terminal = session.terminal();
         AccessKey key = file == null ? creation.get() : createInto(file, creation, terminal);
@@ -107,8 +116,17 @@ public final class KeyCommands {
     }
 
     private static AccessKey create(
-            String name, AccessKey.Role role, @Nullable List<String> wallets, WalletSession session) {
+            String name,
+            AccessKey.Role role,
+            @Nullable List<String> wallets,
+            @Nullable List<String> admits,
+            WalletSession session) {
         AccessKeys keys = session.rensa().keys();
+        if (admits != null) {
+            return keys.createEnroller(
+                    name,
+                    admits.stream().map(each -> session.asset(each).symbol()).toList());
+        }
         return wallets == null
                 ? keys.create(name, role)
                 : keys.create(

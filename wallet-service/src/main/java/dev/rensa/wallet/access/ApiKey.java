@@ -1,5 +1,7 @@
 package dev.rensa.wallet.access;
 
+import dev.rensa.protocol.asset.AssetId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name for people and for the logs of who did what, 1 to 100 characters
  * @param till present exactly if the role is {@link Role#TILL}
+ * @param admits the assets for members to which an enroller admits its customers
  * @param hash see {@link KeySecret}
  * @param createdBy who made it
  * @param revokedAtMillis when it was revoked
@@ -17,6 +20,7 @@ public record ApiKey(
         Role role,
         WalletScope scope,
         @Nullable Till till,
+        List<AssetId> admits,
         String hash,
         long createdAtMillis,
         String createdBy,

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.access;
 
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.problem.WalletProblem;
 import java.security.SecureRandom;
@@ -140,24 +141,31 @@ public final class KeyRing {
             throw ProblemException.malformed(
                     "a till's key needs `shop` and `assets`, and neither it nor an enroller's can have `wallets`");
         }
-        return add(name, role, scope, null, by);
+        return add(name, role, scope, null, List.of(), by);
     }
 
     /** The same for a till. */
     public Created create(String name, Till till, String by) {
-        return add(name, Role.TILL, WalletScope.ALL, till, by);
+        return add(name, Role.TILL, WalletScope.ALL, till, List.of(), by);
     }
 
-    private synchronized Created add(String name, Role role, WalletScope scope, @Nullable Till till, String by) {
+    /** The same for an enroller that admits its customers to assets for members. */
+    public Created createEnroller(String name, List<AssetId> admits, String by) {
+        return add(name, Role.ENROLLER, WalletScope.ALL, null, admits, by);
+    }
+
+    private synchronized Created add(
+            String name, Role role, WalletScope scope, @Nullable Till till, List<AssetId> admits, String by) {
         List<ApiKey> forgotten = makeRoom(name, role);
         String secret = KeySecret.generate(random);
         String hash = role.isOfAShop()
                 ? KeySecret.shopHash(secret)
                 : scope.isLimited() ? KeySecret.limitedHash(secret) : KeySecret.hash(secret);
-        ApiKey key =
-                new ApiKey(UUID.randomUUID().toString(), name, role, scope, till, hash, clock.millis(), by, null, null);
+        ApiKey key = new ApiKey(
+                UUID.randomUUID().toString(), name, role, scope, till, admits, hash, clock.millis(), by, null, null);
         String limit = scope.isLimited() ? ", limited to the wallets " + String.join(", ", scope.sorted()) : "";
-        String detail = role.code() + " key " + key.id() + " for " + name + (till == null ? limit : till.describe());
+        String detail = role.code() + " key " + key.id() + " for " + name + (till == null ? limit : till.describe())
+                + (admits.isEmpty() ? "" : ", which admits to the assets " + admits);
         audit.apply(by, "key-created", detail, () -> {
             forgotten.forEach(each -> store.forget(each.id()));
             store.add(key);
@@ -237,6 +245,7 @@ public final class KeyRing {
                 Role.ADMIN,
                 WalletScope.ALL,
                 null,
+                List.of(),
                 KeySecret.hash(secret),
                 now,
                 "configuration",

@@ -49,6 +49,7 @@ public final class Backups {
     private static final String COLUMNS = "columns";
     private static final String VERSION = "version";
     private static final String DATA_KEY = "dataKey";
+    private static final String SEED = "seed";
     private static final String MADE_AT = "madeAtMillis";
     private static final String ROWS = "rows";
 
@@ -79,6 +80,7 @@ public final class Backups {
             begin.put(VERSION, archive.version());
             begin.put(MADE_AT, clock.millis());
             begin.put(DATA_KEY, dataKey.toBase64());
+            vault.sealedSeed().ifPresent(seed -> begin.put(SEED, seed));
             line(lines, begin);
             Lines rows = new Lines(lines);
             archive.read(rows);
@@ -105,7 +107,10 @@ public final class Backups {
                         "the backup has schema version " + version + ", but this wallet has " + archive.version()
                                 + ": restore it with that version of the wallet, then upgrade");
             }
-            return new Opened(lines, DataKey.ofBase64(begin.path(DATA_KEY).asText(), random));
+            return new Opened(
+                    lines,
+                    DataKey.ofBase64(begin.path(DATA_KEY).asText(), random),
+                    begin.path(SEED).textValue());
         } catch (ZipException | JsonProcessingException e) {
             lines.close();
             throw unreadable();
@@ -130,10 +135,12 @@ public final class Backups {
 
         private final BoundedLines lines;
         private final DataKey former;
+        private final @Nullable String sealedSeed;
 
-        private Opened(BoundedLines lines, DataKey former) {
+        private Opened(BoundedLines lines, DataKey former, @Nullable String sealedSeed) {
             this.lines = lines;
             this.former = former;
+            this.sealedSeed = sealedSeed;
         }
 
         /**
@@ -146,7 +153,11 @@ public final class Backups {
         public Archive.Restored restore(Runnable progress) throws IOException {
             try {
                 return archive.restore(
-                        reader -> give(lines, reader, progress),
+                        reader -> {
+                            give(lines, reader, progress);
+                            // This joins the transaction of the rows.
+                            former.passSeed(sealedSeed, vault);
+                        },
                         (secret, place) -> former.reseal(secret, place, vault),
                         clock.millis());
             } catch (ZipException | JsonProcessingException e) {

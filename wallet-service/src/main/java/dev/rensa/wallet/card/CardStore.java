@@ -23,4 +23,10 @@ public interface CardStore {
     void markEnrolled(WalletId wallet, String actor);
 
     boolean isEnrolled(WalletId wallet);
+
+    /** Permits enrollers to manage the cards of a wallet that none of them has created, or ends that. */
+    void setOpenToEnrollers(WalletId wallet, boolean isOpen);
+
+    /** Whether an enroller has created the wallet, or an administrator has permitted it. */
+    boolean isOpenToEnrollers(WalletId wallet);
 }

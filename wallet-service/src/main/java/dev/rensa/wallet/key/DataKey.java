@@ -3,6 +3,7 @@ package dev.rensa.wallet.key;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
 /** The vault's encryption key while it is exported or imported. {@link #close()} wipes it. */
 public final class DataKey implements AutoCloseable {
@@ -60,9 +61,25 @@ public final class DataKey implements AutoCloseable {
         }
     }
 
+    /**
+     * Gives another vault the customers' seed that belongs to this key.
+     *
+     * @param sealed see {@link Vault#sealedSeed}
+     */
+    public void passSeed(@Nullable String sealed, Vault vault) {
+        try (CustomerSeed seed = seed(sealed)) {
+            vault.replaceSeed(seed);
+        }
+    }
+
+    CustomerSeed seed(@Nullable String sealed) {
+        return CustomerSeed.of(key, box, sealed);
+    }
+
     @Override
     public void close() {
         Arrays.fill(key, (byte) 0);
+        box.destroy();
     }
 
     @Override

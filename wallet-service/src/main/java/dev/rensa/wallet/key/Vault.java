@@ -196,6 +196,22 @@ public final class Vault {
         return key.clone();
     }
 
+    /** The customers' seed for a backup. Empty if it follows from the data key. */
+    public Optional<String> sealedSeed() {
+        return store.sealedSeed();
+    }
+
+    /** It is read each time, because a restore replaces it. The caller closes it. */
+    CustomerSeed seed() {
+        try (DataKey key = DataKey.of(this)) {
+            return key.seed(sealedSeed().orElse(null));
+        }
+    }
+
+    void replaceSeed(CustomerSeed seed) {
+        store.saveSeed(seed.sealWith(box()));
+    }
+
     /** Calls back whenever the vault is locked, so that derived keys leave memory too. */
     void onLock(Runnable action) {
         onLock.add(action);

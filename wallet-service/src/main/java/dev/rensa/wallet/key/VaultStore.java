@@ -15,4 +15,9 @@ public interface VaultStore {
 
     /** Replaces the vault atomically. Returns false if the stored vault has changed. */
     boolean replace(VaultRecord former, VaultRecord next);
+
+    /** The customers' seed, if a restored backup has brought one. */
+    Optional<String> sealedSeed();
+
+    void saveSeed(String sealed);
 }

@@ -93,6 +93,41 @@ public final class Wallets {
         }
     }
 
+    /** A wallet that follows from the customers' seed. It is not stored yet. */
+    public record Derived(Wallet wallet, String sealedSecret, String sealedKey) {
+
+        public PublicKey key() {
+            return wallet.accounts().getFirst().key();
+        }
+    }
+
+    /** The same path always gives the same id and keys. */
+    public Derived derive(WalletName name, String path) {
+        try (CustomerSeed seed = vault.seed();
+                WalletSecret secret = seed.secret(path);
+                PrivateKey key = AccountKeys.derive(secret, 0)) {
+            Wallet wallet = withFirstAccount(seed.id(path), name, key.publicKey());
+            return new Derived(
+                    wallet,
+                    seal(wallet.id(), secret),
+                    keys.seal(wallet.accounts().getFirst(), key));
+        }
+    }
+
+    /**
+     * Stores a derived wallet.
+     *
+     * @param hasPast whether blocks name its account
+     * @throws WalletExistsException if another wallet has its reference
+     */
+    public void addDerived(Derived derived, boolean hasPast) {
+        if (hasPast || store.holderOf(derived.key()).isPresent()) {
+            store.add(derived.wallet(), Optional.of(derived.sealedSecret()));
+        } else {
+            store.addGenerated(derived.wallet(), derived.sealedSecret(), derived.sealedKey());
+        }
+    }
+
     /** Whether a wallet can pay from the accounts of these words. */
     public boolean holds(Wallet wallet, Mnemonic mnemonic, char[] passphrase) {
         try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase)) {

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
@@ -16,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** API keys in a table. */
 @Singleton
@@ -30,12 +32,15 @@ public final class JdbcApiKeyStore implements ApiKeyStore {
     @Override
     public void add(ApiKey key) {
         database.update(
-                Sql.insert("api_key", "id, name, role, shop_role, till, wallets, hash, created_at, created_by"),
+                Sql.insert("api_key", "id, name, role, shop_role, till, admits, wallets, hash, created_at, created_by"),
                 key.id(),
                 key.name(),
                 (key.role().isOfAShop() ? Role.READER : key.role()).code(),
                 key.role().isOfAShop() ? key.role().code() : null,
                 key.till() == null ? null : encode(key.till()),
+                key.admits().isEmpty()
+                        ? null
+                        : key.admits().stream().map(AssetId::toHex).collect(Collectors.joining(",")),
                 key.scope().isLimited() ? String.join(",", key.scope().sorted()) : null,
                 key.hash(),
                 key.createdAtMillis(),
@@ -65,8 +70,8 @@ public final class JdbcApiKeyStore implements ApiKeyStore {
     @Override
     public List<ApiKey> list() {
         return database.query(
-                "SELECT id, name, COALESCE(shop_role, role) AS role, till, wallets, hash, created_at, created_by,"
-                        + " revoked_at, revoked_by"
+                "SELECT id, name, COALESCE(shop_role, role) AS role, till, admits, wallets, hash, created_at,"
+                        + " created_by, revoked_at, revoked_by"
                         + " FROM api_key ORDER BY created_at, id",
                 JdbcApiKeyStore::read);
     }
@@ -105,6 +110,10 @@ public final class JdbcApiKeyStore implements ApiKeyStore {
                 Role.ofCode(role).orElseThrow(() -> new SQLException("an API key has the unknown role " + role)),
                 wallets == null ? WalletScope.ALL : new WalletScope(Set.copyOf(List.of(wallets.split(",", -1)))),
                 till == null ? null : decode(till),
+                Stream.ofNullable(row.getString("admits"))
+                        .flatMap(ids -> Stream.of(ids.split(",", -1)))
+                        .map(AssetId::fromHex)
+                        .toList(),
                 row.getString("hash"),
                 row.getLong("created_at"),
                 row.getString("created_by"),

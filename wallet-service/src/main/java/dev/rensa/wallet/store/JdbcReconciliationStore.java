@@ -11,6 +11,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.store.refund.RefundRows;
+import dev.rensa.wallet.store.till.DueRows;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
@@ -21,6 +22,7 @@ import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.UnknownTransactions;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
 
 /** Unknown transactions and divergences, and what the other tables say about nonces and blocks. */
 @Singleton
-public final class JdbcReconciliationStore implements ReconciliationStore {
+public final class JdbcReconciliationStore implements ReconciliationStore, UnknownTransactions {
 
     /** The columns that {@link #readDivergence} reads. */
     static final String SELECT_DIVERGENCE = "SELECT seq, network, at, type, height, block, detail FROM divergence";
@@ -238,6 +240,46 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
                 row -> TransferRows.decode(row.getString(1)),
                 network.toHex(),
                 sender.toHex());
+    }
+
+    @Override
+    public List<Transaction> claimDue(BlockHash network, long nowMillis, long untilMillis) {
+        List<String> ids = DueRows.claim(database, "unknown_transaction", nowMillis, untilMillis);
+        return database
+                .textsAmong(
+                        "SELECT raw FROM unknown_transaction WHERE network = ? AND id IN ",
+                        List.of(network.toHex()),
+                        ids)
+                .stream()
+                .map(TransferRows::decode)
+                .toList();
+    }
+
+    @Override
+    public void markExamined(TransactionId transaction) {
+        database.update(
+                "UPDATE unknown_transaction SET due_at = NULL WHERE id = ? AND due_at <> 0", transaction.toHex());
+    }
+
+    @Override
+    public void examineAgain(PublicKey counterparty) {
+        database.update("UPDATE unknown_transaction SET due_at = 0 WHERE recipient = ?", counterparty.toHex());
+    }
+
+    @Override
+    public List<Transaction> with(BlockHash network, PublicKey counterparty) {
+        return database.query(
+                "SELECT raw FROM unknown_transaction WHERE recipient = ? AND network = ?",
+                row -> TransferRows.decode(row.getString(1)),
+                counterparty.toHex(),
+                network.toHex());
+    }
+
+    @Override
+    public void add(List<Transaction> transactions, Divergence divergence) {
+        long height = divergence.block().height();
+        Findings findings = new Findings(transactions, List.of(), List.of(divergence));
+        database.write(sql -> write(sql, divergence.network(), height, height, findings));
     }
 
     @Override

@@ -46,6 +46,16 @@ public final class JdbcVaultStore implements VaultStore {
         return database.update(update, values(next), former.sealedKey()) == 1;
     }
 
+    @Override
+    public Optional<String> sealedSeed() {
+        return database.first("SELECT sealed_seed FROM vault WHERE sealed_seed IS NOT NULL", row -> row.getString(1));
+    }
+
+    @Override
+    public void saveSeed(String sealed) {
+        database.update("UPDATE vault SET sealed_seed = ?", sealed);
+    }
+
     private static List<@Nullable Object> values(VaultRecord vault) {
         return Sql.values(vault.source(), vault.salt(), vault.memoryKib(), vault.iterations(), vault.sealedKey());
     }

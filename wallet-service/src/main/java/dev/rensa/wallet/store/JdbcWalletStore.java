@@ -194,7 +194,7 @@ public final class JdbcWalletStore implements WalletStore {
     private static void insert(Sql sql, Wallet wallet, Optional<String> sealedSecret) throws SQLException {
         String id = wallet.id().value();
         String insert = Sql.insert("wallet", "id, label, reference, created_at")
-                + (wallet.reference() == null ? "" : " ON CONFLICT (reference) WHERE reference IS NOT NULL DO NOTHING");
+                + (wallet.reference() == null ? "" : " ON CONFLICT DO NOTHING");
         if (sql.update(insert, id, wallet.label(), wallet.reference(), wallet.createdAtMillis()) == 0) {
             throw new WalletExistsException();
         }

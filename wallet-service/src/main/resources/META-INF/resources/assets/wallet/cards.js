@@ -64,16 +64,32 @@ export function customerView() {
     if (!label) {
       throw new Error(say("nameMissing"));
     }
-    wallet ??= await post("/wallets", { label, reference: parts.reference.value.trim() || undefined });
+    const given = parts.reference.value.trim();
+    if (parts.lost.checked && !given) {
+      throw new Error(say("customerNumberMissing"));
+    }
+    wallet ??= await post("/wallets?customer=true", { label, reference: given || newReference() });
     // The API answers a known reference with its wallet. A mistyped number must not open another customer's points.
     if (wallet.label !== label) {
       throw new Error(say("referenceTaken", wallet.label));
     }
-    await showCard(await post(`/wallets/${encodeURIComponent(wallet.id)}/cards`), label);
+    if (wallet.returned && !(await ask(say("customerReturnedAsk"), say("customerReturnedHelp"), say("customerCreate")))) {
+      return;
+    }
+    const cards = `/wallets/${encodeURIComponent(wallet.id)}/cards`;
+    if (parts.lost.checked && !wallet.returned && (await get(cards)).cards.length === 0) {
+      throw new Error(say("customerWithoutCard"));
+    }
+    await showCard(await post(parts.lost.checked ? `${cards}/lost` : cards), `${label} (${wallet.reference})`);
     wallet = null;
     parts.form.reset();
   });
   return { root: parts.root };
+}
+
+/** Only the reference finds a customer's points after a restore, so every customer gets one. The card shows it. */
+function newReference() {
+  return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => String(part % 10000).padStart(4, "0")).join("-");
 }
 
 /** The view for a key that cannot read the wallet's status: that of an enroller, or of a till. */

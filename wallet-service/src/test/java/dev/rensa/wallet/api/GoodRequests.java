@@ -183,6 +183,8 @@ final class GoodRequests {
         good("DELETE /wallets/{id}/cards/{cardId}", Map.of("id", customer.get("id"), "cardId", lost), null);
         JsonNode card = answer(request("POST /wallets/{id}/cards/lost", customer, null), null);
         good("GET /wallets/{id}/cards", customer, null);
+        good("POST /wallets/{id}/enrollers", customer, null);
+        good("DELETE /wallets/{id}/enrollers", customer, null);
         String presented = "{\"card\":\"" + card.path("code").asText() + "\",\"asset\":\"FUZZ\"";
         good("POST /cards/balance", Map.of(), presented + "}");
         good(

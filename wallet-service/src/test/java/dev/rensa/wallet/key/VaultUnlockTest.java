@@ -80,6 +80,16 @@ class VaultUnlockTest {
         private volatile @Nullable VaultRecord vault;
 
         @Override
+        public Optional<String> sealedSeed() {
+            return Optional.empty();
+        }
+
+        @Override
+        public void saveSeed(String sealed) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public Optional<VaultRecord> load() {
             asked.countDown();
             try {

@@ -70,6 +70,7 @@ public final class AdminBodies {
      * @param wallets ids of the only wallets that it may see and spend from; left out, all
      * @param shop for a till: the id of the wallet whose first account is its shop
      * @param assets for a till: those that it may charge and give
+     * @param admits for an enroller: the assets for members to which it admits its customers
      */
     public record NewKey(
             @DisplayName
@@ -83,7 +84,10 @@ public final class AdminBodies {
             List<@NotNull String> wallets,
 
             @Nullable String shop,
-            @Size(min = 1, max = Till.MAX_ASSETS) @Nullable List<@NotNull @Valid NewTillAsset> assets) {}
+            @Size(min = 1, max = Till.MAX_ASSETS) @Nullable List<@NotNull @Valid NewTillAsset> assets,
+
+            @Size(min = 1, max = Till.MAX_ASSETS) @Nullable
+            List<@NotNull @Pattern(regexp = WalletInputs.ASSET, message = WalletInputs.ASSET_RULE) String> admits) {}
 
     /**
      * An asset of a till, with the limits for one of its days.

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.Till;
@@ -28,6 +29,7 @@ public final class AdminViews {
             @Nullable List<String> wallets,
             @Nullable String shop,
             @Nullable List<SaleViews.TillAssetView> assets,
+            @Nullable List<String> admits,
             @Nullable String secret,
             long createdAtMillis,
             String createdBy,
@@ -48,6 +50,9 @@ public final class AdminViews {
                             : till.assets().stream()
                                     .map(SaleViews.TillAssetView::of)
                                     .toList(),
+                    key.admits().isEmpty()
+                            ? null
+                            : key.admits().stream().map(AssetId::toHex).toList(),
                     secret,
                     key.createdAtMillis(),
                     key.createdBy(),

@@ -1,6 +1,8 @@
 package dev.rensa.wallet.api.admin;
 
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetFlag;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
@@ -71,13 +73,37 @@ public class KeyResource {
             description = "first-key-must-be-admin, reserved-name, too-many-keys or no-assets")
     @APIResponse(responseCode = "422", description = "unknown-asset")
     public Response createKey(@NotNull @Valid AdminBodies.NewKey body) {
-        Role role = Role.ofCode(body.role()).orElseThrow();
-        KeyRing.Created created = body.shop() == null && body.assets() == null
-                ? ring.create(body.name().strip(), role, scope(body), caller.actor())
-                : ring.create(body.name().strip(), till(role, body), caller.actor());
+        KeyRing.Created created = create(body);
         return Response.status(Response.Status.CREATED)
                 .entity(AdminViews.KeyView.of(created.key(), created.secret(), publicUrl))
                 .build();
+    }
+
+    private KeyRing.Created create(AdminBodies.NewKey body) {
+        Role role = Role.ofCode(body.role()).orElseThrow();
+        String name = body.name().strip();
+        boolean isTill = body.shop() != null || body.assets() != null;
+        List<String> admits = body.admits();
+        if (admits == null) {
+            return isTill
+                    ? ring.create(name, till(role, body), caller.actor())
+                    : ring.create(name, role, scope(body), caller.actor());
+        }
+        if (role != Role.ENROLLER || isTill || body.wallets() != null) {
+            throw ProblemException.malformed(
+                    "only an enroller's key has `admits`, and it has no `wallets`, `shop` or `assets`");
+        }
+        assets.requireAssets();
+        return ring.createEnroller(
+                name, admits.stream().map(this::ofMembers).distinct().toList(), caller.actor());
+    }
+
+    private AssetId ofMembers(String name) {
+        AssetDefinition asset = assets.named(name);
+        if (!asset.is(AssetFlag.MEMBERS_ONLY)) {
+            throw ProblemException.malformed("anybody may hold " + asset.symbol() + ": leave it out of `admits`");
+        }
+        return asset.id();
     }
 
     private WalletScope scope(AdminBodies.NewKey body) {

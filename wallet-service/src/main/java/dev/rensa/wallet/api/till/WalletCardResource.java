@@ -93,9 +93,9 @@ public class WalletCardResource {
 
     /** A card spends its wallet's assets, so an enroller must not get one for a shop or an issuer. */
     private Wallet wallet(String id, Role reachesAll) {
-        if (!caller.has(reachesAll) && !store.isEnrolled(new WalletId(id))) {
+        if (!caller.has(reachesAll) && !store.isOpenToEnrollers(new WalletId(id))) {
             throw new ProblemException(
-                    WalletProblem.UNKNOWN_WALLET, "no wallet that an enroller has created has this id");
+                    WalletProblem.UNKNOWN_WALLET, "no wallet that is open to enrollers has this id");
         }
         return lookup.wallet(id);
     }

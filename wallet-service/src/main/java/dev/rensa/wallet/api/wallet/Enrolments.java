@@ -1,8 +1,13 @@
 package dev.rensa.wallet.api.wallet;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.access.ApiKey;
+import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.card.CardStore;
+import dev.rensa.wallet.customer.Admissions;
+import dev.rensa.wallet.customer.Customers;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletName;
@@ -11,38 +16,55 @@ import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Creates wallets for enrollers, who never see or choose their words. */
+/** Answers requests for the wallets of customers, whose words nobody sees or chooses. */
 @Singleton
 final class Enrolments {
 
-    private static final int WORDS = 12;
-
     private final Wallets wallets;
+    private final Customers customers;
+    private final Admissions admissions;
     private final CardStore cards;
-    private final AuditLog audit;
+    private final Caller caller;
     private final WalletPresenter presenter;
 
-    Enrolments(Wallets wallets, CardStore cards, AuditLog audit, WalletPresenter presenter) {
+    Enrolments(
+            Wallets wallets,
+            Customers customers,
+            Admissions admissions,
+            CardStore cards,
+            Caller caller,
+            WalletPresenter presenter) {
         this.wallets = wallets;
+        this.customers = customers;
+        this.admissions = admissions;
         this.cards = cards;
-        this.audit = audit;
+        this.caller = caller;
         this.presenter = presenter;
     }
 
-    /** A new wallet (201), or the one that an enroller has created with the same reference (200). */
-    Response answer(WalletBodies.NewWallet request, String actor) {
+    /** A new wallet (201), or the one that has the same reference (200). */
+    Response answer(WalletBodies.NewWallet request) {
         if (Stream.of(request.mnemonic(), request.words(), request.passphrase(), request.addresses())
                 .anyMatch(Objects::nonNull)) {
-            throw new ProblemException(WalletProblem.ROLE_MISSING, "an enroller may give only `label` and `reference`");
+            throw caller.has(Role.ADMIN)
+                    ? ProblemException.malformed("a customer has only `label` and `reference`")
+                    : new ProblemException(
+                            WalletProblem.ROLE_MISSING, "an enroller may give only `label` and `reference`");
         }
         return repeated(request).orElseGet(() -> {
             try {
+                Customers.Enrolled made = customers.enrol(
+                        new WalletName(request.label().strip(), request.reference()),
+                        caller.has(Role.ADMIN) ? Customers.Origin.ADMINISTRATOR : Customers.Origin.ENROLLER,
+                        caller.actor());
+                WalletViews.WalletView view = admitted(made.wallet());
                 return Response.status(Response.Status.CREATED)
-                        .entity(presenter.wallet(create(request, actor), (String) null))
+                        .entity(made.returned() ? view.asReturned() : view)
                         .build();
             } catch (WalletExistsException e) {
                 // The same request may have run at the same time.
@@ -51,30 +73,38 @@ final class Enrolments {
         });
     }
 
-    private Wallet create(WalletBodies.NewWallet request, String actor) {
-        Wallets.Created created = wallets.create(
-                new WalletName(request.label().strip(), request.reference()),
-                WORDS,
-                new char[0],
-                (wallet, write) -> audit.apply(actor, "wallet-made", "wallet " + wallet.id(), () -> {
-                    write.run();
-                    cards.markEnrolled(wallet.id(), actor);
-                }));
-        created.mnemonic().close();
-        return created.wallet();
-    }
-
     private Optional<Response> repeated(WalletBodies.NewWallet request) {
         return Optional.ofNullable(request.reference())
                 .flatMap(reference -> wallets.list(WalletQuery.ofReference(reference)).stream()
                         .findFirst())
                 .map(wallet -> {
-                    if (!cards.isEnrolled(wallet.id())) {
-                        throw new ProblemException(
-                                WalletProblem.REFERENCE_TAKEN,
-                                "a wallet that no enroller has created has this reference");
-                    }
-                    return Response.ok(presenter.wallet(wallet, (String) null)).build();
+                    requireUsable(wallet);
+                    return Response.ok(admitted(wallet)).build();
                 });
+    }
+
+    private void requireUsable(Wallet wallet) {
+        if (caller.has(Role.ADMIN)) {
+            // An enroller may have a card for it, and could spend a balance that is moved in.
+            if (wallet.watchOnly() || cards.isEnrolled(wallet.id())) {
+                throw new ProblemException(
+                        WalletProblem.REFERENCE_TAKEN,
+                        "wallet " + wallet.id() + " has this reference, and "
+                                + (wallet.watchOnly() ? "is watch-only" : "an enroller has created it"));
+            }
+        } else if (!cards.isOpenToEnrollers(wallet.id())) {
+            throw new ProblemException(
+                    WalletProblem.REFERENCE_TAKEN,
+                    "a wallet that no enroller has created has this reference. An administrator can permit"
+                            + " enrollers to serve it");
+        }
+    }
+
+    /** A repetition admits too, because the first request may have ended after it had stored the wallet. */
+    private WalletViews.WalletView admitted(Wallet wallet) {
+        for (AssetId asset : caller.key().map(ApiKey::admits).orElse(List.of())) {
+            admissions.admit(wallet, asset, caller.actor());
+        }
+        return presenter.wallet(wallet, (String) null);
     }
 }

@@ -46,6 +46,7 @@ final class WalletPresenter {
                 wallet.watchOnly(),
                 presenter.address(wallet.accounts().getFirst().key()),
                 mnemonic,
+                null,
                 balance,
                 balance == null ? null : Amount.ofMon(balance).toCoins(),
                 seen.stream()

@@ -106,10 +106,16 @@ public class WalletResource {
     @APIResponse(responseCode = "400", description = "invalid-mnemonic or malformed-request")
     @APIResponse(responseCode = "409", description = "wallet-exists, reference-taken or name-taken")
     @APIResponse(responseCode = "423", description = "locked")
-    public Response createWallet(@NotNull @Valid WalletBodies.NewWallet body, HttpServerRequest request) {
+    public Response createWallet(
+            @QueryParam("customer")
+                    @DefaultValue("false")
+                    @Schema(description = "Show no words, and derive the keys from `reference`, as for an enroller")
+                    boolean customer,
+            @NotNull @Valid WalletBodies.NewWallet body,
+            HttpServerRequest request) {
         names.checkNewWallet(request, body.label().strip(), body.reference());
-        if (!caller.has(Role.ADMIN)) {
-            return enrolments.answer(body, caller.actor());
+        if (customer || !caller.has(Role.ADMIN)) {
+            return enrolments.answer(body);
         }
         String actor = caller.actor();
         boolean hasPast = body.mnemonic() != null || body.addresses() != null;

@@ -20,6 +20,7 @@ public final class WalletViews {
      * @param balance sum over its accounts at the tip, when one wallet was asked for and a node answers
      * @param pendingBalance the same once everything that is pending has been mined
      * @param balanceProblem why there is no balance
+     * @param returned true in the answer that brings back a customer whom the database had lost
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletView(
@@ -30,11 +31,30 @@ public final class WalletViews {
             boolean watchOnly,
             String address,
             @Nullable String mnemonic,
+            @Nullable Boolean returned,
             @Nullable Long balance,
             @Nullable String coins,
             @Nullable Long pendingBalance,
             @Nullable String balanceProblem,
             List<WalletAccountView> accounts) {
+
+        WalletView asReturned() {
+            return new WalletView(
+                    id,
+                    label,
+                    reference,
+                    createdAtMillis,
+                    watchOnly,
+                    address,
+                    mnemonic,
+                    true,
+                    balance,
+                    coins,
+                    pendingBalance,
+                    balanceProblem,
+                    accounts);
+        }
+
         @Override
         public String toString() {
             return "WalletView[" + id + "]";

@@ -4,7 +4,7 @@ import dev.rensa.service.database.Database;
 import java.util.List;
 
 /** Shares unfinished work between replicas. A table has the column {@code due_at}, which is null when a row is done. */
-final class DueRows {
+public final class DueRows {
 
     /** Rows for one round. */
     private static final int MAX_CLAIMED = 2_000;
@@ -12,7 +12,7 @@ final class DueRows {
     private DueRows() {}
 
     /** Returns the ids of rows that are due, and postpones them, so that no other replica works on them meanwhile. */
-    static List<String> claim(Database database, String table, long nowMillis, long untilMillis) {
+    public static List<String> claim(Database database, String table, long nowMillis, long untilMillis) {
         return claim(database, table, "due_at", nowMillis, untilMillis);
     }
 

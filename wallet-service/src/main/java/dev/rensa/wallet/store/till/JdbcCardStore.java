@@ -74,6 +74,17 @@ public final class JdbcCardStore implements CardStore {
         return database.number("SELECT 1 FROM wallet WHERE id = ? AND enrolled_by IS NOT NULL", wallet.value()) == 1;
     }
 
+    @Override
+    public void setOpenToEnrollers(WalletId wallet, boolean isOpen) {
+        database.update("UPDATE wallet SET open_to_enrollers = ? WHERE id = ?", isOpen ? 1 : 0, wallet.value());
+    }
+
+    @Override
+    public boolean isOpenToEnrollers(WalletId wallet) {
+        String open = "SELECT 1 FROM wallet WHERE id = ? AND (enrolled_by IS NOT NULL OR open_to_enrollers = 1)";
+        return database.number(open, wallet.value()) == 1;
+    }
+
     private static Card read(ResultSet row) throws SQLException {
         return new Card(
                 row.getString("id"),

@@ -1,0 +1,59 @@
+package dev.rensa.wallet.api.till;
+
+import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.card.CardStore;
+import dev.rensa.wallet.key.WalletId;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Lets enrollers serve a customer whom none of them has created. */
+@Path("/wallets/{id}/enrollers")
+@RunOnVirtualThread
+@RolesAllowed("admin")
+@Tag(name = "cards")
+public class EnrollerResource {
+
+    private final CardStore cards;
+    private final WalletLookup lookup;
+    private final AuditLog audit;
+    private final Caller caller;
+
+    EnrollerResource(CardStore cards, WalletLookup lookup, AuditLog audit, Caller caller) {
+        this.cards = cards;
+        this.lookup = lookup;
+        this.audit = audit;
+        this.caller = caller;
+    }
+
+    @POST
+    @Operation(summary = "Permits enrollers to create and revoke the cards of a wallet. A card spends its assets")
+    @APIResponse(responseCode = "204", description = "Enrollers are permitted")
+    @APIResponse(responseCode = "404", description = "unknown-wallet")
+    public Response permitEnrollers(@PathParam("id") String id) {
+        return set(id, "enrollers-permitted", true);
+    }
+
+    @DELETE
+    @Operation(summary = "Withdraws the permission for enrollers. A wallet that one has created stays open to them")
+    @APIResponse(responseCode = "204", description = "The permission is withdrawn")
+    @APIResponse(responseCode = "404", description = "unknown-wallet")
+    public Response excludeEnrollers(@PathParam("id") String id) {
+        return set(id, "enrollers-excluded", false);
+    }
+
+    private Response set(String id, String action, boolean isOpen) {
+        WalletId wallet = lookup.wallet(id).id();
+        audit.apply(caller.actor(), action, "wallet " + wallet, () -> cards.setOpenToEnrollers(wallet, isOpen));
+        return Response.noContent().build();
+    }
+}
