@@ -24,6 +24,9 @@ final class ApiBreaks {
     /** An alternative of a pattern, with one of the bars beside it. */
     private static final Pattern ALTERNATIVE = Pattern.compile("\\|([^|()]+)|(?<=\\()([^|()]+)\\|");
 
+    /** A group without a quantifier, and its first alternative. */
+    private static final Pattern GROUP_OF_ALTERNATIVES = Pattern.compile("\\(([^|()]+)\\|[^()]+\\)(?![*+?{])");
+
     private enum Side {
         REQUEST,
         RESPONSE
@@ -199,6 +202,9 @@ final class ApiBreaks {
     }
 
     private static boolean hasOnlyMoreAlternatives(String was, String is) {
+        if (was.equals(GROUP_OF_ALTERNATIVES.matcher(is).replaceAll("$1"))) {
+            return true;
+        }
         List<String> known = List.of(was.split("[|()]", -1));
         return was.equals(ALTERNATIVE
                 .matcher(is)

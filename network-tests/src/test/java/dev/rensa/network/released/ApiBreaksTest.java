@@ -42,6 +42,7 @@ class ApiBreaksTest {
         NewWebhook/properties/types/items/type            ; "integer"               ; accepts fewer types
         NewWebhook/properties/url/maxLength               ; 100                     ; has a narrower maxLength
         NewWebhook/properties/url/pattern                 ; "^https"                ; has another pattern
+        NewContact/properties/note/pattern                ; "^([a-z]*|more)$"       ; has another pattern
         NewKey/properties/role/enum                       ; ["admin"]               ; has lost a value
         NewWallet/properties/words/oneOf/0/enum           ; [24]                    ; has lost a value
         """)
@@ -57,6 +58,7 @@ class ApiBreaksTest {
         NewWebhook/required                 ; ["url"]
         NewWebhook/properties/url/maxLength ; 4000
         NewFee/properties/fee/type          ; ["integer", "string"]
+        NewContact/properties/note/pattern  ; "^([^\\\\x00]*|more)$"
         NewDrip/properties/coins/pattern    ; "^(all|[0-9]{1,10}|half|[1-8][0-9]{10})([.][0-9]{1,8})?$"
         """)
     void shouldPermitAnAddition(String place, String value) throws IOException {
