@@ -19,8 +19,8 @@ import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
-import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import jakarta.inject.Singleton;
@@ -129,17 +129,33 @@ public final class Earnings {
     /** Passes over the attempts that the ledger has refused. Their nonces are used, so they are never paid. */
     private void give(Sale.Terms terms) {
         CurrentNetwork.require(nodes, "the sale", terms.network());
-        String actor = terms.till().isEmpty() ? Transition.WALLET : "key:" + terms.till();
-        Companion row = transfer -> store.earn(terms.id(), transfer.id());
-        Acceptance acceptance;
-        int attempt = 0;
-        do {
+        int attempt = 1;
+        while (!tryToGive(terms, attempt)) {
             attempt++;
-            acceptance = orders.order(prepare(terms, attempt, actor).withoutDeadline(), row);
-        } while (wasRefused(acceptance.transfer()));
+        }
+    }
+
+    /** False if this attempt was made before, and has ended unpaid. */
+    private boolean tryToGive(Sale.Terms terms, int attempt) {
+        String actor = terms.till().isEmpty() ? Transition.WALLET : "key:" + terms.till();
+        Acceptance acceptance;
+        try {
+            acceptance = orders.order(
+                    prepare(terms, attempt, actor).withoutDeadline(), issue -> store.earn(terms.id(), issue.id()));
+        } catch (TransferRefusedException e) {
+            if (e.problem() != WalletProblem.IDEMPOTENCY_KEY_REUSED) {
+                throw e;
+            }
+            // Another account of this wallet was the issuer then. The sale names that attempt unless it was refused.
+            return !store.find(terms.id()).orElseThrow().owesPoints();
+        }
+        if (wasRefused(acceptance.transfer())) {
+            return false;
+        }
         if (acceptance.replayed()) {
             store.earn(terms.id(), acceptance.transfer().id());
         }
+        return true;
     }
 
     /** Whether an issue has ended unpaid, and is to be ordered again. One that somebody has cancelled is not. */
