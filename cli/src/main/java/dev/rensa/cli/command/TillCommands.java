@@ -204,8 +204,15 @@ public final class TillCommands {
         terminal.result(refund.json());
         String what = "the refund of order " + order.number + " " + effect;
         headline(what, refund.isRepeated() ? refund.createdAt() : null, "refunded", terminal);
-        if (refund.kept().value().signum() > 0) {
-            terminal.say("  " + Display.amount(refund.kept()) + " that the sale earned could not be taken back.");
+        remark(refund.kept(), "that the sale earned could not be taken back.", terminal);
+        remark(refund.owed(), "stay owed. The card's next points pay them back.", terminal);
+        remark(refund.settled(), "have paid what the card owed for other sales.", terminal);
+        remark(refund.expired(), "have expired since the sale, so the card does not get them.", terminal);
+    }
+
+    private static void remark(Quantity quantity, String text, Terminal terminal) {
+        if (quantity.value().signum() > 0) {
+            terminal.say("  " + Display.amount(quantity) + " " + text);
         }
     }
 

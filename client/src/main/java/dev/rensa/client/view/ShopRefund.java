@@ -31,12 +31,12 @@ public record ShopRefund(JsonObject json) {
         return refund().text("state").equals("final");
     }
 
-    /** Whether it has ended without effect. */
+    /** Whether it has ended unfinished. If it took several transactions, its sale shows what has returned. */
     public boolean hasFailed() {
         return refund().text("state").equals("failed");
     }
 
-    /** What the customer gets back. */
+    /** What the shop returns. The customer gets it, less {@link #expired} and {@link #settled}. */
     public Quantity refunded() {
         return sale().quantity(refund(), "refunded");
     }
@@ -49,6 +49,21 @@ public record ShopRefund(JsonObject json) {
     /** The earned points that cannot be taken back: they are spent or expired, or the asset is not controllable. */
     public Quantity kept() {
         return sale().quantity(refund(), "kept");
+    }
+
+    /** The part of {@link #kept} that the card's next points pay back. */
+    public Quantity owed() {
+        return sale().quantityOrZero(refund(), "owed");
+    }
+
+    /** What the card has lost at the same time for the debts of other sales. */
+    public Quantity settled() {
+        return sale().quantityOrZero(refund(), "settled");
+    }
+
+    /** The part of {@link #refunded} that the card does not get, because its last day has passed. */
+    public Quantity expired() {
+        return sale().quantityOrZero(refund(), "expired");
     }
 
     /** Whether it had been asked for before, so that nothing new was returned. */

@@ -58,6 +58,11 @@ public record ShopSale(JsonObject json) {
         return quantity(json, "refunded");
     }
 
+    /** The earned points that a refund could not take back, and that the card still owes. */
+    public Quantity owed() {
+        return quantityOrZero(json, "owed");
+    }
+
     /** Whether nothing is left to undo. */
     public boolean isUndone() {
         return json.flag("undone");
@@ -83,6 +88,11 @@ public record ShopSale(JsonObject json) {
     /** Whether it was undone while it waited. The card keeps its points, or the wallet returns them by itself. */
     public boolean isCancelled() {
         return json.flag("cancelled");
+    }
+
+    /** For a field that older wallets lack. */
+    Quantity quantityOrZero(JsonObject parent, String field) {
+        return parent.has(field) ? quantity(parent, field) : Quantity.of(0, json.text("symbol"));
     }
 
     Quantity quantity(JsonObject parent, String field) {

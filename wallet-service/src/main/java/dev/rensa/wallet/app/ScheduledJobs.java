@@ -8,6 +8,7 @@ import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.recovery.Recoveries;
 import dev.rensa.wallet.sale.SaleProgress;
+import dev.rensa.wallet.sale.TillRefunds;
 import dev.rensa.wallet.sale.totals.TillJournal;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
@@ -36,6 +37,7 @@ class ScheduledJobs {
     private final VaultOpener opener;
     private final Dispatcher dispatcher;
     private final SaleProgress saleProgress;
+    private final TillRefunds refunds;
     private final Recoveries recoveries;
     private final TillJournal journal;
 
@@ -53,6 +55,7 @@ class ScheduledJobs {
             Dispatcher dispatcher,
             TillJournal journal,
             SaleProgress saleProgress,
+            TillRefunds refunds,
             Recoveries recoveries) {
         this.pool = pool;
         this.nodes = nodes;
@@ -66,6 +69,7 @@ class ScheduledJobs {
         this.opener = opener;
         this.dispatcher = dispatcher;
         this.saleProgress = saleProgress;
+        this.refunds = refunds;
         this.recoveries = recoveries;
         this.journal = journal;
     }
@@ -130,6 +134,11 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void continueSales() {
         saleProgress.round();
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void continueRefunds() {
+        refunds.round();
     }
 
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)

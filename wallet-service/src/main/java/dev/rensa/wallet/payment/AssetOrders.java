@@ -8,17 +8,14 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.OperationKind;
-import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
-import dev.rensa.wallet.asset.PlanningState;
-import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
-import dev.rensa.wallet.transfer.Transfer;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,19 +31,16 @@ public final class AssetOrders {
     private final Assets assets;
     private final WalletStore wallets;
     private final AssetPreparer preparer;
-    private final RefundPreparer refunds;
     private final TransferSubmitter submitter;
 
     AssetOrders(
             Assets assets,
             WalletStore wallets,
             AssetPreparer preparer,
-            RefundPreparer refunds,
             TransferSubmitter submitter) {
         this.assets = assets;
         this.wallets = wallets;
         this.preparer = preparer;
-        this.refunds = refunds;
         this.submitter = submitter;
     }
 
@@ -83,22 +77,30 @@ public final class AssetOrders {
         return new Refund(asset, recipient, shop, sale, Placeholders.NO_LOT, units, memo);
     }
 
-    /** The lots that a refund of the issuer would return now, the earliest first. */
-    public List<Refund> lotsOf(Refund refund) {
-        preparer.requireRules(refund.kind());
-        AssetDefinition asset = assets.definition(refund.asset());
-        PlanningState state = assets.planningState(refund.recipient(), List.of(refund), false);
-        PublicKey issuer = Optional.ofNullable(state.assets().get(asset.id()))
-                .orElseThrow(
-                        () -> new NodeUnavailableException("the best node does not know " + asset.symbol() + " yet"))
-                .issuer();
-        return Redemption.living(refunds.lotsOf(issuer, refund, asset, List.of()), asset.dayAt(state.timeMillis()));
+    /** Refuses if the network's rules have no refunds. */
+    public void requireRefunds() {
+        preparer.requireRules(OperationKind.REFUND);
     }
 
-    /** What blocks have refunded of a final redemption. After this call its refunds need no old block. */
-    public long refunded(AssetId asset, Transfer sale) {
-        preparer.requireRules(OperationKind.REFUND);
-        return refunds.refunded(assets.definition(asset), sale);
+    /** Reads the ledger for operations whose refunds name their lots already. Those are adjacent, and of one sale. */
+    public PreparedTransfer prepareRefund(
+            Account from, List<AssetOperation> plan, String memo, String key, String actor) {
+        List<AssetOperation> requested = new ArrayList<>();
+        long units = 0;
+        for (AssetOperation operation : plan) {
+            if (operation instanceof Refund it) {
+                if (units > 0) {
+                    requested.removeLast();
+                }
+                units += it.amount();
+                requested.add(refund(it.asset(), it.sale(), it.shop(), it.recipient(), units, it.memo()));
+            } else {
+                requested.add(operation);
+            }
+        }
+        AssetDefinition asset = assets.definition(plan.getFirst().asset());
+        AssetDraft draft = new AssetDraft(requested, Map.of(asset.id(), asset), Map.of(), memo, null, null);
+        return preparer.transfer(from, draft, key, actor, list -> list.withPlan(plan));
     }
 
     /** Whether this service can refund redemptions of an asset. */

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +74,12 @@ public final class AssetPreparer {
     }
 
     public PreparedTransfer transfer(Account from, AssetDraft draft, @Nullable String key, String actor) {
+        return transfer(from, draft, key, actor, list -> refunds.withLots(from.key(), list));
+    }
+
+    /** The same with a function that gives the refunds their lots. */
+    PreparedTransfer transfer(
+            Account from, AssetDraft draft, @Nullable String key, String actor, UnaryOperator<OperationList> withLots) {
         draft.operations().forEach(each -> requireRules(each.kind()));
         Network network = nodes.requireNetwork();
         AccountView sender = accounts.get(from.key());
@@ -80,8 +87,7 @@ public final class AssetPreparer {
         List<AssetOperation> dated = withLastDays(draft.operations(), draft.definitions(), draft.validities(), state);
         long deadline = Objects.requireNonNullElse(draft.validUntilMillis(), deadlines.lastLedgerTime(state));
         Order order = new Order.Assets(
-                refunds.withLots(
-                        from.key(),
+                withLots.apply(
                         OperationList.of(draft.definitions(), dated, deadline).withValidities(draft.validities())),
                 fees.forAssets(draft.fee(), dated, network.minimumFee(), sender),
                 draft.memo());

@@ -3,18 +3,19 @@ package dev.rensa.wallet.payment;
 import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
 import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
-import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.asset.MinedReversal;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
@@ -31,7 +32,6 @@ import dev.rensa.wallet.transfer.writer.RefundLimit;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -143,7 +143,7 @@ public final class RefundPreparer {
     }
 
     /** Takes the operations that come before the refund in its request. */
-    List<Refund> lotsOf(PublicKey sender, Refund refund, AssetDefinition asset, List<AssetOperation> earlier) {
+    private List<Refund> lotsOf(PublicKey sender, Refund refund, AssetDefinition asset, List<AssetOperation> earlier) {
         MinedSale mined = find(asset, refund.sale());
         Redemption sale = mined.redemption();
         if (!sale.shop().equals(refund.shop())) {
@@ -155,27 +155,54 @@ public final class RefundPreparer {
         return sale.divide(refund, Math.max(0, RefundLimit.left(known, open) - known.refundedBy(earlier)));
     }
 
-    /** What blocks have refunded of a final transfer, whoever asked for it. */
-    long refunded(AssetDefinition asset, Transfer spending) {
-        TransactionId id = Objects.requireNonNull(spending.transaction()).id();
-        MinedSale sale = inTransfer(asset, id, spending).orElseGet(() -> inBlocks(asset, id));
-        BlockHash network = note(sale);
-        return sale.redemption().amount() - RefundLimit.left(refunds.refundsOf(network, asset.id(), id), List.of());
+    /** Who has paid a redemption, if that is still known. */
+    public Optional<PublicKey> payer(AssetDefinition asset, TransactionId sale) {
+        try {
+            return Optional.of(redemption(asset, sale).payer());
+        } catch (ProblemException e) {
+            return Optional.empty();
+        }
     }
 
-    /** Returns the network. */
-    private BlockHash note(MinedSale sale) {
-        BlockHash network = nodes.requireNetwork().hash();
-        refunds.noteSale(network, sale.redemption(), sale.block(), minedRefunds(network, sale));
-        return network;
+    /** Stores a final redemption with all its reversals, or refuses. After this call its refunds need no old block. */
+    public void noteAll(AssetDefinition asset, Transfer spending) {
+        TransactionId id = Objects.requireNonNull(spending.transaction()).id();
+        note(inTransfer(asset, id, spending).orElseGet(() -> inBlocks(asset, id)));
+    }
+
+    /** Stores the reversals of any transaction, as far as the nodes know them. */
+    public void noteKnown(AssetId asset, TransactionId id) {
+        ask(nodes.requireNetwork().hash(), asset, id);
     }
 
     /**
-     * The database lacks the refunds in blocks that it has not read. Any node but the own one may hide them, so the
-     * others suffice only for a sale from the time in which the wallet has followed the chain.
+     * Returns the network. The database lacks the refunds in blocks that it has not read. Any node but the own one may
+     * hide them, so the others suffice only for a sale from the time in which the wallet has followed the chain.
      */
-    private List<ReversalView> minedRefunds(BlockHash network, MinedSale mined) {
+    private BlockHash note(MinedSale mined) {
+        BlockHash network = nodes.requireNetwork().hash();
         Redemption sale = mined.redemption();
+        Answers answers = ask(network, sale.asset(), sale.id());
+        if (!answers.isComplete()) {
+            throw new ProblemException(
+                    WalletProblem.HISTORY_MISSING,
+                    "no node that answers knows all refunds of the transaction " + sale.id()
+                            + ": add a node that has every block since then to rensa.wallet.nodes");
+        }
+        if (!answers.hasOwn()
+                && refunds.latestNonces(network, mined.block().height()).isEmpty()) {
+            throw new NodeUnavailableException("the sale " + sale.id()
+                    + " is older than this service's payments, so its refund needs the first node: try again later");
+        }
+        refunds.noteSale(network, sale, mined.block());
+        return network;
+    }
+
+    private record Answers(boolean isComplete, boolean hasOwn) {}
+
+    /** Asks the nodes for the reversals that name a transaction, and stores the new ones. */
+    private Answers ask(BlockHash network, AssetId asset, TransactionId id) {
+        List<ReversalView> known = refunds.reversalsOf(network, asset, Set.of(id));
         List<ReversalView> found = new ArrayList<>();
         boolean isComplete = false;
         boolean hasOwnAnswer = false;
@@ -184,52 +211,39 @@ public final class RefundPreparer {
                 break;
             }
             try {
-                ReversalsView view =
-                        node.reversals(sale.asset().toHex(), sale.id().toHex());
+                ReversalsView view = node.reversals(asset.toHex(), id.toHex());
                 boolean isOwn = !nodes.isSubstitute(node);
                 hasOwnAnswer |= isOwn;
                 if (isOwn || view.complete()) {
-                    found.addAll(isOwn ? view.transactions() : proven(network, node, view, sale));
+                    found.addAll(isOwn ? view.transactions() : proven(node, view, known, asset, id));
                     isComplete |= view.complete();
                 }
             } catch (NodeRefusalException | NodeUnavailableException e) {
                 // The next one may know.
             }
         }
-        if (!isComplete) {
-            throw new ProblemException(
-                    WalletProblem.HISTORY_MISSING,
-                    "no node that answers knows all refunds of the transaction " + sale.id()
-                            + ": add a node that has every block since then to rensa.wallet.nodes");
+        found.removeAll(known);
+        if (!found.isEmpty()) {
+            refunds.noteReversals(network, asset, id, found);
         }
-        if (!hasOwnAnswer
-                && refunds.latestNonces(network, mined.block().height()).isEmpty()) {
-            throw new NodeUnavailableException("the sale " + sale.id()
-                    + " is older than this service's payments, so its refund needs the first node: try again later");
-        }
-        return found.stream().filter(each -> each.refunded() > 0).toList();
+        return new Answers(isComplete, hasOwnAnswer);
     }
 
-    /** Reads new refunds from the blocks that a node names. A false amount would stay in the database. */
-    private List<ReversalView> proven(BlockHash network, Node node, ReversalsView claim, Redemption sale) {
+    /** Reads new reversals from the blocks that a node names. A false amount would stay in the database. */
+    private static List<ReversalView> proven(
+            Node node, ReversalsView claim, List<ReversalView> known, AssetId asset, TransactionId id) {
         if (claim.transactions() == null || claim.transactions().stream().anyMatch(Objects::isNull)) {
             throw new NodeUnavailableException(node.url() + " sent a malformed list of refunds");
         }
-        SaleRefunds sums = new SaleRefunds(sale.asset(), Set.of(sale.id()), sale.amount(), Map.of());
-        Set<TransactionId> known =
-                refunds.refundsOf(network, sale.asset(), sale.id()).mined().keySet();
         return claim.transactions().stream()
-                .filter(each -> each.refunded() > 0)
-                .filter(each -> known.stream().noneMatch(id -> id.toHex().equals(each.transaction())))
+                .filter(each -> known.stream().noneMatch(it -> it.transaction().equals(each.transaction())))
                 .map(ReversalView::height)
                 .distinct()
                 .map(height -> node.block(height)
                         .orElseThrow(() -> new NodeUnavailableException(node.url() + " lacks block " + height)))
-                .flatMap(block -> block.transactions().stream()
-                        .filter(AssetTransaction.class::isInstance)
-                        .map(AssetTransaction.class::cast)
-                        .map(each -> new ReversalView(
-                                each.id().toHex(), block.height(), sums.refundedBy(each.operations()), 0)))
+                .flatMap(block -> MinedReversal.in(block).stream())
+                .filter(each -> each.asset().equals(asset) && each.sale().equals(id))
+                .map(MinedReversal::sums)
                 .toList();
     }
 

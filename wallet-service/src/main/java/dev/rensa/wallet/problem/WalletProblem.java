@@ -68,6 +68,7 @@ public enum WalletProblem implements ProblemCode {
     TOO_MANY_CONTACTS(409),
     TOO_MANY_KEYS(409),
     TOO_MANY_REFUNDS(409),
+    REFUNDED_ELSEWHERE(409),
     TOO_MANY_WEBHOOKS(409),
     WALLET_EXISTS(409),
     WALLET_NOT_EMPTY(409),

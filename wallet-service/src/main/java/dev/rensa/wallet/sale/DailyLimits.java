@@ -7,10 +7,10 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one request uses of a till's daily limits. An accepted request counts, even if it ends unpaid or is undone. */
+/** What one request uses of a till's daily limits. What fails, or is undone on the sale's day, is free again. */
 final class DailyLimits {
 
-    private record Claim(SaleStore.Tally tally, long units, long limit) {}
+    private record Claim(SaleStore.Tally tally, long units, long limit, long freed) {}
 
     private final SaleStore store;
     private final Seller seller;
@@ -29,18 +29,21 @@ final class DailyLimits {
         return claim(LimitKind.CHARGE, spent).claim(LimitKind.EARN, earned);
     }
 
-    DailyLimits ofRefund(long refunded, long takenBack) {
-        return claim(LimitKind.REFUND, refunded).claim(LimitKind.REVOKE, takenBack);
+    /** Undoing a sale of the same day is not limited, because that sale has counted. */
+    DailyLimits ofRefund(Sale.Terms sale, long refunded, long takenBack) {
+        return sale.day().equals(day) ? this : claim(LimitKind.REFUND, refunded).claim(LimitKind.REVOKE, takenBack);
     }
 
     /** Refuses early, because a refusal in the writer's commit makes the writer reload its state. */
     private DailyLimits claim(LimitKind kind, long units) {
         if (seller.isTill() && units > 0) {
-            Claim claim = new Claim(
-                    new SaleStore.Tally(seller, asset.id(), day, kind),
-                    units,
-                    kind.limitIn(seller.allowance(asset.symbol())));
-            if (units > claim.limit() - store.used(claim.tally())) {
+            SaleStore.Tally tally = new SaleStore.Tally(seller, asset.id(), day, kind);
+            long limit = kind.limitIn(seller.allowance(asset.symbol()));
+            long used = store.used(tally);
+            // The day's sum only grows. What is free again is read when the limit is reached.
+            long freed = units > limit - used ? Math.min(store.freed(tally), Long.MAX_VALUE - limit) : 0;
+            Claim claim = new Claim(tally, units, limit, Math.min(freed, used));
+            if (units > limit - used + claim.freed()) {
                 throw refusal(claim);
             }
             claims.add(claim);
@@ -51,7 +54,7 @@ final class DailyLimits {
     /** Counts the amounts in the transaction that accepts the request. */
     void count() {
         for (Claim claim : claims) {
-            if (!store.use(claim.tally(), claim.units(), claim.limit())) {
+            if (!store.use(claim.tally(), claim.units(), claim.limit() + claim.freed())) {
                 throw refusal(claim);
             }
         }
@@ -66,8 +69,8 @@ final class DailyLimits {
         };
         return new TransferRefusedException(
                 WalletProblem.TILL_LIMIT,
-                "this till has " + verb + " " + asset.format(store.used(claim.tally())) + " today, and "
-                        + asset.format(claim.units()) + " more would exceed its daily limit of "
+                "this till has " + verb + " " + asset.format(store.used(claim.tally()) - claim.freed())
+                        + " today, and " + asset.format(claim.units()) + " more would exceed its daily limit of "
                         + asset.format(claim.limit()) + ": ask an administrator for a key with a higher limit");
     }
 }

@@ -138,7 +138,9 @@ public record Sale(
                 undone(SaleRefund::refunded),
                 undone(SaleRefund::takenBack),
                 undone(SaleRefund::kept),
-                isEmpty() ? SaleStep.DONE : SaleStep.pending(null));
+                isEmpty() ? SaleStep.DONE : SaleStep.pending(null),
+                SaleRefund.Effect.sum(refunds.stream()),
+                SaleRefund.Origin.of(null, SaleRefund.Rest.NONE));
     }
 
     /** Whether the wallet returns it by itself, because it was cancelled or only some of its parts were paid. */
@@ -181,7 +183,7 @@ public record Sale(
     }
 
     private Stream<SaleStep> steps() {
-        return Stream.concat(Stream.of(spending, earning), refunds.stream().map(SaleRefund::step));
+        return Stream.concat(Stream.of(spending, earning), requests().stream().map(SaleRefund::step));
     }
 
     /** The sum of one amount of its final refunds. */
@@ -225,7 +227,17 @@ public record Sale(
         return new Sale(terms, spending, earning, all, parts, cancelled);
     }
 
+    /** Its refunds as a till sees them: each request is one, however many transactions it takes. */
+    public List<SaleRefund> requests() {
+        return SaleRefund.byRequest(refunds);
+    }
+
+    /** The earned points that the card's next credits have to pay back. */
+    public long owed() {
+        return earning.isFailed() ? 0 : Math.max(0, undone(SaleRefund::owed));
+    }
+
     public Optional<SaleRefund> refund(String id) {
-        return refunds.stream().filter(each -> each.id().equals(id)).findFirst();
+        return requests().stream().filter(each -> each.id().equals(id)).findFirst();
     }
 }

@@ -49,8 +49,8 @@ public interface SaleStore {
     /** Returns sales whose earned points are not ordered, and hides them from other calls until a time. */
     List<String> claimDue(long nowMillis, long untilMillis);
 
-    /** Adds a refund after those that the sale has. False if another one was added since the sale was read. */
-    boolean add(Sale sale, SaleRefund refund);
+    /** What a daily sum contains of sales that have failed, or were undone on their own day. */
+    long freed(Tally tally);
 
     long used(Tally tally);
 

@@ -111,7 +111,7 @@ public final class Sales {
                     || !cards.belongsTo(charge.card(), terms.wallet())) {
                 throw orderTaken(charge.order());
             }
-            if (!sale.isAbandoned() && sale.refunds().stream().anyMatch(each -> !each.step().isFailed())) {
+            if (!sale.isAbandoned() && sale.requests().stream().anyMatch(each -> !each.step().isFailed())) {
                 throw new TransferRefusedException(
                         WalletProblem.ORDER_UNDONE,
                         "order " + charge.order() + " was undone, wholly or in part, and is not charged again:"

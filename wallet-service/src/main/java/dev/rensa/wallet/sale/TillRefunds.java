@@ -1,23 +1,28 @@
 package dev.rensa.wallet.sale;
 
 import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.wallet.key.Account;
-import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
-import dev.rensa.wallet.payment.AssetOrders;
-import dev.rensa.wallet.payment.IssuerAccounts;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.policy.AssetSpending;
+import dev.rensa.wallet.policy.Spending;
+import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.transfer.Acceptance;
-import dev.rensa.wallet.transfer.Companion;
-import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.sale.RefundStore.Holding;
+import dev.rensa.wallet.sale.SaleRefund.Rest;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
-import dev.rensa.wallet.transfer.TransferStore;
 import jakarta.inject.Singleton;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Undoes sales. Thread-safe. */
@@ -27,30 +32,37 @@ public final class TillRefunds {
     /** Refunds of one sale, failed ones included. Each answer about the sale lists them. */
     private static final int MAX_REFUNDS = 100;
 
+    /** Shorter than the time between two rounds, so that each round takes a step. */
+    private static final long CLAIM_MILLIS = 900;
+
+    private static final Logger LOG = Logger.getLogger(TillRefunds.class);
+
     private final SaleStore store;
-    private final ForgottenRefunds forgotten;
-    private final RefundPlanner planner;
-    private final AssetOrders orders;
-    private final IssuerAccounts issuers;
+    private final RefundStore refunds;
+    private final LedgerRefunds ledger;
+    private final RefundOrders orders;
+    private final SpendingRules rules;
     private final Assets assets;
+    private final Nodes nodes;
     private final Clock clock;
     private final SaleLocks locks = new SaleLocks();
 
     public TillRefunds(
             SaleStore store,
-            TransferStore transfers,
-            ReconciliationStore reconciliation,
-            AccountViews accounts,
-            AssetOrders orders,
-            IssuerAccounts issuers,
+            RefundStore refunds,
+            LedgerRefunds ledger,
+            RefundOrders orders,
+            SpendingRules rules,
             Assets assets,
+            Nodes nodes,
             Clock clock) {
         this.store = store;
-        this.forgotten = new ForgottenRefunds(store, reconciliation, accounts, clock);
-        this.planner = new RefundPlanner(transfers, orders, assets);
+        this.refunds = refunds;
+        this.ledger = ledger;
         this.orders = orders;
-        this.issuers = issuers;
+        this.rules = rules;
         this.assets = assets;
+        this.nodes = nodes;
         this.clock = clock;
     }
 
@@ -81,18 +93,18 @@ public final class TillRefunds {
      * @param key identifies the request; null only for all that is left
      */
     public Refunded refund(Seller seller, String saleId, Part part, @Nullable String key) {
-        return locks.holding(saleId, () -> {
-            Sale sale = store.find(saleId).orElseThrow();
-            return earlier(sale, part, key).orElseGet(() -> {
-                try {
-                    return accept(seller, sale, part, key);
-                } catch (TransferRefusedException | ProblemException e) {
-                    // Another replica may have accepted a refund meanwhile. That is then the real cause.
-                    Sale now = store.find(saleId).orElseThrow();
-                    return earlier(now, part, key).orElseThrow(() -> now.isPending() ? pending(now) : e);
-                }
-            });
+        return locked(Holding.of(store.find(saleId).orElseThrow().terms()), () -> {
+            try {
+                return accept(seller, saleId, part, key);
+            } catch (TransferRefusedException | ProblemException e) {
+                // Another replica may have changed the card meanwhile. The second answer has the real cause.
+                return accept(seller, saleId, part, key);
+            }
         });
+    }
+
+    private <T> T locked(Holding holding, Supplier<T> work) {
+        return locks.holding(holding.account().toHex(), work);
     }
 
     private static Optional<Refunded> earlier(Sale sale, Part part, @Nullable String key) {
@@ -104,93 +116,155 @@ public final class TillRefunds {
                     WalletProblem.IDEMPOTENCY_KEY_REUSED,
                     "this Idempotency-Key was used for another refund of this sale: use a new key for a new refund");
         }
-        boolean isNothingLeft = part.isWhole() && sale.spentLeft() == 0 && sale.earnedLeft() == 0;
-        return same.or(() -> sale.refunds().reversed().stream()
-                        .filter(each -> isNothingLeft && !each.step().isFailed())
-                        .findFirst())
+        return same.or(() -> part.isWhole() ? lastOfAll(sale) : Optional.empty())
                 .map(refund -> new Refunded(sale, refund.id(), true));
     }
 
-    private Refunded accept(Seller seller, Sale known, Part part, @Nullable String key) {
-        requireSettled(known);
-        AssetDefinition asset = assets.definition(known.terms().asset());
-        Account issuer = issuers.of(asset.id());
-        Day today = assets.today(asset.id());
-        Sale sale = withRefundsElsewhere(forgotten.addTo(known, issuer.key(), today), today);
-        Optional<Refunded> found = earlier(sale, part, key);
-        if (found.isPresent()) {
-            return found.get();
+    /** The last refund, if it leaves nothing of the sale. */
+    private static Optional<SaleRefund> lastOfAll(Sale sale) {
+        List<SaleRefund> valid = sale.requests().stream()
+                .filter(each -> !each.step().isFailed())
+                .toList();
+        if (sale.spentLeft() == 0
+                && valid.stream().anyMatch(TillRefunds::missesCard)
+                && valid.stream().allMatch(each -> each.refunded() == 0 || missesCard(each))) {
+            throw new ProblemException(
+                    WalletProblem.REFUNDED_ELSEWHERE,
+                    "the issuer's key has refunded order " + sale.terms().order() + " to another account, so the card"
+                            + " gets nothing here: ask the issuer to reclaim those points for the card");
         }
-        String id = key == null ? unusedId(sale) : SaleRefund.id(sale, key);
-        String memo = SaleRefund.memo(sale, id);
-        RefundPlanner.Plan plan = planner.plan(sale, part, today, memo);
-        SaleRefund refund = new SaleRefund(
-                id, today, clock.millis(), part.text(), plan.refunded(), plan.takenBack(), plan.kept(), SaleStep.DONE);
-        DailyLimits limits = new DailyLimits(store, seller, asset, today).ofRefund(plan.refunded(), plan.takenBack());
-        boolean repeated = false;
-        if (plan.operations().isEmpty()) {
-            add(sale, refund);
-        } else {
-            Companion row = transfer -> {
-                add(sale, refund.with(SaleStep.pending(transfer.id())));
-                limits.count();
-            };
-            Acceptance acceptance = orders.order(issuer, plan.operations(), memo, "refund " + id, seller.actor(), row);
-            repeated = acceptance.replayed();
-            if (repeated) {
-                // The backup of an earlier version has the transfer without its refund.
-                store.add(
-                        sale, refund.with(SaleStep.pending(acceptance.transfer().id())));
-            }
-        }
+        return valid.reversed().stream()
+                .filter(SaleRefund::isFirst)
+                .findFirst()
+                .or(() -> valid.stream().findFirst())
+                .filter(last -> sale.spentLeft() <= last.origin().rest().spent()
+                        && sale.earnedLeft() <= last.origin().rest().earned());
+    }
+
+    private static boolean missesCard(SaleRefund refund) {
+        return refund.origin().paidTo() != null;
+    }
+
+    private Refunded accept(Seller seller, String saleId, Part part, @Nullable String key) {
+        Sale known = store.find(saleId).orElseThrow();
+        return earlier(known, part, key).orElseGet(() -> {
+            requireSettled(known);
+            RefundOrders.Turn turn = orders.turn(known, Holding.of(known.terms()), true);
+            return earlier(turn.sale(), part, key).orElseGet(() -> begin(seller, turn, part, key));
+        });
+    }
+
+    private Refunded begin(Seller seller, RefundOrders.Turn turn, Part part, @Nullable String key) {
+        Sale sale = turn.sale();
+        requireSettled(sale);
+        AssetDefinition asset = assets.definition(sale.terms().asset());
+        Rest asked = asked(sale, part, asset);
+        long toTake = asset.is(AssetFlag.CONTROLLABLE) ? asked.earned() : 0;
+        requireNoApproval(turn, asset, asked.spent() + toTake);
+        DailyLimits limits =
+                new DailyLimits(store, seller, asset, turn.today()).ofRefund(sale.terms(), asked.spent(), toTake);
+        String id = key == null ? SaleRefund.unusedId(sale) : SaleRefund.id(sale, key);
+        boolean repeated = orders.begin(turn, id, part.text(), asked, seller.actor(), limits);
         return new Refunded(store.find(sale.terms().id()).orElseThrow(), id, repeated);
     }
 
-    private Sale withRefundsElsewhere(Sale sale, Day today) {
-        long units = planner.refundedElsewhere(sale);
-        if (units == 0) {
-            return sale;
+    private static Rest asked(Sale sale, Part part, AssetDefinition asset) {
+        long spentLeft = sale.spentLeft();
+        long spent = part.isWhole() ? spentLeft : Objects.requireNonNullElse(part.spent(), 0L);
+        Rest asked = new Rest(spent, part.earned() != null ? part.earned() : share(sale, spentLeft - spent));
+        if (spent > spentLeft || asked.earned() > sale.earnedLeft() || asked.isEmpty()) {
+            throw new ProblemException(
+                    WalletProblem.REFUND_ABOVE_SALE,
+                    "the refund is too large: order " + sale.terms().order() + " has " + asset.format(spentLeft)
+                            + " left to return, and " + asset.format(sale.earnedLeft()) + " to take back");
         }
-        String id = SaleRefund.id(sale, "elsewhere " + sale.refunds().size());
-        SaleRefund refund = new SaleRefund(id, today, clock.millis(), null, units, 0, 0, SaleStep.DONE);
-        add(sale, refund);
-        return sale.with(refund);
+        return asked;
     }
 
-    private void add(Sale sale, SaleRefund refund) {
-        if (!store.add(sale, refund)) {
-            throw pending(sale);
+    /** What the card has earned above the share of the spending that stays. That share is rounded up. */
+    private static long share(Sale sale, long spentStaying) {
+        if (spentStaying <= 0) {
+            return sale.earnedLeft();
         }
+        long staying = BigDecimal.valueOf(sale.terms().earned())
+                .multiply(BigDecimal.valueOf(spentStaying))
+                .divide(BigDecimal.valueOf(sale.terms().spent()), RoundingMode.CEILING)
+                .longValueExact();
+        return Math.max(0, sale.earnedLeft() - staying);
     }
 
-    private static TransferRefusedException pending(Sale sale) {
-        return new TransferRefusedException(
-                WalletProblem.SALE_PENDING,
-                "order " + sale.terms().order() + " or its last refund is not final yet: wait, and try again");
+    /** The issuer's policy sees all that tills undo of a sale as one payment. */
+    private void requireNoApproval(RefundOrders.Turn turn, AssetDefinition asset, long units) {
+        long before = turn.sale()
+                .undone(each -> each.origin().foundIn() == null ? each.refunded() + each.takenBack() + each.owed() : 0);
+        Spending all = new Spending(List.of(), 0, List.of(new AssetSpending(asset, before + units, false)));
+        String wallet = turn.issuer().wallet().value();
+        rules.policy(wallet).ifPresent(policy -> rules.requireAllowedAtOnce(wallet, policy, all));
     }
 
     private static void requireSettled(Sale sale) {
         String order = "order " + sale.terms().order();
-        // If the chain has lost the spending for good, the earned points can still be taken back.
-        if (sale.outcome().isFailed() && sale.earnedLeft() == 0) {
+        // A failed sale can have paid parts. If the chain has lost its spending, it can have earned points.
+        if (sale.outcome().isFailed() && sale.spentLeft() == 0 && sale.earnedLeft() == 0) {
             throw new ProblemException(WalletProblem.SALE_FAILED, order + " has failed, so there is nothing to undo");
         }
-        if (sale.isPending()) {
-            throw pending(sale);
+        List<SaleRefund> requests =
+                sale.requests().stream().filter(SaleRefund::isFirst).toList();
+        if (sale.isWaiting() || requests.stream().anyMatch(each -> each.step().isPending())) {
+            throw new TransferRefusedException(
+                    WalletProblem.SALE_PENDING, order + " or its last refund is not final yet: wait, and try again");
         }
-        if (sale.refunds().size() >= MAX_REFUNDS) {
+        if (requests.size() >= MAX_REFUNDS) {
             throw new ProblemException(
                     WalletProblem.TOO_MANY_REFUNDS,
                     order + " has had " + MAX_REFUNDS + " refunds: the issuer must refund the rest as an operation");
         }
     }
 
-    /** A client's key has no space. A repetition gets the same id, also after the database has gone back. */
-    private static String unusedId(Sale sale) {
-        return IntStream.iterate(sale.refunds().size(), number -> number + 1)
-                .mapToObj(number -> SaleRefund.id(sale, "rest " + number))
-                .filter(id -> sale.refund(id).isEmpty())
-                .findFirst()
-                .orElseThrow();
+    /** Gives a sale all that blocks have undone of it. False if that is not possible now. */
+    public boolean reconcile(String saleId) {
+        Sale sale = store.find(saleId).orElseThrow();
+        Holding holding = Holding.of(sale.terms());
+        return attempt(holding, () -> Optional.of(ledger.complete(sale, false))).isPresent();
+    }
+
+    /** Whether the card of a sale has a debt or an unfinished refund. A sale that only spends costs no query. */
+    public boolean hasWork(Sale sale) {
+        return sale.requests().stream().anyMatch(SaleRefund::isUnfinished)
+                || (sale.terms().earned() > 0
+                        && sale.earning().isFinal()
+                        && refunds.wakes(Holding.of(sale.terms())).isPresent());
+    }
+
+    /** Takes the next step for the card of a sale. Returns the transfer for which the card waits then. */
+    public Optional<TransferId> advance(Sale sale) {
+        return advance(Holding.of(sale.terms()));
+    }
+
+    private Optional<TransferId> advance(Holding holding) {
+        return attempt(holding, () -> orders.advance(holding));
+    }
+
+    /** Records what others have undone, continues refunds that no request waits for, and settles debts. */
+    public void round() {
+        long now = clock.millis();
+        for (RefundStore.Named named : refunds.claimNamed(now, now + CLAIM_MILLIS)) {
+            attempt(named.holding(), () -> {
+                        ledger.saleOf(named).ifPresent(sale -> ledger.complete(sale, false));
+                        return Optional.of(named);
+                    })
+                    .ifPresent(refunds::markRead);
+        }
+        refunds.claimDue(now, now + CLAIM_MILLIS).forEach(this::advance);
+    }
+
+    /** Empty if the work must wait. */
+    private <T> Optional<T> attempt(Holding holding, Supplier<Optional<T>> work) {
+        try {
+            return nodes.requireNetwork().hash().equals(holding.network()) ? locked(holding, work) : Optional.empty();
+        } catch (TransferRefusedException | ProblemException | NodeUnavailableException e) {
+            LOG.debugf("the refunds of account %s must wait: %s", holding.account(), e.getMessage());
+            return Optional.empty();
+        }
     }
 }

@@ -64,6 +64,7 @@ public final class JdbcArchive implements Archive {
             "till_day",
             "recovery",
             "sale_part",
+            "card_due",
             "till_hour");
 
     /** Older backups end with one of these tables. */

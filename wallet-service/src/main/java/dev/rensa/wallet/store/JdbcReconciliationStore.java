@@ -52,9 +52,8 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
         this.received = new ReceivedPayments(database);
     }
 
-    /** Runs in the transaction that writes the blocks from a fork to a tip. */
-    static void write(Sql sql, BlockHash network, long forkHeight, long tipHeight, Findings findings)
-            throws SQLException {
+    /** Runs in the transaction that writes the blocks above a fork. */
+    static void write(Sql sql, BlockHash network, long forkHeight, Findings findings) throws SQLException {
         if (findings.equals(Findings.NONE)) {
             return;
         }
@@ -71,10 +70,6 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
                         transaction.sender().toHex(),
                         Counterparties.first(transaction).toHex(),
                         TransferRows.encode(transaction)));
-        for (Transaction transaction : findings.refunds()) {
-            // A row that is deleted too early comes back from a node before the next refund of its sale.
-            RefundRows.insert(sql, network, transaction, tipHeight);
-        }
         JdbcTransferFeed.append(
                 sql,
                 Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
@@ -87,6 +82,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
                         divergence.block().height(),
                         divergence.block().hash().toHex(),
                         divergence.detail()));
+        RefundRows.write(sql, network, findings);
     }
 
     /** Runs in the transaction that writes the steps. */
@@ -132,8 +128,18 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
     }
 
     @Override
-    public void noteSale(BlockHash network, Redemption sale, FollowedBlock block, List<ReversalView> refunds) {
-        database.write(sql -> RefundRows.note(sql, network, sale, block, refunds));
+    public void noteSale(BlockHash network, Redemption sale, FollowedBlock block) {
+        database.write(sql -> RefundRows.note(sql, network, sale, block));
+    }
+
+    @Override
+    public void noteReversals(BlockHash network, AssetId asset, TransactionId sale, List<ReversalView> found) {
+        database.write(sql -> RefundRows.note(sql, network, asset, sale, found));
+    }
+
+    @Override
+    public List<ReversalView> reversalsOf(BlockHash network, AssetId asset, Set<TransactionId> sales) {
+        return RefundRows.reversals(database, network, asset, sales);
     }
 
     @Override
@@ -278,8 +284,8 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
     @Override
     public void add(List<Transaction> transactions, Divergence divergence) {
         long height = divergence.block().height();
-        Findings findings = new Findings(transactions, List.of(), List.of(divergence));
-        database.write(sql -> write(sql, divergence.network(), height, height, findings));
+        Findings findings = Findings.of(List.of(), transactions, List.of(divergence));
+        database.write(sql -> write(sql, divergence.network(), height, findings));
     }
 
     @Override

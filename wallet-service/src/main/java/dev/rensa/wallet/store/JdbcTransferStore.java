@@ -98,8 +98,7 @@ public final class JdbcTransferStore implements TransferStore {
                 FormerChain.leave(sql, database.dialect(), network);
             }
             FormerChain.rejoin(sql, database.dialect(), network, connected);
-            JdbcReconciliationStore.write(
-                    sql, network, forkHeight, FollowedBlockRows.tipHeight(forkHeight, connected), findings);
+            JdbcReconciliationStore.write(sql, network, forkHeight, findings);
         });
         statistics.added(income.payments().size());
     }

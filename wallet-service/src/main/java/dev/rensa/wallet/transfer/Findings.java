@@ -1,15 +1,46 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation.Clear;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.asset.MinedReversal;
+import dev.rensa.wallet.asset.OperationList;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What new blocks show that the database has lost or never knew. It is stored in the same commit as these blocks.
  *
  * @param unknown transactions of paying accounts that belong to no transfer
- * @param refunds transactions with refunds, whoever sent them
+ * @param reversals refunds and revocations, whoever sent them
+ * @param credited accounts that have got assets, which may settle a debt. Also those that the issuer has changed
  */
-public record Findings(List<Transaction> unknown, List<Transaction> refunds, List<Divergence> divergences) {
+public record Findings(
+        List<Transaction> unknown,
+        List<MinedReversal> reversals,
+        Set<PublicKey> credited,
+        List<Divergence> divergences) {
 
-    public static final Findings NONE = new Findings(List.of(), List.of(), List.of());
+    public static final Findings NONE = new Findings(List.of(), List.of(), Set.of(), List.of());
+
+    public static Findings of(List<Block> blocks, List<Transaction> unknown, List<Divergence> divergences) {
+        List<MinedReversal> reversals = new ArrayList<>();
+        Set<PublicKey> credited = new HashSet<>();
+        for (Block block : blocks) {
+            reversals.addAll(MinedReversal.in(block));
+            for (Transaction transaction : block.transactions()) {
+                if (transaction instanceof AssetTransaction it) {
+                    it.operations().stream()
+                            .filter(each -> !(each instanceof Redeem || each instanceof Clear))
+                            .forEach(each -> credited.addAll(OperationList.counterparties(each, it.sender())));
+                }
+            }
+        }
+        return new Findings(unknown, reversals, credited, divergences);
+    }
 }

@@ -24,8 +24,14 @@ public interface ReconciliationStore {
     /** Finds the requests behind transactions, also behind replaced ones. Ended and packed transfers are left out. */
     Map<TransactionId, Transfer.Request> requestsOf(BlockHash network, List<Transaction> transactions);
 
-    /** Stores a sale that is to be refunded, and the refunds of it that a node has in its blocks. */
-    void noteSale(BlockHash network, Redemption sale, FollowedBlock block, List<ReversalView> refunds);
+    /** Stores a sale that is to be refunded. */
+    void noteSale(BlockHash network, Redemption sale, FollowedBlock block);
+
+    /** Stores the reversals of a transaction that a node has in its blocks. */
+    void noteReversals(BlockHash network, AssetId asset, TransactionId sale, List<ReversalView> found);
+
+    /** What each transaction in a block has undone of some others, the oldest first. */
+    List<ReversalView> reversalsOf(BlockHash network, AssetId asset, Set<TransactionId> sales);
 
     /** Who paid a sale with which nonce, and the block that had it when it was last noted. */
     record NotedSale(PublicKey payer, long nonce, FollowedBlock block) {}

@@ -92,6 +92,7 @@ class BackupStoryTest {
             "sale_part",
             "sale_refund",
             "till_day",
+            "card_due",
             "recovery");
 
     private static final PublicKey WATCHED = PublicKey.fromHex("22".repeat(32));

@@ -35,7 +35,6 @@ public final class BenchOrders {
                         refunds,
                         new Fees(wallet.nodes(), clock),
                         new Deadlines(Duration.ofHours(1), null, clock)),
-                refunds,
                 new TransferSubmitter(
                         wallet.wallets(),
                         wallet.engine().writer(),

@@ -212,26 +212,6 @@ class SaleStoryTest {
     }
 
     @Test
-    void shouldTakeSpentEarningsFromTheReturnedLotsOrReportThemAsKept() {
-        cafe.sell("1", 120, 5);
-        cafe.sell("gift", 0, 7);
-        cafe.sell("all", 392, 0);
-        cafe.passDays(2);
-
-        assertThat(cafe.undo("gift", null, null, null))
-                .extracting(SaleRefund::takenBack, SaleRefund::kept)
-                .containsExactly(0L, 7L);
-        Seller small = cafe.till(Cafe.BAKERY, "till 1", 119, 5);
-        assertRefused(
-                "till-limit",
-                () -> cafe.shop.refunds.refund(small, cafe.sale("1").terms().id(), TillRefunds.Part.WHOLE, null));
-        cafe.undo("1", null, null, null);
-
-        assertThat(cafe.lots()).isEqualTo(Map.of(cafe.today(), 95L, Day.NEVER, 20L));
-        assertThat(cafe.totals()).isEqualTo(new DayTotals(0, 0, 0, 0, 2, 120, 5, 7, 0, 0));
-    }
-
-    @Test
     void shouldNeitherSellNorUndoAgainAfterTheDatabaseWentBack() {
         cafe.sell("gift", 0, 10);
         TestDatabase snapshot = cafe.snapshot();

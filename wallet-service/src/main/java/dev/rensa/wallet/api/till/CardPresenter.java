@@ -121,7 +121,7 @@ final class CardPresenter {
                 terms.atMillis(),
                 Figure.of(asset, terms.spent()),
                 Figure.of(asset, sale.earning().isFinal() ? terms.earned() : 0),
-                Figure.of(asset, sale.undone(SaleRefund::refunded)),
+                Figure.of(asset, sale.undone(SaleRefund::reachedCard)),
                 Figure.of(asset, sale.undone(SaleRefund::takenBack)));
     }
 }

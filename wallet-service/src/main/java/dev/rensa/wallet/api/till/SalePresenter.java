@@ -2,6 +2,7 @@ package dev.rensa.wallet.api.till;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.till.SaleViews.Figure;
 import dev.rensa.wallet.node.Assets;
@@ -60,7 +61,7 @@ final class SalePresenter {
         Sale.Terms terms = sale.terms();
         AssetDefinition asset = assets.definition(terms.asset());
         SaleStep outcome = sale.cancelled() ? sale.result() : withStandstill(sale.result());
-        List<SaleRefund> refunds = sale.cancelled() ? List.of(sale.cancellation()) : sale.refunds();
+        List<SaleRefund> refunds = sale.cancelled() ? List.of(sale.cancellation()) : sale.requests();
         return new SaleViews.SaleView(
                 terms.order(),
                 presenter.address(terms.shop()),
@@ -82,6 +83,7 @@ final class SalePresenter {
                 code(withStandstill(sale.earning())),
                 Figure.of(asset, sale.undone(SaleRefund::refunded)),
                 Figure.of(asset, sale.undone(SaleRefund::takenBack)),
+                Figure.of(asset, sale.owed()),
                 sale.isUndone(),
                 refunds.stream().map(each -> refund(sale, each)).toList());
     }
@@ -89,6 +91,7 @@ final class SalePresenter {
     SaleViews.SaleRefundView refund(Sale sale, SaleRefund refund) {
         AssetDefinition asset = assets.definition(sale.terms().asset());
         SaleStep step = withStandstill(refund.step());
+        PublicKey recipient = refund.origin().paidTo();
         return new SaleViews.SaleRefundView(
                 refund.id(),
                 step.state().code(),
@@ -97,7 +100,11 @@ final class SalePresenter {
                 refund.atMillis(),
                 Figure.of(asset, refund.refunded()),
                 Figure.of(asset, refund.takenBack()),
-                Figure.of(asset, refund.kept()),
+                Figure.of(asset, Math.max(0, refund.kept())),
+                Figure.of(asset, Math.max(0, refund.owed())),
+                Figure.of(asset, refund.effect().settled()),
+                Figure.of(asset, refund.expired()),
+                recipient == null ? null : presenter.address(recipient),
                 transfer(step));
     }
 

@@ -212,7 +212,7 @@ public class SaleResource {
     @APIResponseSchema(value = SaleViews.UndoneSale.class, responseCode = "202", responseDescription = "The refund")
     @APIResponse(responseCode = "403", description = "other-till, other-shop or role-missing")
     @APIResponse(responseCode = "404", description = "unknown-order or unknown-wallet")
-    @APIResponse(responseCode = "409", description = "sale-pending, sale-failed, issuer-elsewhere or rules-too-old")
+    @APIResponse(responseCode = "409", description = "sale-pending, sale-failed, refunded-elsewhere, issuer-elsewhere or rules-too-old")
     @APIResponse(
             responseCode = "422",
             description = "refund-above-sale, till-limit, idempotency-key-reused, account-frozen, …")
@@ -254,13 +254,27 @@ public class SaleResource {
                 refunded.repeated());
     }
 
+    /** A sale, and the transfer for which it or its card waits. */
+    private record Followed(Sale sale, Optional<TransferId> awaited) {}
+
     private Sale follow(HttpServerRequest request, Sale sale) {
         return waits.follow(
-                request,
-                sale,
-                Sale::awaited,
-                last -> progress.advance(last.terms().id()),
-                () -> sales.standstill().isPresent());
+                        request,
+                        new Followed(sale, sale.awaited()),
+                        Followed::awaited,
+                        _ -> advance(sale.terms().id()),
+                        () -> sales.standstill().isPresent())
+                .sale();
+    }
+
+    /** The answer also waits while earned points settle a debt, so that the next scan shows what can be spent. */
+    private Followed advance(String id) {
+        Sale sale = progress.advance(id);
+        if (sale.awaited().isPresent() || !refunds.hasWork(sale)) {
+            return new Followed(sale, sale.awaited());
+        }
+        Optional<TransferId> awaited = refunds.advance(sale);
+        return new Followed(progress.advance(id), awaited);
     }
 
     /** Null if both fields are left out. */

@@ -49,6 +49,7 @@ public final class SaleViews {
      * @param cancelled whether it was undone while it waited. It then never becomes final
      * @param state that of the spending, or of the earning if nothing is spent
      * @param earnState absent if nothing is earned
+     * @param owed earned points that the card's next credits have to pay back
      * @param undone whether refunds have left nothing of it
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -76,6 +77,7 @@ public final class SaleViews {
             @Nullable String earnReasonCode,
             Figure refunded,
             Figure takenBack,
+            Figure owed,
             boolean undone,
             List<SaleRefundView> refunds) {}
 
@@ -83,6 +85,10 @@ public final class SaleViews {
      * One undoing of a sale, or of a part of it.
      *
      * @param kept earned points that could not be taken back
+     * @param owed the part of {@code kept} that later credits settle
+     * @param settled what the card has lost at the same time for the debts of other sales
+     * @param expired the part of {@code refunded} that the card does not get, because its last day has passed
+     * @param recipient who got the refunded points; absent if the card did
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SaleRefundView(
@@ -97,6 +103,10 @@ public final class SaleViews {
             Figure refunded,
             Figure takenBack,
             Figure kept,
+            Figure owed,
+            Figure settled,
+            Figure expired,
+            @Nullable String recipient,
             @Nullable String transferId) {}
 
     /** A refund with its sale. */

@@ -7,7 +7,9 @@ import dev.rensa.wallet.sale.Sale;
 import dev.rensa.wallet.sale.SaleRefund;
 import dev.rensa.wallet.sale.SaleStep;
 import dev.rensa.wallet.transfer.TransferId;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.ToIntFunction;
@@ -48,10 +50,18 @@ public record SaleCount(String till, int hour, Map<Integer, DayTotals> byHour) {
         if (terms.earned() > 0 && sale.earning().isFinal()) {
             add.accept(hourOf.applyAsInt(sale.earning()), new DayTotals(0, 0, 0, terms.earned(), 0, 0, 0));
         }
+        Set<String> counted = new HashSet<>();
         for (SaleRefund refund : sale.refunds()) {
-            add.accept(hours.of(refund.step(), refund.day(), refund.atMillis()), figures(refund));
+            boolean counts = refund.step().isFinal() && !refund.isSettlement() && counted.add(refund.requestId());
+            add.accept(hours.of(refund.step(), refund.day(), refund.atMillis()), figures(refund, counts ? 1 : 0));
         }
-        long owed = 0;
+        for (SaleRefund request : sale.requests()) {
+            if (request.step().isPending()) {
+                int hour = hours.of(request.step(), request.day(), request.atMillis());
+                add.accept(hour, new DayTotals(0, 1, 0, 0, 0, 0, 0));
+            }
+        }
+        long owed = sale.owed();
         long promised = sale.result().isFinal() && sale.earning().isPending() ? terms.earned() : 0;
         if (owed != 0 || promised != 0) {
             add.accept(ANY_HOUR, new DayTotals(0, 0, 0, 0, 0, 0, 0, 0, owed, promised));
@@ -59,13 +69,11 @@ public record SaleCount(String till, int hour, Map<Integer, DayTotals> byHour) {
         return new SaleCount(terms.till(), listed, sums);
     }
 
-    private static DayTotals figures(SaleRefund refund) {
-        int requests = 1;
+    private static DayTotals figures(SaleRefund refund, int requests) {
         return switch (refund.step().state()) {
             case FINAL ->
                 new DayTotals(0, 0, 0, 0, requests, refund.refunded(), refund.takenBack(), refund.kept(), 0, 0);
-            case PENDING -> new DayTotals(0, 1, 0, 0, 0, 0, 0);
-            case FAILED -> DayTotals.ZERO;
+            case PENDING, FAILED -> DayTotals.ZERO;
         };
     }
 

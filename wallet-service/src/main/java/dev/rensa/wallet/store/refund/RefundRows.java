@@ -5,41 +5,45 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.transaction.AssetOperation.Refund;
-import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.MinedReversal;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
+import dev.rensa.wallet.sale.SaleRefund;
+import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.ReconciliationStore.NotedSale;
 import dev.rensa.wallet.transfer.Transfer;
+import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Reads and writes the tables {@code refunded_sale} and {@code mined_refund}. Writes run in the caller's transaction. */
+/** Keeps the index of the reversals in blocks, and what depends on it. Writes run in the caller's transaction. */
 public final class RefundRows {
 
     /** The height in the row of a transfer. No fork is below it, so only {@link #follow} deletes such a row. */
     private static final long OF_TRANSFER = 0;
 
+    private static final String KEY = "network, asset, sale, transaction_id";
     private static final String INSERT =
-            Sql.insert("mined_refund", "network, asset, sale, transaction_id, amount, height")
-                    + " ON CONFLICT (network, asset, sale, transaction_id) DO UPDATE SET height = excluded.height"
-                    + " WHERE mined_refund.height NOT IN (" + OF_TRANSFER + ", excluded.height)";
+            Sql.insert("mined_refund", KEY + ", amount, revoked, height, mined_height, account, due_at")
+                    + " ON CONFLICT (" + KEY + ") DO UPDATE SET revoked = excluded.revoked,"
+                    + " mined_height = excluded.mined_height, height = CASE WHEN mined_refund.height = " + OF_TRANSFER
+                    + " THEN mined_refund.height ELSE excluded.height END";
 
     private RefundRows() {}
 
-    public static void note(
-            Sql sql, BlockHash network, Redemption sale, FollowedBlock block, List<ReversalView> refunds)
-            throws SQLException {
+    public static void note(Sql sql, BlockHash network, Redemption sale, FollowedBlock block) throws SQLException {
         List<String> key = key(network, sale.asset(), sale.id());
         sql.update(
                 Sql.insert("refunded_sale", "network, asset, id, payer, nonce, redeemed, height, block")
@@ -51,7 +55,14 @@ public final class RefundRows {
                 sale.amount(),
                 block.height(),
                 block.hash().toHex());
-        sql.batch(INSERT, refunds, refund -> Sql.values(key, refund.transaction(), refund.refunded(), refund.height()));
+    }
+
+    /** Stores what a node has reported. */
+    public static void note(Sql sql, BlockHash network, AssetId asset, TransactionId sale, List<ReversalView> found)
+            throws SQLException {
+        for (ReversalView sums : found) {
+            insert(sql, network, new MinedReversal(asset, sale, PublicKey.ZERO, sums), sums.height(), true);
+        }
     }
 
     public static Optional<NotedSale> noted(Database database, BlockHash network, AssetId asset, TransactionId sale) {
@@ -64,16 +75,50 @@ public final class RefundRows {
                 key(network, asset, sale));
     }
 
-    /** Stores the refunds of a transaction in a block that is not above a height. */
-    public static void insert(Sql sql, BlockHash network, Transaction transaction, long height) throws SQLException {
-        for (Map.Entry<List<String>, Long> sum : sums(network, transaction).entrySet()) {
-            sql.update(INSERT, sum.getKey(), transaction.id().toHex(), sum.getValue(), height);
+    /** Stores the reversals of new blocks, and makes the debts of their accounts due. */
+    public static void write(Sql sql, BlockHash network, Findings findings) throws SQLException {
+        for (MinedReversal reversal : findings.reversals()) {
+            insert(sql, network, reversal, reversal.sums().height(), true);
+        }
+        for (List<String> keys :
+                Sql.chunks(findings.credited().stream().map(PublicKey::toHex).toList())) {
+            sql.update(
+                    "UPDATE card_due SET due_at = 0, wakes = wakes + 1 WHERE account IN "
+                            + Sql.placeholders(keys.size()),
+                    keys);
         }
     }
 
-    /** Deletes the refunds in lost blocks that belong to no transfer. */
+    private static void insert(Sql sql, BlockHash network, MinedReversal reversal, long height, boolean isDue)
+            throws SQLException {
+        ReversalView sums = reversal.sums();
+        sql.update(
+                INSERT,
+                key(network, reversal.asset(), reversal.sale()),
+                List.of(sums.transaction(), sums.refunded(), sums.revoked(), height, sums.height()),
+                reversal.account().toHex(),
+                Sql.typed(isDue ? Long.valueOf(0) : null, JDBCType.BIGINT));
+    }
+
+    /** Deletes the reversals in lost blocks that belong to no transfer. */
     public static void forgetAbove(Sql sql, BlockHash network, long forkHeight) throws SQLException {
-        sql.update("DELETE FROM mined_refund WHERE network = ? AND height > ?", network.toHex(), forkHeight);
+        forget(sql, "network = ? AND height > ?", network.toHex(), forkHeight);
+    }
+
+    /** A sale that shows a lost transaction keeps it as a failed refund. */
+    private static void forget(Sql sql, String condition, Object... parameters) throws SQLException {
+        String delete = "DELETE FROM mined_refund WHERE " + condition + " RETURNING transaction_id";
+        for (String id : sql.query(delete, row -> row.getString(1), parameters)) {
+            sql.update(
+                    "UPDATE sale SET changes = changes + 1"
+                            + " WHERE id IN (SELECT sale_id FROM sale_refund WHERE found_in = ?)",
+                    id);
+            sql.update(
+                    "UPDATE sale_refund SET refunded = 0, taken_back = 0, kept = 0, owed = 0, found_in = NULL,"
+                            + " failure_code = ?, failure = 'the ledger has lost its block' WHERE found_in = ?",
+                    LostTransfer.REASON,
+                    id);
+        }
     }
 
     /**
@@ -85,18 +130,40 @@ public final class RefundRows {
             return;
         }
         Transaction current = transfer.transaction();
-        if (current != null && transfer.minedIn() != null) {
-            insert(sql, transfer.network(), current, OF_TRANSFER);
+        FollowedBlock block = transfer.minedIn();
+        if (current != null && block != null) {
+            String key = transfer.request().idempotencyKey();
+            boolean isOfTill = key != null && key.startsWith(SaleRefund.KEY);
+            for (MinedReversal reversal : MinedReversal.in(current, block.height())) {
+                insert(sql, transfer.network(), reversal, OF_TRANSFER, !isOfTill);
+            }
         } else {
             for (Transaction transaction : transfer.transactions()) {
-                for (List<String> key : sums(transfer.network(), transaction).keySet()) {
-                    sql.update(
-                            "DELETE FROM mined_refund WHERE network = ? AND asset = ? AND sale = ? AND transaction_id = ?",
-                            key,
+                for (MinedReversal reversal : MinedReversal.in(transaction, OF_TRANSFER)) {
+                    forget(
+                            sql,
+                            "network = ? AND asset = ? AND sale = ? AND transaction_id = ?",
+                            key(transfer.network(), reversal.asset(), reversal.sale()),
                             transaction.id().toHex());
                 }
             }
         }
+    }
+
+    /** See {@link ReconciliationStore#reversalsOf}. */
+    public static List<ReversalView> reversals(
+            Database database, BlockHash network, AssetId asset, Set<TransactionId> sales) {
+        if (sales.isEmpty()) {
+            return List.of();
+        }
+        return database.query(
+                "SELECT transaction_id, MAX(COALESCE(mined_height, height)), SUM(amount), SUM(revoked)"
+                        + " FROM mined_refund WHERE network = ? AND asset = ? AND sale IN "
+                        + Sql.placeholders(sales.size()) + " GROUP BY transaction_id ORDER BY 2, 1",
+                row -> new ReversalView(row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4)),
+                network.toHex(),
+                asset.toHex(),
+                sales.stream().map(TransactionId::toHex).toList());
     }
 
     public static SaleRefunds read(Database database, BlockHash network, AssetId asset, TransactionId sale) {
@@ -108,26 +175,10 @@ public final class RefundRows {
                         RefundRows::amountOfId,
                         key(network, asset, sale))
                 .forEach(row -> sales.put(row.getKey(), row.getValue()));
-        for (TransactionId id : sales.keySet()) {
-            database.query(
-                            "SELECT transaction_id, amount FROM mined_refund WHERE network = ? AND asset = ? AND sale = ?",
-                            RefundRows::amountOfId,
-                            key(network, asset, id))
-                    .forEach(row -> mined.merge(row.getKey(), row.getValue(), Math::addExact));
-        }
+        sales.putIfAbsent(sale, 0L);
+        reversals(database, network, asset, sales.keySet())
+                .forEach(each -> mined.put(TransactionId.fromHex(each.transaction()), each.refunded()));
         return new SaleRefunds(asset, sales.keySet(), sales.getOrDefault(sale, 0L), mined);
-    }
-
-    private static Map<List<String>, Long> sums(BlockHash network, Transaction transaction) {
-        Map<List<String>, Long> sums = new HashMap<>();
-        if (transaction instanceof AssetTransaction it) {
-            for (AssetOperation operation : it.operations()) {
-                if (operation instanceof Refund refund) {
-                    sums.merge(key(network, refund.asset(), refund.sale()), refund.amount(), Math::addExact);
-                }
-            }
-        }
-        return sums;
     }
 
     private static Map.Entry<TransactionId, Long> amountOfId(ResultSet row) throws SQLException {

@@ -147,23 +147,8 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     @Override
-    public boolean add(Sale sale, SaleRefund refund) {
-        String columns = "sale_id, number, id, shop, day, at, request, refunded, taken_back, kept, transfer_id";
-        TransferId transfer = refund.step().transfer();
-        int added = database.update(
-                Sql.insert("sale_refund", columns) + " ON CONFLICT DO NOTHING",
-                sale.terms().id(),
-                sale.refunds().size(),
-                refund.id(),
-                sale.terms().shop().toHex(),
-                refund.day().number(),
-                refund.atMillis(),
-                refund.request(),
-                refund.refunded(),
-                refund.takenBack(),
-                refund.kept(),
-                transfer == null ? null : transfer.value());
-        return added == 1;
+    public long freed(Tally tally) {
+        return FreedLimits.read(database, tally);
     }
 
     @Override

@@ -4,6 +4,8 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.wallet.asset.LotSums;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.sale.Sale;
 import dev.rensa.wallet.sale.SaleRefund;
@@ -40,7 +42,8 @@ final class SaleRows {
                     + " LEFT JOIN transfer AS e ON e.id = earn_transfer";
 
     static final String REFUNDS = "SELECT sale_id, sale_refund.id, sale_refund.day, sale_refund.at, request, refunded,"
-            + " taken_back, kept, number, transfer_id, " + columns("r")
+            + " taken_back, kept, number, transfer_id, owed, settled, expired, shift, lapsed, part_of, rest_spent,"
+            + " rest_earned, found_in, paid_to, failure_code, failure, " + columns("r")
             + " FROM sale_refund LEFT JOIN transfer AS r ON r.id = transfer_id";
 
     private SaleRows() {}
@@ -100,6 +103,17 @@ final class SaleRows {
     }
 
     static SaleRefund refund(ResultSet row) throws SQLException {
+        String failure = row.getString("failure_code");
+        String foundIn = row.getString("found_in");
+        String paidTo = row.getString("paid_to");
+        SaleStep step = failure == null
+                ? step(row, "transfer_id", "r")
+                : new SaleStep(SaleStep.State.FAILED, null, new Transfer.Reason(failure, row.getString("failure")));
+        // A failed refund of an earlier version is never continued.
+        boolean isLeft = step.isFailed() && row.getObject("rest_spent") != null;
+        SaleRefund.Rest rest = new SaleRefund.Rest(
+                row.getLong("rest_spent") + (isLeft ? row.getLong("refunded") : 0),
+                row.getLong("rest_earned") + (isLeft ? row.getLong("taken_back") + row.getLong("kept") : 0));
         return new SaleRefund(
                 row.getString("id"),
                 new Day(row.getInt("day")),
@@ -108,7 +122,18 @@ final class SaleRows {
                 row.getLong("refunded"),
                 row.getLong("taken_back"),
                 row.getLong("kept"),
-                step(row, "transfer_id", "r"));
+                step,
+                new SaleRefund.Effect(
+                        row.getLong("owed"),
+                        row.getLong("settled"),
+                        row.getLong("expired"),
+                        LotSums.fromText(row.getString("shift")),
+                        LotSums.fromText(row.getString("lapsed"))),
+                new SaleRefund.Origin(
+                        row.getString("part_of"),
+                        rest,
+                        foundIn == null ? null : TransactionId.fromHex(foundIn),
+                        paidTo == null ? null : PublicKey.fromHex(paidTo)));
     }
 
     private static SaleStep step(ResultSet row, String idColumn, String alias) throws SQLException {

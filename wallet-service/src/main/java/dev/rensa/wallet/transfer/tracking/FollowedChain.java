@@ -3,8 +3,6 @@ package dev.rensa.wallet.transfer.tracking;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
-import dev.rensa.protocol.transaction.AssetOperation.Refund;
-import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.IncomeReader;
@@ -215,12 +213,7 @@ final class FollowedChain {
                     .orElseThrow();
             divergences.add(Divergence.ahead(network, first, unexpected, now));
         }
-        List<Transaction> refunds = blocks.stream()
-                .flatMap(block -> block.transactions().stream())
-                .filter(each -> each instanceof AssetTransaction it
-                        && it.operations().stream().anyMatch(Refund.class::isInstance))
-                .toList();
-        return new Findings(unknown, refunds, divergences);
+        return Findings.of(blocks, unknown, divergences);
     }
 
     /** Whether final blocks are lost. Of the blocks that are not kept, only those with payments count. */

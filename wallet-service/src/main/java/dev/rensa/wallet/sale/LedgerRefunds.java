@@ -1,0 +1,222 @@
+package dev.rensa.wallet.sale;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.asset.LotSums;
+import dev.rensa.wallet.asset.SaleRefunds;
+import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.payment.RefundPreparer;
+import dev.rensa.wallet.sale.RefundStore.Addition;
+import dev.rensa.wallet.sale.RefundStore.Holding;
+import dev.rensa.wallet.sale.SaleRefund.Rest;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.RefundLimit;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * Gives a sale the refunds and revocations that blocks have and its record lacks. The issuer has ordered them as
+ * operations, another service has, or the database has forgotten them. Thread-safe.
+ */
+@Singleton
+public final class LedgerRefunds {
+
+    /** The wallet reads a block some milliseconds after a node has it. A longer lag refuses the request for now. */
+    private static final int MAX_LOOKS = 20;
+
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(25);
+
+    private final SaleStore sales;
+    private final RefundStore store;
+    private final TransferStore transfers;
+    private final ReconciliationStore reconciliation;
+    private final RefundPreparer preparer;
+    private final AccountViews accounts;
+    private final Assets assets;
+    private final Nodes nodes;
+
+    public LedgerRefunds(
+            SaleStore sales,
+            RefundStore store,
+            TransferStore transfers,
+            ReconciliationStore reconciliation,
+            RefundPreparer preparer,
+            AccountViews accounts,
+            Assets assets,
+            Nodes nodes) {
+        this.sales = sales;
+        this.store = store;
+        this.transfers = transfers;
+        this.reconciliation = reconciliation;
+        this.preparer = preparer;
+        this.accounts = accounts;
+        this.assets = assets;
+        this.nodes = nodes;
+    }
+
+    /**
+     * Stores what is missing, and returns the whole sale.
+     *
+     * @param mustKnowAll whether to refuse if no node knows all refunds. Points may return only after such a call
+     */
+    Sale complete(Sale known, boolean mustKnowAll) {
+        Sale.Terms terms = known.terms();
+        AssetDefinition asset = assets.definition(terms.asset());
+        SaleTransfers own = SaleTransfers.of(known, transfers);
+        for (Transfer transfer : own.all()) {
+            if (mustKnowAll && own.spendings().contains(transfer)) {
+                preparer.noteAll(asset, transfer);
+            } else {
+                preparer.noteKnown(asset.id(), SaleTransfers.idOf(transfer));
+            }
+        }
+        List<ReversalView> mined = reconciliation.reversalsOf(terms.network(), asset.id(), own.ids());
+        // A till's refund is stored before it is sent. So the sale, which is read last, has each one of those blocks.
+        Sale sale = sales.find(terms.id()).orElseThrow();
+        for (ReversalView missing : missing(sale, mined)) {
+            if (sale.refunds().stream().anyMatch(each -> each.step().isPending())) {
+                // That transfer may come from a backup, and be this very transaction.
+                throw TransferRefusedException.reconciling();
+            }
+            Holding holding = Holding.of(terms);
+            SaleRefund refund = read(asset, missing).of(sale, own, accountsOf(holding));
+            if (refund.refunded() > 0 || refund.takenBack() > 0) {
+                store.add(holding, null, List.of(new Addition(sale, refund)));
+                sale = sale.with(refund);
+            }
+        }
+        return sale;
+    }
+
+    /** Release 0.4 stored what it found without the transaction. Those amounts stand for the oldest ones. */
+    private List<ReversalView> missing(Sale sale, List<ReversalView> mined) {
+        Set<TransactionId> ordered = new HashSet<>();
+        Set<TransactionId> found = new HashSet<>();
+        Rest unnamed = Rest.NONE;
+        for (SaleRefund refund : sale.refunds()) {
+            TransferId transfer = refund.step().transfer();
+            TransactionId foundIn = refund.origin().foundIn();
+            if (transfer != null) {
+                transfers.find(transfer).ifPresent(it -> it.transactions().forEach(each -> ordered.add(each.id())));
+            } else if (foundIn != null) {
+                found.add(foundIn);
+            } else {
+                unnamed = new Rest(unnamed.spent() + refund.refunded(), unnamed.earned() + refund.takenBack());
+            }
+        }
+        List<ReversalView> missing = new ArrayList<>();
+        for (ReversalView each : mined) {
+            TransactionId id = TransactionId.fromHex(each.transaction());
+            if (!ordered.contains(id)) {
+                Rest more = new Rest(each.refunded(), each.revoked()).minus(unnamed.spent(), unnamed.earned());
+                unnamed = unnamed.minus(each.refunded(), each.revoked());
+                if (!more.isEmpty() && !found.contains(id)) {
+                    missing.add(new ReversalView(each.transaction(), each.height(), more.spent(), more.earned()));
+                }
+            }
+        }
+        return missing;
+    }
+
+    /** Without its block, a transaction has only its sums, and counts today. */
+    private FoundRefund read(AssetDefinition asset, ReversalView sums) {
+        TransactionId id = TransactionId.fromHex(sums.transaction());
+        Optional<Block> block = block(sums.height());
+        List<AssetOperation> operations = block.stream()
+                .flatMap(it -> it.transactions().stream())
+                .flatMap(each -> each instanceof AssetTransaction it && it.id().equals(id)
+                        ? it.operations().stream()
+                        : Stream.empty())
+                .toList();
+        long millis = block.filter(_ -> !operations.isEmpty())
+                .map(it -> it.header().timestampMillis())
+                .orElseGet(() -> assets.lots(asset.creator(), asset.id()).timeMillis());
+        return new FoundRefund(id, asset.dayAt(millis), millis, sums.refunded(), sums.revoked(), operations);
+    }
+
+    private Optional<Block> block(long height) {
+        try {
+            return Optional.of(nodes.chain()
+                    .flatMap(chain -> chain.block(height))
+                    .orElseThrow(() -> new NodeUnavailableException("the best node lacks block " + height)));
+        } catch (UnknownHistoryException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** An account, and those to which recoveries have moved its points. */
+    private List<PublicKey> accountsOf(Holding holding) {
+        List<PublicKey> all = new ArrayList<>();
+        Optional<PublicKey> next = Optional.of(holding.account());
+        while (next.isPresent() && !all.contains(next.get())) {
+            all.add(next.get());
+            next = store.successor(holding.in(next.get())).map(RefundStore.Successor::account);
+        }
+        return all;
+    }
+
+    /** The sale that a reversal names, if a till has made it. A refund can go to another account than the payer's. */
+    Optional<Sale> saleOf(RefundStore.Named named) {
+        Holding holding = named.holding();
+        return saleWith(holding, named.sale())
+                .or(() -> preparer.payer(assets.definition(holding.asset()), named.sale())
+                        .filter(payer -> !payer.equals(holding.account()))
+                        .flatMap(payer -> saleWith(holding.in(payer), named.sale())));
+    }
+
+    private Optional<Sale> saleWith(Holding holding, TransactionId id) {
+        return store.sales(holding).stream()
+                .flatMap(each -> sales.find(each).stream())
+                .filter(sale -> SaleTransfers.of(sale, transfers).ids().contains(id))
+                .findFirst();
+    }
+
+    /** The lots of a spending that no block has refunded. The latest ones return first. */
+    LotSums unrefunded(AssetId asset, Transfer spending) {
+        SaleRefunds refunds = reconciliation.refundsOf(spending.network(), asset, SaleTransfers.idOf(spending));
+        return SaleTransfers.lotsOf(spending).earliest(RefundLimit.left(refunds, List.of()));
+    }
+
+    /** The height of the last block that the database has. */
+    long followedHeight(BlockHash network) {
+        return reconciliation
+                .followedUpTo(network, Long.MAX_VALUE)
+                .map(FollowedBlock::height)
+                .orElse(0L);
+    }
+
+    /** Refuses while the issuer has transactions that the wallet has not read. */
+    void requireRead(BlockHash network, PublicKey issuer) {
+        AccountView view = accounts.get(issuer);
+        for (int look = 1; reconciliation.isBehind(network, issuer, view); look++) {
+            if (look == MAX_LOOKS) {
+                throw TransferRefusedException.reconciling();
+            }
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+        }
+    }
+}

@@ -1,0 +1,314 @@
+package dev.rensa.wallet.sale;
+
+import static dev.rensa.wallet.sale.Cafe.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetFlag;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
+import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.transaction.ShopMark;
+import dev.rensa.wallet.access.Till;
+import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.books.Bookkeeper;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.payment.AssetOrders;
+import dev.rensa.wallet.policy.AssetLimits;
+import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.store.JdbcPolicyStore;
+import dev.rensa.wallet.store.JdbcValidityStore;
+import dev.rensa.wallet.store.books.JdbcBookStore;
+import dev.rensa.wallet.transfer.Transfer;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Returns in any order, by anybody, and late. */
+class UndoStoryTest {
+
+    private static final PublicKey STRANGER = PublicKey.fromHex("22".repeat(32));
+
+    @TempDir
+    Path directory;
+
+    private Cafe cafe;
+
+    @BeforeEach
+    void open() {
+        cafe = new Cafe(TestDatabase.sqlite(directory), directory);
+    }
+
+    @AfterEach
+    void close() {
+        cafe.close();
+    }
+
+    @Test
+    void shouldSettleADebtWithTheNextEarningAndTheNextRefund() {
+        Map<Day, Long> before = cafe.lots();
+        owe(50);
+        assertThat(cafe.totals().owed()).isEqualTo(50);
+
+        cafe.sell("coffee", 0, 20);
+        cafe.shop.runUntil(() -> cafe.sale("coat").owed() == 30);
+        assertThat(cafe.balance()).isZero();
+        cafe.refund("scarf", null, null, null);
+        assertThat(cafe.refund("coffee", null, null, null).sale().isUndone()).isFalse();
+        assertThat(cafe.refund("coffee", null, null, null).repeated()).isTrue();
+
+        assertThat(undo("coffee").takenBack()).isEqualTo(20);
+        assertThat(undo("scarf").effect().settled()).isEqualTo(30);
+        assertThat(cafe.lots()).isEqualTo(before);
+        assertThat(cafe.totals()).isEqualTo(new DayTotals(3, 0, 550, 70, 3, 550, 70));
+    }
+
+    @Test
+    void shouldFindDebtsAndLastDaysAgainAfterTheDatabaseWentBack() {
+        Map<Day, Long> before = cafe.lots();
+        cafe.sell("first", 30, 50);
+        cafe.sell("second", 520, 0);
+        TestDatabase snapshot = cafe.snapshot();
+        assertThat(memoOf(undo("first"))).matches("first kept:20 owed:20 [0-9a-f]{32}");
+        cafe.shop.carryOut(cafe.issuer, issue(Day.NEVER, 5));
+        cafe.shop.runUntil(() -> cafe.sale("first").owed() == 15);
+        assertThat(memoOf(cafe.sale("first").refunds().getLast())).matches("first debt kept:15 owed:15 [0-9a-f]{32}");
+        DayTotals totals = cafe.totals();
+
+        cafe.putBack(snapshot);
+        cafe.shop.runUntil(() -> cafe.totals().equals(totals));
+        undo("second");
+
+        assertThat(cafe.lots()).isEqualTo(Map.of(cafe.soon, 100L, Day.NEVER, before.get(Day.NEVER) + 5));
+    }
+
+    @Test
+    void shouldShowWhatTheIssuerHasUndoneOnceAndOnTheDayOfItsBlock() {
+        Day sold = cafe.today();
+        Sale sale = cafe.sell("shoes", 300, 30);
+        Revoke revoke = new Revoke(cafe.points.id(), cafe.hanako.key(), idOf(sale.earning()), Day.NEVER, 30, "");
+        cafe.shop.carryOut(cafe.issuer, refund(sale, cafe.hanako.key(), 300), revoke);
+        cafe.passDays(1);
+
+        assertThat(cafe.refund("shoes", null, null, null).repeated()).isTrue();
+
+        assertThat(cafe.settled("shoes").refunds()).extracting(SaleRefund::day).containsExactly(sold);
+        assertThat(cafe.balance()).isEqualTo(500);
+    }
+
+    @Test
+    void shouldNotCountAgainWhatAnEarlierVersionHasFound() {
+        Sale sale = cafe.sell("shoes", 300, 0);
+        cafe.shop.carryOut(cafe.issuer, refund(sale, cafe.hanako.key(), 100));
+        cafe.database.execute("INSERT INTO sale_refund (sale_id, number, id, shop, day, at, refunded, taken_back, kept)"
+                + " SELECT id, 0, id, shop, day, at, 100, 0, 0 FROM sale");
+
+        assertThat(undo("shoes").refunded()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldCountAFoundRefundOnceIfTheLedgerLosesItAndGetsItAgain() {
+        Sale sale = cafe.sell("shoes", 300, 0);
+        long height = cafe.chain.height();
+        cafe.shop.carryOut(cafe.issuer, refund(sale, cafe.hanako.key(), 100));
+        cafe.shop.runUntil(() -> cafe.totals().refunded() == 100);
+
+        long lost = cafe.chain.height() - height;
+        cafe.chain.goBackTo(height);
+        cafe.chain.loseMempool();
+        cafe.chain.moveClockTo(Instant.ofEpochMilli(cafe.chain.timeMillis() + 1_000));
+        cafe.chain.mine((int) lost + 1);
+        cafe.shop.runUntil(() -> cafe.sale("shoes").refunds().size() == 2);
+
+        assertThat(cafe.totals().refunded()).isEqualTo(100);
+    }
+
+    @Test
+    void shouldNotReportARefundToAnotherAccountAsASuccess() {
+        cafe.shop.carryOut(cafe.issuer, refund(cafe.sell("shoes", 300, 0), STRANGER, 300));
+
+        cafe.shop.runUntil(() -> cafe.totals().refunded() == 300);
+
+        assertRefused("refunded-elsewhere", () -> undo("shoes"));
+    }
+
+    @Test
+    void shouldUndoSalesOfAnyNumberOfLotsWithOneCall() {
+        cafe.sell("coat", 0, 100);
+        cafe.sell("scarf", 600, 0);
+        IntStream.range(0, 220)
+                .mapToObj(days -> issue(new Day(cafe.soon.number() + days), 1))
+                .gather(Gatherers.windowFixed(100))
+                .forEach(issues -> cafe.shop.carryOut(cafe.issuer, issues.toArray(AssetOperation[]::new)));
+        Map<Day, Long> lots = new HashMap<>(cafe.lots());
+        cafe.sell("cake", 220, 0);
+        undo("coat");
+
+        cafe.refund("cake", null, null, null);
+        cafe.putBack(cafe.database);
+        assertThat(undo("cake").refunded()).isEqualTo(220);
+        assertThat(cafe.balance()).isEqualTo(120);
+        undo("scarf");
+
+        lots.putAll(Map.of(cafe.soon, 101L, Day.NEVER, 400L));
+        assertThat(cafe.lots()).isEqualTo(lots);
+        assertThat(cafe.totals().refunds()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldPlanARefundAgainThatHasWaitedBeyondItsDeadline() {
+        cafe.sell("1", 120, 5);
+        String id = cafe.refund("1", null, null, null).id();
+        cafe.shop.wallet.lookUntil(() -> cafe.chain.mempoolSize() == 1);
+        cafe.chain.loseMempool();
+        cafe.passDays(2);
+
+        assertThat(cafe.settled("1").refund(id).orElseThrow().step().isFinal()).isTrue();
+        assertThat(cafe.lots()).isEqualTo(Map.of(Day.NEVER, 400L));
+        assertThat(cafe.totals()).isEqualTo(new DayTotals(0, 0, 0, 0, 1, 120, 5));
+    }
+
+    @Test
+    void shouldReturnNoPointsThatHaveExpired() {
+        Sale sale = cafe.sell("1", 120, 0);
+        cafe.passDays(400);
+        Seller small = cafe.till(Cafe.BAKERY, "till 1", 119, 5);
+        assertRefused(
+                "till-limit", () -> cafe.shop.refunds.refund(small, sale.terms().id(), TillRefunds.Part.WHOLE, null));
+        requireApprovalAbove(120);
+
+        assertThat(undo("1"))
+                .extracting(SaleRefund::refunded, SaleRefund::expired)
+                .containsExactly(120L, 100L);
+        assertThat(cafe.lots()).isEqualTo(Map.of(Day.NEVER, 400L));
+    }
+
+    @Test
+    void shouldForgiveOnlyTheEarnedPointsThatExpiredUnspent() {
+        new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
+        cafe.sell("coat", 0, 50);
+        cafe.sell("hat", 0, 10);
+        cafe.sell("scarf", 140, 0);
+        cafe.passDays(40);
+        cafe.sell("tea", 1, 0);
+        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database())).round();
+
+        assertThat(undo("coat"))
+                .extracting(SaleRefund::takenBack, SaleRefund::kept, SaleRefund::owed)
+                .containsExactly(30L, 20L, 0L);
+        assertThat(undo("hat").takenBack()).isEqualTo(10);
+        undo("scarf");
+        assertThat(cafe.lots()).isEqualTo(Map.of(Day.NEVER, 399L));
+    }
+
+    @Test
+    void shouldFreeTheTillsLimitsOnlyByWhatCameBack() {
+        for (String typo : List.of("a", "b", "c")) {
+            cafe.sell(typo, 500, 100);
+            undo(typo);
+        }
+        Sale waiting = cafe.charge("cancelled", 500, 100).sale();
+        cafe.shop.cancellations.cancel(cafe.till, waiting);
+        cafe.shop.runUntil(() -> cafe.sale("cancelled").result().isFailed());
+        owe(100);
+
+        assertRefused("till-limit", () -> cafe.charge("more", 0, 1));
+    }
+
+    @Test
+    void shouldNeedAnApprovalForTheSumOfASalesRefunds() {
+        cafe.sell("1", 120, 0);
+        requireApprovalAbove(100);
+        cafe.undo("1", 60L, null, "half");
+
+        assertRefused("approval-needed", () -> undo("1"));
+    }
+
+    @Test
+    void shouldFollowARecoveryWithRefundsAndDebts() {
+        owe(50);
+        String id = cafe.shop
+                .recoveries
+                .start(cafe.points, cafe.hanako.key(), STRANGER, "local")
+                .recovery()
+                .id();
+        cafe.shop.runUntil(
+                () -> cafe.shop.recoveries.find(id).orElseThrow().state().equals("final"));
+
+        undo("scarf");
+
+        assertThat(cafe.shop.lots(STRANGER, cafe.points.id())).isEqualTo(Map.of(cafe.soon, 100L, Day.NEVER, 400L));
+    }
+
+    @Test
+    void shouldUndoASaleAtTheCapOfAnAssetForMembers() {
+        AssetDefinition capped = new AssetDefinition(
+                cafe.issuer.key(), "CAP", "Cap", 0, 0, 10, Set.of(AssetFlag.CONTROLLABLE, AssetFlag.MEMBERS_ONLY));
+        cafe.shop.carryOut(
+                cafe.issuer,
+                new Define(capped, ""),
+                new SetStanding(OperationKind.ADMIT, capped.id(), cafe.hanako.key(), ""),
+                new Issue(capped.id(), cafe.hanako.key(), cafe.soon, 10, ""));
+        Seller till = new Seller(Cafe.BAKERY, "till 1", List.of(new Till.Allowance(capped, 10, 10)), "key:till 1");
+        cafe.shop.sales.charge(new Sales.Charge(till, "1", cafe.card, capped, 10, 10));
+        String id = cafe.settled("1").terms().id();
+        cafe.passDays(2);
+
+        cafe.shop.refunds.refund(till, id, TillRefunds.Part.WHOLE, null);
+
+        assertThat(cafe.settled("1").isUndone()).isTrue();
+    }
+
+    /** Earns points for a coat, spends all on a scarf, and returns the coat. */
+    private void owe(long units) {
+        cafe.sell("coat", 0, units);
+        cafe.sell("scarf", 500 + units, 0);
+        assertThat(undo("coat").owed()).isEqualTo(units);
+    }
+
+    private SaleRefund undo(String order) {
+        return cafe.undo(order, null, null, null);
+    }
+
+    private void requireApprovalAbove(long units) {
+        Policy policy = Policy.NONE.withAssets(List.of(new AssetLimits(cafe.points, null, null, units)));
+        new JdbcPolicyStore(cafe.shop.wallet.database())
+                .save(cafe.issuer.wallet().value(), policy);
+    }
+
+    private Issue issue(Day lastDay, long units) {
+        return new Issue(cafe.points.id(), cafe.hanako.key(), lastDay, units, "");
+    }
+
+    private Refund refund(Sale sale, PublicKey recipient, long units) {
+        return AssetOrders.refund(cafe.points.id(), idOf(sale.spending()), Cafe.BAKERY, recipient, units, "");
+    }
+
+    private TransactionId idOf(SaleStep step) {
+        return SaleTransfers.idOf(transfer(step));
+    }
+
+    private String memoOf(SaleRefund refund) {
+        return ShopMark.plainMemo(transfer(refund.step()).paidOperations().getFirst());
+    }
+
+    private Transfer transfer(SaleStep step) {
+        return cafe.shop.wallet.store().find(step.transfer()).orElseThrow();
+    }
+}
