@@ -37,6 +37,7 @@ class IssuerTasksTest {
     private static final String POINT =
             "{'id':'" + ID + "','issuer':'rns1pcafe','issuerWalletId':'c','today':'2026-12-26'," + DEFINITION + "}";
     private static final String PREVIEW = "POST /wallets/c/previews/payouts";
+    private static final String TRIAL = "POST /wallets/c/trials/payouts";
     private static final String PAYOUTS = "POST /wallets/c/payouts";
 
     @TempDir
@@ -58,6 +59,7 @@ class IssuerTasksTest {
                 .on("GET /wallets/c", CAFE)
                 .on("GET /transfers", "{'transfers':[]}")
                 .on("GET /assets/POINT", POINT)
+                .on(TRIAL, "{'defaultLastDay':'2027-06-25'}")
                 .on(PAYOUTS, "{'id':'o1','walletId':'c','idempotencyKey':'k','lines':1,'states':{'final':1}}");
     }
 
@@ -79,6 +81,8 @@ class IssuerTasksTest {
                 .containsExactly("2027-03-31", "never", "2027-03-31");
         wallet.on("GET /wallets?reference=cafe", "{'wallets':[" + CAFE + "]}");
         assertThat(run("payout pom.xml --asset POINT --from cafe --yes")).contains("line 2: A last day needs --issue");
+        wallet.on(PAYOUTS, 422, "{'code':'cap-exceeded','operation':1,'cause':'too much'}");
+        assertThat(run("payout pom.xml --asset POINT --issue --yes")).contains("Line 4: Too much.");
     }
 
     @Test
@@ -87,7 +91,7 @@ class IssuerTasksTest {
         String command = "move-in pom.xml --asset POINT --yes --public-url https://cafe.example --cards " + cards;
         String card = "{'id':'k','code':'%s','publicLink':'https://b.example','link':'card#s'}";
         wallet.on(PREVIEW, """
-                        {'lines':[{'line':2,'recipient':'1','quantity':'5'},{'line':3,'recipient':'2','name':'Taro','quantity':'0'},
+                        {'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'1','quantity':'5'},{'line':3,'recipient':'2','name':'Taro','quantity':'0'},
                         {'line':4,'recipient':'1','quantity':'9','lastDay':'2026-12-25'}]}""")
                 .on("POST /wallets", CUSTOMER.formatted("2", "Taro"))
                 .on("GET /wallets/w1/cards", "{'cards':[]}")
@@ -106,7 +110,7 @@ class IssuerTasksTest {
 
         assertThat(wallet.sent)
                 .extracting(ScriptedWallet.Sent::target)
-                .containsExactly(PREVIEW, "POST /wallets", "POST /wallets", "POST /wallets/w2/cards/lost", PAYOUTS);
+                .containsExactly(PREVIEW, "POST /wallets", "POST /wallets", TRIAL, "POST /wallets/w2/cards/lost", PAYOUTS);
         assertThat(wallet.sent.getLast().idempotencyKey()).isEqualTo("move-in-POINT");
         assertThat(Files.readString(cards).replace("\"", "").lines().skip(1))
                 .containsExactly(
@@ -118,18 +122,36 @@ class IssuerTasksTest {
     @Test
     void shouldCreateNobodyIfCustomersMayHaveBeenMixedUp() {
         wallet.on(PREVIEW, """
-                {'lines':[{'line':2,'recipient':'7','name':'Aiko','quantity':'5'},{'line':3,'recipient':'7','name':'Ren','quantity':'5'},
-                {'line':4,'recipient':'1.23457E+12','quantity':'5'}]}""");
+                {'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'7','name':'Aiko','quantity':'5'},{'line':3,'recipient':'7','name':'Ren','quantity':'5'},
+                {'line':4,'recipient':'1.23457E+12','quantity':'5'},{'line':5,'recipient':'71.0','quantity':'5'}]}""");
 
         assertThat(run("move-in pom.xml --asset POINT --yes"))
-                .contains("line 3: Line 2 has another name", "line 4: A spreadsheet has shortened");
+                .contains("line 3: Line 2 has another name", "line 4: A spreadsheet has shortened", "line 5: ");
         assertThat(run("move-in pom.xml --asset POINT --yes --cards pom.xml")).contains("is no table of cards");
         assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsOnly(PREVIEW);
     }
 
     @Test
+    void shouldShowHowATableIsReadAndCreateNothingIfItsPayoutWouldBeRefused() {
+        String command = "move-in pom.xml --asset POINT --balance-column Stars ";
+        wallet.on(PREVIEW, """
+                {'columns':[{'heading':'Stars','readAs':'balance'}],'ignoredColumns':[%s'Expiry of stars'],
+                'lines':[{'line':2,'recipient':'7','quantity':'0'},{'line':5,'recipient':'8','quantity':'5','memo':'hi'}]}""".formatted("'x',".repeat(30)));
+        assertThat(run(command + "--preview").replaceAll(" +", " "))
+                .contains("Stars balance", "Expiry of stars", "until 2027-06-25", "are public", "must be replaced");
+        assertThat(run(command + "--yes --cards " + folder.resolve("no/cards.csv")))
+                .contains("cannot be written");
+
+        wallet.on(TRIAL, 422, "{'code':'cap-exceeded','operation':0,'cause':'too much'}");
+
+        assertThat(run(command + "--preview")).contains("Line 5: Too much.");
+        assertThat(run(command + "--yes")).contains("Line 5: Too much.");
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).containsOnly(PREVIEW, TRIAL);
+    }
+
+    @Test
     void shouldMoveNoBalanceIntoAWalletThatAnEnrollerHasCreated() {
-        wallet.on(PREVIEW, "{'lines':[{'line':2,'recipient':'1','quantity':'5'}]}")
+        wallet.on(PREVIEW, "{'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'1','quantity':'5'}]}")
                 .on("POST /wallets", 409, "{'code':'reference-taken'}");
 
         assertThat(run("move-in pom.xml --asset POINT --yes")).contains("line 2: An enroller has created");

@@ -40,11 +40,12 @@ final class CardFile {
     }
 
     /**
-     * Refuses a file that has anything else than cards.
+     * Refuses a file that cannot be written, or has anything else than cards.
      *
      * @param links gives the address of a card's page
      */
     static CardFile checked(Path file, Function<CustomerCard, Optional<URI>> links) {
+        UserFiles.requireWritable(file);
         CardFile cards = new CardFile(file, links);
         String content = new String(cards.content(), StandardCharsets.UTF_8);
         if (!content.isEmpty() && !content.startsWith(HEADINGS)) {

@@ -19,9 +19,13 @@ final class LastDayOption {
 
     /** Refuses a mistyped day before anything is changed. */
     void check() {
-        if (text != null && !text.equals("never")) {
-            var _ = ArgumentTypes.day(text);
-        }
+        var _ = forApi();
+    }
+
+    /** A date, {@code never}, or null for the default. */
+    @Nullable
+    String forApi() {
+        return text == null || text.equals("never") ? text : ArgumentTypes.day(text).toString();
     }
 
     Operation issue(Quantity quantity, String recipient) {

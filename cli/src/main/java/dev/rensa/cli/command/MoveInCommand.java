@@ -11,11 +11,15 @@ import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.ProgressLine;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.PayoutOrder;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RefusalReason;
+import dev.rensa.client.error.UnknownOutcomeException;
+import dev.rensa.client.error.WalletUnavailableException;
+import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.NewWallet;
 import dev.rensa.client.request.Operation;
@@ -31,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +55,14 @@ public final class MoveInCommand {
     private static final int ADMITTED_AT_ONCE = 100;
 
     /** What a spreadsheet makes of a long number. Many customers then have the same one. */
-    private static final Pattern SHORTENED = Pattern.compile("[0-9][.,][0-9]+[eE]\\+[0-9]+");
+    private static final Pattern SHORTENED = Pattern.compile("[0-9]([.,][0-9]+)?[eE]\\+[0-9]+");
+
+    /** A number with a decimal or with groups. Nobody would find the customer by it. */
+    private static final Pattern FORMATTED = Pattern.compile("[0-9]+\\.00?|[0-9]{1,3}([,\u00a0\u202f][0-9]{3})+");
 
     @Parameters(
             paramLabel = "FILE",
-            description = "CSV or .xlsx with the columns customer and balance, and optionally lastDay, name and memo")
+            description = "CSV or .xlsx with columns for customer and balance, and optionally for last day and name")
     Path file = Path.of("");
 
     @Option(names = "--asset", required = true, paramLabel = "ASSET", description = "what the balances are issued in")
@@ -78,7 +86,7 @@ public final class MoveInCommand {
     @Nullable
     String charset;
 
-    @Option(names = "--preview", description = "show all lines, and change nothing")
+    @Option(names = "--preview", description = "show all lines, make all checks, and change nothing")
     boolean onlyPreview;
 
     /** The first line of each customer, by the reference. */
@@ -100,11 +108,12 @@ public final class MoveInCommand {
                 "move-in members.csv --asset POINT --preview",
                 "move-in members.csv --asset POINT --cards cards.csv"
             })
-    static void moveIn(@Mixin MoveInCommand options, @Mixin LastDayOption lastDay, @Mixin Sending sending) {
-        options.run(lastDay, sending);
+    static void moveIn(
+            @Mixin MoveInCommand options, @Mixin ColumnOptions columns, @Mixin LastDayOption lastDay, @Mixin Sending sending) {
+        options.run(columns, lastDay, sending);
     }
 
-    private void run(LastDayOption lastDay, Sending sending) {
+    private void run(ColumnOptions columns, LastDayOption lastDay, Sending sending) {
         WalletSession session = sending.session();
         Terminal terminal = session.terminal();
         byte[] content = UserFiles.read(file, PayoutTable.MAX_BYTES, terminal);
@@ -115,15 +124,25 @@ public final class MoveInCommand {
         // A key that depends on the content would issue everything again after one line is corrected.
         sending.defaultKey("move-in-" + asset.symbol());
         RensaWallet issuer = sending.issuer(asset);
-        PayoutTable table =
-                PayoutTable.read(file, content, PayoutTable.reading(issuer, asset, charset, "customers"), session);
-        table.checkEach(line -> findCustomer(line, session), terminal);
+        HttpCall reading = columns.addTo(PayoutTable.reading(issuer, asset, charset, "customers"));
+        PayoutTable table = PayoutTable.read(file, content, reading, session);
+        if (table.columns().isEmpty()) {
+            throw CommandFailure.usage("This wallet service is too old to tell how it reads the table. Upgrade it.");
+        }
+        table.checkEach(
+                line -> {
+                    line.requireNearDay(asset.today());
+                    findCustomer(line, session);
+                },
+                terminal);
         List<Line> balances = table.lines().stream()
                 .filter(line -> !line.isZero() && !line.hasExpired(asset.today()))
                 .toList();
         String issues = NameBook.of(issuer) + " issues " + Display.number(PayoutTable.sum(balances)) + " "
                 + asset.symbol() + " in " + Display.count(balances.size(), "line");
-        if (!confirm(table, balances, asset, issues, terminal)) {
+        session.intends(new Intent.Payout(issuer, asset.symbol(), true));
+        JsonObject trial = tryIssuing(balances, asset, issuer, lastDay, sending);
+        if (!confirm(table, balances, remarks(table, balances, asset, trial), issues, terminal)) {
             return;
         }
 
@@ -136,7 +155,6 @@ public final class MoveInCommand {
                     .map(line -> line.entry(addressOf(line), asset))
                     .toList();
             PayoutOrder order = lastDay.issuing(issuer.payout(entries)).account(asset.issuerAccount());
-            session.intends(new Intent.Payout(issuer, asset.symbol(), true));
             result = result.with(
                     "payout", issue(order, issuer, balances, issues, sending).json());
         }
@@ -149,6 +167,10 @@ public final class MoveInCommand {
         if (SHORTENED.matcher(reference).matches()) {
             throw CommandFailure.usage(
                     "A spreadsheet has shortened the number " + reference + ". Export the column as text.");
+        }
+        if (FORMATTED.matcher(reference).matches()) {
+            throw CommandFailure.usage(
+                    "The customer " + reference + " is written like an amount. Export the column as text.");
         }
         if (NameBook.isAddress(reference)) {
             throw CommandFailure.usage("A customer needs a number or a name. "
@@ -188,8 +210,32 @@ public final class MoveInCommand {
         }
     }
 
-    /** Shows the table, and tells whether to go on. */
-    private boolean confirm(PayoutTable table, List<Line> balances, Asset asset, String issues, Terminal terminal) {
+    /** Lets the wallet service check the payout while nothing is created yet. */
+    private static JsonObject tryIssuing(
+            List<Line> balances, Asset asset, RensaWallet issuer, LastDayOption lastDay, Sending sending) {
+        List<JsonObject> lines = balances.stream()
+                .map(line -> line.entry(line.recipient(), asset).json())
+                .toList();
+        HttpCall call = HttpCall.of("POST", "wallets", issuer.id(), "trials", "payouts")
+                .idempotencyKey(sending.key())
+                .body(JsonObject.EMPTY
+                        .with("asset", asset.symbol())
+                        .with("account", asset.issuerAccount())
+                        .with("lastDay", lastDay.forApi())
+                        .with("lines", lines));
+        try {
+            return sending.session().rensa().connection().json(call);
+        } catch (UnknownOutcomeException e) {
+            // The call is a POST, but changes nothing.
+            throw new WalletUnavailableException("it did not check the table", "", e);
+        } catch (RefusalException e) {
+            throw e.reason() == RefusalReason.IDEMPOTENCY_KEY_REUSED
+                    ? otherTable(e, sending)
+                    : PayoutTable.inLine(e, balances, sending.session());
+        }
+    }
+
+    private List<String> remarks(PayoutTable table, List<Line> balances, Asset asset, JsonObject trial) {
         List<String> remarks = new ArrayList<>(table.remarks(balances, Line::recipient));
         List<Line> expired = table.lines().stream()
                 .filter(line -> !line.isZero() && line.hasExpired(asset.today()))
@@ -200,20 +246,49 @@ public final class MoveInCommand {
                 .map(each -> each.getKey() + " (" + each.getValue().label() + ")")
                 .toList();
         PayoutTable.remark("Customers that have a wallet already", known).ifPresent(remarks::add);
+        Set<String> frozen = Set.copyOf(trial.texts("frozen"));
+        List<Line> unpaid =
+                balances.stream().filter(line -> frozen.contains(line.recipient())).toList();
+        PayoutTable.remark("Lines that will end unpaid, because the customer is frozen", PayoutTable.numbers(unpaid))
+                .ifPresent(remarks::add);
+        trial.findText("defaultLastDay")
+                .map(day -> day.equals("never") ? "never expire." : "are valid until " + day + ".")
+                .ifPresent(end -> remarks.add("Balances without a last day of their own " + end));
+        if (trial.flag("repeated")) {
+            remarks.add("These balances were moved in before, and are not issued again.");
+        }
+        if (balances.stream().anyMatch(line -> !line.memo().isEmpty())) {
+            remarks.add("The memos are public: everybody in the network can read them, and nobody can delete them.");
+        }
+        remarks.add("Old cards do not pay, because their numbers can be guessed. They must be replaced by the cards that"
+                + " --cards creates.");
+        return remarks;
+    }
+
+    /** Shows the table, and tells whether to go on. */
+    private boolean confirm(
+            PayoutTable table, List<Line> balances, List<String> remarks, String issues, Terminal terminal) {
+        TextTable columns = new TextTable().row("COLUMN", "READ AS");
+        table.columns().forEach(column -> columns.row(column.text("heading"), column.text("readAs")));
         String what = Display.count(customers.size(), "customer") + " will have a wallet"
                 + (cardsFile == null ? " but no card" : " and a card") + ", and " + issues;
         if (onlyPreview) {
             terminal.say(PayoutTable.preview(table.lines(), table.lines().size()));
+            terminal.say("");
+            terminal.say(columns);
             remarks.forEach(terminal::say);
             terminal.say("Nothing was changed. Without --preview, " + what + ".");
             terminal.result(JsonObject.EMPTY
                     .with("customers", customers.size())
                     .with("quantity", PayoutTable.sum(balances).toPlainString())
                     .with("lines", table.lines().stream().map(Line::json).toList())
+                    .with("columns", table.columns())
                     .with("remarks", remarks));
             return false;
         }
         PayoutTable.preview(table.lines(), PayoutTable.MAX_SHOWN).lines().forEach(terminal::note);
+        terminal.note("");
+        columns.lines().forEach(terminal::note);
         remarks.forEach(terminal::note);
         terminal.confirm(what + ". Go on?");
         return true;
@@ -268,15 +343,16 @@ public final class MoveInCommand {
         try {
             return PayoutCommand.pay(order.idempotencyKey(sending.key()), issuer, lines, what, sending);
         } catch (RefusalException e) {
-            if (e.reason() != RefusalReason.IDEMPOTENCY_KEY_REUSED) {
-                throw e;
-            }
-            throw new CommandFailure(
-                    ExitStatus.REFUSED,
-                    e.code(),
-                    "No balance was issued now, because other lines were moved in with the key " + sending.key()
-                            + ". Put only the balances that are still missing into a table, and give it a new --idempotency-key.");
+            throw e.reason() == RefusalReason.IDEMPOTENCY_KEY_REUSED ? otherTable(e, sending) : e;
         }
+    }
+
+    private static CommandFailure otherTable(RefusalException refusal, Sending sending) {
+        return new CommandFailure(
+                ExitStatus.REFUSED,
+                refusal.code(),
+                "No balance was issued now, because other lines were moved in with the key " + sending.key()
+                        + ". Put only the balances that are still missing into a table, and give it a new --idempotency-key.");
     }
 
     private String addressOf(Line line) {

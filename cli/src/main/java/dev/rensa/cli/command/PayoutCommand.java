@@ -15,6 +15,7 @@ import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.client.PayoutOrder;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.error.PayoutIncompleteException;
+import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RensaException;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.Asset;
@@ -140,6 +141,9 @@ public final class PayoutCommand {
         if (asset != null && line.hasExpired(asset.today())) {
             throw CommandFailure.usage("The last day " + line.lastDay() + " has passed.");
         }
+        if (asset != null) {
+            line.requireNearDay(asset.today());
+        }
     }
 
     private RensaWallet payer(@Nullable Asset asset, Sending sending) {
@@ -172,6 +176,8 @@ public final class PayoutCommand {
                 throw new PayoutIncompleteException(payout, null);
             }
             return payout;
+        } catch (RefusalException refusal) {
+            throw PayoutTable.inLine(refusal, rows, sending.session());
         } catch (PayoutIncompleteException incomplete) {
             throw new Explainer(sending.session())
                     .explain(incomplete)

@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.session.Explainer;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
@@ -9,12 +10,14 @@ import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Coins;
+import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.PayoutEntry;
 import dev.rensa.client.view.Asset;
+import dev.rensa.protocol.asset.Day;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -32,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A table of payments or balances, as the wallet service has read it.
  *
- * @param ignored the headings of the columns that were not read
+ * @param answer also tells which columns and lines were read
  */
-record PayoutTable(Path file, List<Line> lines, List<String> ignored) {
+record PayoutTable(Path file, List<Line> lines, JsonObject answer) {
 
     static final String CHARSET = "of a CSV file, such as Shift_JIS (default: UTF-8)";
 
@@ -73,9 +76,20 @@ record PayoutTable(Path file, List<Line> lines, List<String> ignored) {
         }
 
         boolean hasExpired(LocalDate today) {
-            return !lastDay().isEmpty()
-                    && !lastDay().equals("never")
-                    && LocalDate.parse(lastDay()).isBefore(today);
+            return date().filter(today::isAfter).isPresent();
+        }
+
+        /** The wallet would name only the first such line. */
+        void requireNearDay(LocalDate today) {
+            LocalDate latest = today.plusDays(Day.MAX_AHEAD);
+            if (!isZero() && date().filter(latest::isBefore).isPresent()) {
+                throw CommandFailure.usage("The last day " + lastDay() + " is too far away. Write a day up to " + latest
+                        + ", or `never`.");
+            }
+        }
+
+        private Optional<LocalDate> date() {
+            return json.findText("lastDay").filter(day -> !day.equals("never")).map(LocalDate::parse);
         }
 
         PayoutEntry entry(String address, @Nullable Asset asset) {
@@ -114,7 +128,7 @@ record PayoutTable(Path file, List<Line> lines, List<String> ignored) {
             if (lines.isEmpty()) {
                 throw new CommandFailure(ExitStatus.USAGE, "invalid-lines", file + " has no lines below its headings.");
             }
-            return new PayoutTable(file, lines, answer.texts("ignoredColumns"));
+            return new PayoutTable(file, lines, answer);
         } catch (UnknownOutcomeException e) {
             // The call is a POST, but changes nothing.
             throw new WalletUnavailableException("it did not read the table", "", e);
@@ -159,14 +173,35 @@ record PayoutTable(Path file, List<Line> lines, List<String> ignored) {
                 .filter(group -> group.size() > 1)
                 .map(group -> String.join(" = ", first(numbers(group))))
                 .toList();
+        List<String> ignored = answer.texts("ignoredColumns");
+        List<Line> around = new ArrayList<>(answer.list("titles", Line::new));
+        answer.findObject("total").map(Line::new).ifPresent(around::add);
         return Stream.of(
                         remark("Repeated lines, each of which is paid", repeated),
-                        remark("Ignored columns", ignored),
+                        Optional.of("Ignored columns: " + String.join(", ", ignored) + ".")
+                                .filter(_ -> !ignored.isEmpty()),
+                        remark("Skipped lines, which are titles or the total", numbers(around)),
                         remark(
                                 "Skipped lines, whose amount is 0",
                                 numbers(lines.stream().filter(Line::isZero).toList())))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** The columns that were read, each with its {@code heading} and what it is {@code readAs}. */
+    List<JsonObject> columns() {
+        return answer.list("columns", column -> column);
+    }
+
+    /** Adds the file's line to the refusal of one of the lines that were sent. */
+    static RuntimeException inLine(RefusalException refusal, List<Line> sent, WalletSession session) {
+        int position = refusal.operation().orElse(sent.size());
+        if (position >= sent.size()) {
+            return refusal;
+        }
+        CommandFailure failure = new Explainer(session).explain(refusal);
+        return new CommandFailure(
+                failure.status(), failure.code(), "Line " + sent.get(position).number() + ": " + failure.getMessage());
     }
 
     static Optional<String> remark(String what, List<String> items) {
@@ -197,7 +232,7 @@ record PayoutTable(Path file, List<Line> lines, List<String> ignored) {
                         "AMOUNT",
                         heading("FEE", "fee", shown),
                         heading("LAST DAY", "lastDay", shown),
-                        "MEMO");
+                        heading("MEMO", "memo", shown));
         shown.stream()
                 .limit(limit)
                 .forEach(line -> table.row(

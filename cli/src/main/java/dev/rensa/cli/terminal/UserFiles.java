@@ -41,15 +41,20 @@ public final class UserFiles {
 
     /** Finds the usual mistakes before a command does something that cannot be undone, and asks before another kind of file is lost. */
     public static void requireWritable(Path file, ExportKind kind, Terminal terminal) {
+        requireWritable(file);
+        if (Files.isRegularFile(file) && !isEmptyOr(kind, file)) {
+            terminal.confirm(file + " exists, and is no " + kind.noun() + ". Replace it?");
+        }
+    }
+
+    /** The same for a file that will be added to. */
+    public static void requireWritable(Path file) {
         Path folder = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)
                 || folder == null
                 || !Files.isDirectory(folder)
                 || !Files.isWritable(Files.exists(file) ? file : folder)) {
             throw CommandFailure.usage(file + " cannot be written. Name a file in a folder that you may write to.");
-        }
-        if (Files.isRegularFile(file) && !isEmptyOr(kind, file)) {
-            terminal.confirm(file + " exists, and is no " + kind.noun() + ". Replace it?");
         }
     }
 

@@ -48,6 +48,12 @@ public record Problem(
                 type, title, status, detail, code, index, bare, neededMon, availableMon, reservedMon, limitMon);
     }
 
+    /** The same problem in other words. */
+    public Problem withDetail(String words) {
+        return new Problem(
+                type, title, status, words, code, operation, cause, neededMon, availableMon, reservedMon, limitMon);
+    }
+
     /** The same with the figures of an account that has too few coins. */
     public Problem withShortage(long needed, long available, long reserved) {
         return new Problem(type, title, status, detail, code, operation, cause, needed, available, reserved, null);

@@ -109,7 +109,11 @@ public record OperationList(
                         .inOperation(
                                 obstacle.index(),
                                 requested.get(obstacle.index()).kind().code())
-                : new Rejection(obstacle.reason(), "line " + (firstLine + obstacle.index()) + ": " + obstacle.detail());
+                : new Rejection(
+                        obstacle.reason(),
+                        "line " + (firstLine + obstacle.index()) + ": " + obstacle.detail(),
+                        firstLine + obstacle.index(),
+                        obstacle.detail());
     }
 
     /** The other account that an operation concerns: whose lot or standing it changes, or else who receives. */

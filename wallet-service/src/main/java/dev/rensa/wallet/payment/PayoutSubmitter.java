@@ -1,12 +1,18 @@
 package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.writer.Payouts;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Checks a payout against its wallet's policy, and passes it to the writer. Thread-safe. */
@@ -42,7 +48,7 @@ public final class PayoutSubmitter {
                 ? List.of()
                 : rules.passAll(
                         wallet.value(),
-                        request.orders().stream().flatMap(Spendings::ofLines).toList(),
+                        allowedLines(request),
                         SpendingRules.name(
                                 "payout", request.network().toHex(), wallet.value(), key, request.requestHash()));
         Payouts.Accepted accepted =
@@ -51,5 +57,39 @@ public final class PayoutSubmitter {
             rules.release(counted);
         }
         return accepted;
+    }
+
+    /** Throws what {@link #submit} would throw now, and changes nothing. Tells whether it was accepted before. */
+    public boolean check(PreparedPayout payout) {
+        wallets.requireUnlocked();
+        PayoutRequest request = payout.request();
+        WalletId wallet = request.from().wallet();
+        if (!payouts.isRepeated(request.network(), wallet, request.idempotencyKey())) {
+            rules.requireRoom(wallet.value(), allowedLines(request));
+        }
+        return WriterReplies.await(payouts.check(request, payout.sender()));
+    }
+
+    /** What the policy counts of a payout. The refusal of a line has its position. */
+    private List<Spending> allowedLines(PayoutRequest request) {
+        String wallet = request.from().wallet().value();
+        Policy policy = rules.policy(wallet).orElse(Policy.NONE);
+        List<Spending> all = new ArrayList<>();
+        int first = 0;
+        for (Order order : request.orders()) {
+            List<Spending> parts = Spendings.ofLines(order).toList();
+            for (int index = 0; index < parts.size(); index++) {
+                try {
+                    rules.requireAllowedAtOnce(wallet, policy, parts.get(index));
+                } catch (ProblemException e) {
+                    throw index < order.lines()
+                            ? new ProblemException(e.problem().inOperation(first + index, e.getMessage()))
+                            : e;
+                }
+            }
+            all.addAll(parts);
+            first += order.lines();
+        }
+        return all;
     }
 }

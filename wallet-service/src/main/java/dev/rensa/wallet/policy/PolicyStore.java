@@ -28,8 +28,8 @@ public interface PolicyStore {
      */
     Optional<Excess> count(String wallet, List<Claim> claims, long nowMillis, long sinceMillis);
 
-    /** What is counted of an asset after a time. */
-    long counted(String wallet, AssetId asset, long sinceMillis);
+    /** What is counted after a time: of an asset, or of the coin if that is null. */
+    long counted(String wallet, @Nullable AssetId asset, long sinceMillis);
 
     /** Releases the claim of a call that accepted nothing. The amount stays counted while other calls hold the name. */
     void release(String name);

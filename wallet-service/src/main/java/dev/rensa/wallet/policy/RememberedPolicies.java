@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the policies of a store that no other process writes. An entry is dropped after the new policy is committed
@@ -66,7 +67,7 @@ public final class RememberedPolicies implements PolicyStore {
     }
 
     @Override
-    public long counted(String wallet, AssetId asset, long sinceMillis) {
+    public long counted(String wallet, @Nullable AssetId asset, long sinceMillis) {
         return store.counted(wallet, asset, sinceMillis);
     }
 

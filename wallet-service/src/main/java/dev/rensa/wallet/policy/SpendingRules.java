@@ -134,6 +134,18 @@ public final class SpendingRules {
         }
     }
 
+    /** The same for the sum of several payments, with their fees. */
+    public void requireRoom(String wallet, List<Spending> payments) {
+        Policy policy = policy(wallet).orElse(Policy.NONE);
+        Spending total = Spending.total(payments);
+        Long maxDay = policy.maxDay();
+        if (maxDay != null
+                && total.cost() > Math.max(0, maxDay - policies.counted(wallet, null, clock.millis() - DAY.toMillis()))) {
+            throw refusal(new PolicyStore.Excess(new PolicyStore.Claim("", null, total.cost(), maxDay), false));
+        }
+        total.assets().forEach(asset -> requireRoom(wallet, policy, asset.definition(), asset.units()));
+    }
+
     /** Releases counted amounts. */
     public void release(List<String> counted) {
         counted.forEach(policies::release);

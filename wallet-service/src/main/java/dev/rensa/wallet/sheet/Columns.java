@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The columns of a table of payments, and the headings that name them. */
 public final class Columns {
@@ -38,26 +39,11 @@ public final class Columns {
 
     private static final Set<String> QUANTITY = Set.of("quantity", "数量", "ポイント");
 
-    /** These words and the following ones are compared without spaces, hyphens and underscores. */
-    private static final Set<String> LAST_DAYS =
-            Set.of("lastday", "validuntil", "expires", "expiry", "expirydate", "expirationdate", "有効期限");
+    /** These words are compared without spaces, hyphens, points and underscores. */
+    static final Set<String> LAST_DAYS = Set.of(
+            "lastday", "validuntil", "expires", "expiry", "expirydate", "expirationdate", "有効期限", "ポイント有効期限");
 
-    /** What other systems call the columns of their customers. */
-    private static final Map<String, String> OF_CUSTOMERS = Map.ofEntries(
-            Map.entry("customer", RECIPIENT),
-            Map.entry("customerid", RECIPIENT),
-            Map.entry("member", RECIPIENT),
-            Map.entry("memberid", RECIPIENT),
-            Map.entry("会員番号", RECIPIENT),
-            Map.entry("顧客番号", RECIPIENT),
-            Map.entry("balance", COINS),
-            Map.entry("points", COINS),
-            Map.entry("残高", COINS),
-            Map.entry("ポイント残高", COINS),
-            Map.entry("氏名", NAME),
-            Map.entry("名前", NAME));
-
-    private static final Pattern JOINTS = Pattern.compile("[ _-]");
+    private static final Pattern JOINTS = Pattern.compile("[\\s_.-]");
 
     /** A name, and perhaps a unit in brackets. */
     private static final Pattern HEADING = Pattern.compile("([^(]+)\\(([^()]*)\\)");
@@ -83,33 +69,41 @@ public final class Columns {
 
         static Heading ofAsset(String cell) {
             if (plain(cell).startsWith(COINS) || plain(cell).startsWith("コイン")) {
-                throw new SheetException("a table of an asset has the column `quantity` or `amount`, and no coins");
+                throw TableFault.Kind.NO_AMOUNT_COLUMN.refusal(
+                        "a table of an asset cannot have the column `" + cell + "`: name it `quantity`, or remove it");
             }
-            return of(cell).forAsset();
-        }
-
-        static Heading ofCustomers(String cell) {
-            Heading heading = of(cell).forAsset();
-            return new Heading(OF_CUSTOMERS.getOrDefault(heading.joined(), heading.column), heading.unit);
-        }
-
-        private Heading forAsset() {
-            return new Heading(
-                    QUANTITY.contains(column) ? COINS : LAST_DAYS.contains(joined()) ? LAST_DAY : column, unit);
-        }
-
-        private String joined() {
-            return JOINTS.matcher(column).replaceAll("");
+            Heading heading = of(cell);
+            if (QUANTITY.contains(heading.column)) {
+                return new Heading(COINS, heading.unit);
+            }
+            return LAST_DAYS.contains(joined(heading.column)) ? new Heading(LAST_DAY, heading.unit) : heading;
         }
 
         static Heading of(String cell) {
+            Heading heading = asWritten(cell);
+            return new Heading(JAPANESE.getOrDefault(heading.column, heading.column), heading.unit);
+        }
+
+        static Heading asWritten(String cell) {
             String text = plain(cell);
             Matcher parts = HEADING.matcher(text);
-            String name = parts.matches() ? parts.group(1).strip() : text;
-            return new Heading(
-                    JAPANESE.getOrDefault(name, name),
-                    parts.matches() ? parts.group(2).strip() : "");
+            return parts.matches()
+                    ? new Heading(parts.group(1).strip(), parts.group(2).strip())
+                    : new Heading(text, "");
         }
+    }
+
+    /** A heading without what separates its words. */
+    static String joined(String text) {
+        return JOINTS.matcher(plain(text)).replaceAll("");
+    }
+
+    /** Headings for a message. */
+    static String quoted(List<String> cells) {
+        return cells.stream()
+                .filter(cell -> !cell.isBlank())
+                .map(cell -> "`" + cell + "`")
+                .collect(Collectors.joining(", "));
     }
 
     /** A word without the differences of width and case. */

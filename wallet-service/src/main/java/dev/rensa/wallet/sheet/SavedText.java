@@ -17,9 +17,12 @@ import org.jspecify.annotations.Nullable;
 /** Decodes the bytes of a text file. A character that does not fit the encoding is an error and is never replaced. */
 public final class SavedText {
 
-    private static final String ADVICE =
+    private static final String HEADER_ADVICE =
             "save the file as `CSV UTF-8`, or name its encoding in the header Content-Type,"
                     + " for example `text/csv; charset=windows-1252` (or Shift_JIS, GBK, UTF-16LE)";
+
+    private static final String OPTION_ADVICE = "save the file as `CSV UTF-8`, or name its encoding, for example"
+            + " `--charset Shift_JIS` (or windows-1252, GBK, UTF-16LE)";
 
     /** Byte-order marks and their encodings. Longer marks come first, because one mark is a prefix of another. */
     private static final List<Mark> MARKS = List.of(
@@ -51,30 +54,31 @@ public final class SavedText {
      * @param declared name of the encoding, if the sender gave one; a byte-order mark counts more
      * @throws SheetException if the encoding is unknown, or the bytes are not of it
      */
-    public static String decode(byte[] bytes, @Nullable String declared) {
+    static String decode(byte[] bytes, @Nullable String declared, TableForm.Sender sender) {
+        String advice = sender == TableForm.Sender.PROGRAM ? HEADER_ADVICE : OPTION_ADVICE;
         String first = new String(bytes, 0, Math.min(bytes.length, LONGEST_MARK), StandardCharsets.ISO_8859_1);
         for (Mark mark : MARKS) {
             if (first.startsWith(mark.bytes)) {
-                return decode(bytes, mark.bytes.length(), mark.charset, "does not fit the file's byte-order mark");
+                return decode(bytes, mark.bytes.length(), mark.charset, mark.charset.name(), "save the file again");
             }
         }
         return declared == null
-                ? decode(bytes, 0, StandardCharsets.UTF_8, "is not UTF-8: " + ADVICE)
-                : decode(bytes, 0, charset(declared), "is not " + declared + ", which the header Content-Type names");
+                ? decode(bytes, 0, StandardCharsets.UTF_8, "UTF-8", advice)
+                : decode(bytes, 0, charset(declared, advice), declared, advice);
     }
 
-    private static Charset charset(String name) {
+    private static Charset charset(String name, String advice) {
         Matcher page = WINDOWS_PAGE.matcher(name);
         try {
             Charset named = Charset.forName(page.matches() ? "ms" + page.group(1) : name);
             String superset = SUPERSETS.get(named.name().toLowerCase(Locale.ROOT));
             return superset == null ? named : Charset.forName(superset);
         } catch (IllegalArgumentException e) {
-            throw new SheetException("the charset `" + name + "` of the header Content-Type is unknown: " + ADVICE);
+            throw new SheetException("the charset `" + name + "` is unknown: " + advice);
         }
     }
 
-    private static String decode(byte[] bytes, int from, Charset charset, String problem) {
+    private static String decode(byte[] bytes, int from, Charset charset, String name, String advice) {
         CharsetDecoder decoder = charset.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
@@ -87,11 +91,11 @@ public final class SavedText {
         }
         String text = output.flip().toString();
         if (result.isError()) {
-            throw new SheetException("line " + lineAt(text, text.length()) + " " + problem);
+            throw new SheetException("line " + lineAt(text, text.length()) + " is not " + name + ": " + advice);
         }
         int nul = text.indexOf('\0');
         if (nul == 0 || nul == 1) {
-            throw new SheetException("this is UTF-16 without a byte-order mark: " + ADVICE);
+            throw new SheetException("this is UTF-16 without a byte-order mark: " + advice);
         }
         return text;
     }

@@ -1,171 +1,204 @@
 package dev.rensa.wallet.sheet;
 
 import dev.rensa.wallet.sheet.Columns.Heading;
+import dev.rensa.wallet.sheet.TableFault.Kind;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.apache.commons.csv.CSVFormat;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a table that was saved as text, or copied from a spreadsheet. The line that names the columns tells which
- * character separates cells. Titles may stand above that line; empty rows are left out. The wallet's page reads tables by the
- * same rules ({@code csv.js}).
+ * The rows of a workbook, or of a table that was saved as text or copied from a spreadsheet. Titles may stand above the
+ * line that names the columns; empty rows are left out.
  *
- * @param pointIsDecimal whether a single point certainly stands before decimals, as it does between commas
- * @param units by column, what its heading has in brackets
- * @param ignored the headings of the columns that this kind of table does not have, as they are written
- * @param headLine the line that names the columns, counted from 1
+ * @param pointIsDecimal whether a single point certainly stands before decimals
  */
-public record Sheet(
-        boolean pointIsDecimal, Map<String, String> units, List<Row> rows, List<String> ignored, long headLine) {
-
-    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
-
-    private static final Pattern LINE = Pattern.compile("([^\r\n]*)(\r\n|\r|\n|$)");
+public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns, List<Row> rows, List<Title> titles) {
 
     /** The whole of cells that may be halves of one number with a decimal comma. */
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
-    /** Text that stands in rows and never in a title: an address. */
-    private static final Pattern DATA =
-            Pattern.compile("\\b[a-z]{1,30}1[02-9ac-hj-np-z]{50,}", Pattern.CASE_INSENSITIVE);
+    private static final Set<String> TOTALS =
+            Set.of("total", "grand total", "subtotal", "sum", "合計", "総計", "小計", "集計", "計");
 
-    private static final Set<String> TOTALS = Set.of("total", "grand total", "sum", "合計", "総計", "集計", "計");
+    /**
+     * A column of the file.
+     *
+     * @param heading as it is written
+     * @param name one of {@link Columns}; empty if nothing reads it
+     * @param unit what its heading has in brackets
+     */
+    public record Column(String heading, String name, String unit) {}
+
+    /** A line above the headings. Its cells are those of every possible separator. */
+    public record Title(long line, List<String> cells) {}
 
     /**
      * A row.
      *
-     * @param line its first line in the text, counted from 1
+     * @param line its first line in a text, or its row in a workbook, counted from 1
      * @param cells what stands in each named column, without white space around it; empty cells are left out
+     * @param isTotal whether it has a word for the total in place of a recipient
      * @param problem why the cells cannot be assigned to the columns, if so
      */
-    public record Row(
-            long line, Map<String, String> cells, @Nullable String problem) {
-
-        /** Whether it has a word for the total in place of a recipient. */
-        public boolean isTotal() {
-            String label = cells.getOrDefault(Columns.RECIPIENT, cells.getOrDefault(Columns.MEMO, ""));
-            return TOTALS.contains(Columns.plain(label).replace(":", ""));
-        }
-    }
+    public record Row(long line, Map<String, String> cells, boolean isTotal, @Nullable String problem) {}
 
     /**
      * Reads a table.
      *
+     * @param charset name of its encoding, if the sender gave one
      * @param maxRows it stops after one more than these
-     * @throws SheetException if no line names the columns, or one is named twice
+     * @throws SheetException if its text or its columns are not certain
      */
-    public static Sheet read(String text, int maxRows, TableKind kind) {
-        Head head = Head.find(text, kind);
-        String table = text.substring(head.start);
-        CSVFormat format = CSVFormat.RFC4180
-                .builder()
-                .setDelimiter(head.separator)
-                .setIgnoreSurroundingSpaces(true)
-                .setTrim(true)
-                .get();
-        long line = head.line;
-        try (CSVParser parser = format.parse(new StringReader(table))) {
+    public static Sheet read(byte[] file, @Nullable String charset, int maxRows, TableForm form) {
+        boolean isWorkbook = Workbook.isOne(file);
+        String text = isWorkbook ? Workbook.text(file, form) : SavedText.decode(file, charset, form.sender());
+        HeadingLine head = HeadingLine.find(text, form);
+        String table = text.substring(head.start());
+        long first = isWorkbook ? Workbook.rowAt(text, head.start()) : Math.max(1, head.line());
+        long line = first;
+        try (CSVParser parser = HeadingLine.parser(table, head.separator())) {
             Iterator<CSVRecord> records = parser.iterator();
-            List<String> written = records.next().toList();
-            List<Heading> headings = written.stream().map(kind::heading).toList();
-            List<String> names = names(headings, kind, head.line);
+            List<String> headings = head.exists()
+                    ? records.next().toList()
+                    : List.of(Columns.RECIPIENT, form.kind().nameOf(Columns.COINS), Columns.MEMO);
+            List<Column> columns = columns(headings, form, first);
             List<Row> rows = new ArrayList<>();
             while (rows.size() <= maxRows) {
-                line = head.line + parser.getCurrentLineNumber();
+                line = first + (isWorkbook ? parser.getRecordNumber() : parser.getCurrentLineNumber());
                 if (!records.hasNext()) {
                     break;
                 }
                 CSVRecord cells = records.next();
                 if (!cells.stream().allMatch(Sheet::isEmpty)) {
-                    rows.add(row(line, cells, names, kind, head.separator, table));
+                    String problem = problemOf(cells, columns, form, head, table);
+                    rows.add(problem == null ? row(line, cells, columns) : new Row(line, Map.of(), false, problem));
                 }
             }
-            List<String> ignored = written.stream()
-                    .filter(cell ->
-                            !isEmpty(cell) && !kind.has(kind.heading(cell).column()))
-                    .toList();
-            return new Sheet(head.separator == ',', units(headings, kind), rows, ignored, head.line);
+            // A person may write 25.000 for thousands. A program writes three decimals only for a unit that has them.
+            boolean pointIsDecimal =
+                    head.separator() == ',' && form.sender() == TableForm.Sender.PROGRAM && form.decimals() >= 3;
+            return new Sheet(form, pointIsDecimal, columns, rows, head.titles());
         } catch (IOException | UncheckedIOException e) {
-            throw new SheetException("the quotes of the cell that begins in line " + line
-                    + " do not match: a cell in quotes ends with one, and a quote inside it is written twice");
+            throw Kind.QUOTES.refusal(
+                    "the quotes of the cell that begins in line " + line
+                            + " do not match: a cell in quotes ends with one, and a quote inside it is written twice",
+                    line);
         }
     }
 
-    /** The same table, in which a number such as 25.000 has two meanings. */
-    public Sheet doubtingPoints() {
-        return new Sheet(false, units, rows, ignored, headLine);
+    /** The headings of the columns that nothing reads. */
+    public List<String> ignored() {
+        return headingsOf("", columns);
     }
 
-    /** Refuses a table with a column that nothing reads. Only a preview can say that it leaves one out. */
-    public void requireNothingIgnored(TableKind kind) {
-        if (!ignored.isEmpty()) {
-            throw new SheetException("line " + headLine + " names the unknown column `"
-                    + Heading.of(ignored.getFirst()).column() + "`: remove it, or give it one of the names "
-                    + kind.names());
-        }
+    /** The file's own heading of a column. */
+    public String heading(String name) {
+        List<String> headings = headingsOf(name, columns);
+        return headings.isEmpty() ? form.kind().nameOf(name) : String.join(" + ", headings);
+    }
+
+    /** The column that has the amount of a row, or should have it. */
+    public String amountColumn(Row row) {
+        return row.cells.containsKey(Columns.AMOUNT) || headingsOf(Columns.COINS, columns).isEmpty()
+                ? Columns.AMOUNT
+                : Columns.COINS;
     }
 
     /**
      * The amount in a cell; null if the cell is empty.
      *
-     * @param symbol of the network's coin
      * @throws SheetException if it is not certain
      */
-    public @Nullable WrittenAmount amount(Row row, String column, String symbol) {
-        String cell = row.cells.get(column);
-        String unit = units.getOrDefault(column, WrittenAmount.unitOf(column));
-        return cell == null ? null : WrittenAmount.read(cell, unit, symbol, pointIsDecimal);
+    public @Nullable WrittenAmount amount(Row row, String name) {
+        return cell(row, name, text -> {
+            Column column = columns.stream()
+                    .filter(each -> each.name.equals(name))
+                    .findFirst()
+                    .orElseThrow();
+            return WrittenAmount.read(text, column, form, pointIsDecimal);
+        });
     }
 
-    private static Map<String, String> units(List<Heading> headings, TableKind kind) {
-        return headings.stream()
-                .filter(heading -> kind.has(heading.column()))
-                .filter(heading -> Columns.NUMBERS.contains(heading.column())
-                        && !heading.unit().isEmpty())
-                .collect(Collectors.toUnmodifiableMap(Heading::column, Heading::unit));
+    /** What a reader makes of a cell; null if the cell is empty. Its {@link SheetException} gets the heading. */
+    public <T> @Nullable T cell(Row row, String name, Function<String, T> reader) {
+        String text = row.cells.get(name);
+        try {
+            return text == null ? null : reader.apply(text);
+        } catch (SheetException e) {
+            throw new SheetException(e.fault().under(heading(name)));
+        }
     }
 
-    private static List<String> names(List<Heading> headings, TableKind kind, long line) {
-        List<String> names = headings.stream().map(Heading::column).toList();
-        Set<String> seen = new HashSet<>();
-        for (String name : names) {
-            if (kind.has(name) && !seen.add(name)) {
-                throw new SheetException("line " + line + " names a column twice: found " + names);
+    private static List<String> headingsOf(String name, List<Column> columns) {
+        return columns.stream()
+                .filter(column -> column.name.equals(name) && !isEmpty(column.heading))
+                .map(Column::heading)
+                .toList();
+    }
+
+    private static List<Column> columns(List<String> cells, TableForm form, long line) {
+        if (cells.size() > SheetScan.MAX_COLUMNS) {
+            throw new SheetException("line " + line + " has more than " + SheetScan.MAX_COLUMNS + " columns");
+        }
+        List<String> written = cells.stream().map(cell -> cell.replaceAll("\\R", " ")).toList();
+        List<Column> columns = new ArrayList<>();
+        for (Heading heading : form.headings(written, line)) {
+            String name = form.kind().has(heading.column()) ? heading.column() : "";
+            columns.add(new Column(written.get(columns.size()), name, heading.unit()));
+            // A name can have several parts.
+            if (!name.isEmpty() && !name.equals(Columns.NAME) && headingsOf(name, columns).size() > 1) {
+                throw Kind.COLUMN_TWICE.refusal("line " + line + " names a column twice: keep one of "
+                        + Columns.quoted(headingsOf(name, columns)));
             }
         }
-        return names;
+        List<String> ignored = headingsOf("", columns);
+        if (!form.sender().showsRemarks() && !ignored.isEmpty()) {
+            throw new SheetException("line " + line + " names the unknown column `" + ignored.getFirst()
+                    + "`: remove it, or give it one of the names " + form.kind().names());
+        }
+        return columns;
     }
 
-    private static Row row(
-            long line, CSVRecord record, List<String> names, TableKind kind, char separator, String table) {
+    private static Row row(long line, CSVRecord record, List<Column> columns) {
         Map<String, String> cells = new HashMap<>();
-        for (int i = 0; i < record.size(); i++) {
-            String name = i < names.size() ? names.get(i) : "";
-            String cell = record.get(i);
-            boolean isHalf = separator == ',' && i >= names.size() && hasHalves(record);
-            if (isHalf || (name.isEmpty() && !isEmpty(cell))) {
-                return new Row(line, Map.of(), tooLong(record, names, separator));
-            }
-            if (!isEmpty(cell) && kind.has(name)) {
-                cells.put(name, cell);
+        for (int i = 0; i < Math.min(record.size(), columns.size()); i++) {
+            if (!isEmpty(record.get(i)) && !columns.get(i).name.isEmpty()) {
+                cells.merge(columns.get(i).name, record.get(i), (part, next) -> part + " " + next);
             }
         }
-        String split = separator == ',' ? SplitNumber.find(record, names, kind, table) : null;
-        return new Row(line, split == null ? Map.copyOf(cells) : Map.of(), split);
+        String recipient = cells.get(Columns.RECIPIENT);
+        boolean isTotal = (recipient == null ? record.stream() : Stream.of(recipient))
+                .anyMatch(label -> TOTALS.contains(Columns.plain(label).replace(":", "")));
+        return new Row(line, Map.copyOf(cells), isTotal, null);
+    }
+
+    private static @Nullable String problemOf(
+            CSVRecord record, List<Column> columns, TableForm form, HeadingLine head, String table) {
+        boolean hasCommas = head.separator() == ',';
+        boolean isTooLong = (hasCommas && record.size() > columns.size() && hasHalves(record))
+                || IntStream.range(0, record.size())
+                        .anyMatch(i -> !isEmpty(record.get(i))
+                                && (i >= columns.size() || isEmpty(columns.get(i).heading)));
+        if (isTooLong) {
+            long named = columns.stream().filter(each -> !isEmpty(each.heading)).count();
+            return "the row has " + record.size() + " cells for " + named + " named columns: "
+                    + (hasCommas && form.decimals() > 0 ? "write decimals with a point, " : "")
+                    + "give each column a heading, and put a cell that holds "
+                    + (hasCommas ? "a comma" : "the separator") + " in quotes";
+        }
+        return hasCommas ? SplitNumber.find(record, columns, form, head.exists(), table) : null;
     }
 
     /** Whether two neighbours may be one number with a decimal comma. */
@@ -179,54 +212,9 @@ public record Sheet(
         return false;
     }
 
-    private static String tooLong(CSVRecord record, List<String> names, char separator) {
-        long named = names.stream().filter(name -> !name.isEmpty()).count();
-        return "the row has " + record.size() + " cells for " + named + " named columns: "
-                + (separator == ','
-                        ? "write decimals with a point, and put a cell that holds a comma in quotes"
-                        : "put a cell that holds the separator in quotes");
-    }
-
     /** Whether a cell is blank. Web pages and spreadsheets put no-break spaces into empty cells. */
     private static boolean isEmpty(String cell) {
         return cell.chars()
                 .allMatch(character -> Character.isWhitespace(character) || Character.isSpaceChar(character));
-    }
-
-    /**
-     * The line that names the columns.
-     *
-     * @param line its number, counted from 1
-     * @param start where it begins in the text
-     */
-    private record Head(char separator, long line, int start) {
-
-        static Head find(String text, TableKind kind) {
-            long number = 0;
-            long data = 0;
-            Matcher line = LINE.matcher(text);
-            while (line.find()) {
-                number++;
-                for (char separator : SEPARATORS) {
-                    if (isHead(line.group(1), separator, kind)) {
-                        if (data > 0) {
-                            throw new SheetException("line " + data + " is above line " + number
-                                    + ", which names the columns: move that line to the top");
-                        }
-                        return new Head(separator, number, line.start());
-                    }
-                }
-                if (data == 0 && DATA.matcher(line.group(1)).find()) {
-                    data = number;
-                }
-            }
-            throw new SheetException("no line names the columns: the first line must name " + kind.key()
-                    + " and others out of " + kind.names() + ", separated by commas, semicolons or tabs");
-        }
-
-        private static boolean isHead(String line, char separator, TableKind kind) {
-            String[] cells = line.replace("\"", "").split(Pattern.quote(String.valueOf(separator)), -1);
-            return cells.length > 1 && kind.isHead(List.of(cells));
-        }
     }
 }

@@ -8,7 +8,18 @@ public final class SheetException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
+    private final transient TableFault fault;
+
     SheetException(String message) {
-        super(message);
+        this(TableFault.Kind.OTHER.fault(message));
+    }
+
+    SheetException(TableFault fault) {
+        super(fault.message());
+        this.fault = fault;
+    }
+
+    public TableFault fault() {
+        return fault;
     }
 }

@@ -15,28 +15,39 @@ final class SplitNumber {
 
     private static final Pattern END_IN_NUMBER = Pattern.compile("0[0-9]+(\\.[0-9]+)?[^0-9]*");
 
+    private static final Pattern TWO_NUMBERS = Pattern.compile("[0-9][0-9.]*,[0-9][0-9.]*");
+    private static final Pattern THOUSANDS = Pattern.compile("[^0-9]*[1-9][0-9]{0,2},[0-9]{3}(\\.[0-9]+)?[^0-9]*");
+
     private SplitNumber() {}
 
     /**
      * Says what is ambiguous in a row; null if nothing is. Quotes or a space between the two cells make it certain.
      *
+     * @param hasHeadings without them, a number after the amount is never certain
      * @param table the text that the row was parsed from
      */
-    static @Nullable String find(CSVRecord row, List<String> names, TableKind kind, String table) {
-        for (int i = 1; i < Math.min(row.size(), names.size()); i++) {
+    static @Nullable String find(
+            CSVRecord row, List<Sheet.Column> columns, TableForm form, boolean hasHeadings, String table) {
+        for (int i = 1; i < Math.min(row.size(), columns.size()); i++) {
+            if (!Columns.NUMBERS.contains(columns.get(i - 1).name())) {
+                continue;
+            }
+            String name = columns.get(i).name();
             // Exports often have small numbers beside the amount. A full row shows that none has moved the others.
-            boolean mayHaveMoved = row.size() < names.size() || i == names.size() - 1;
-            boolean isText =
-                    names.get(i).equals(Columns.MEMO) || (mayHaveMoved && !Columns.NUMBERS.contains(names.get(i)));
+            boolean mayHaveMoved = row.size() < columns.size() || i == columns.size() - 1;
+            boolean isText = name.equals(Columns.MEMO) || (mayHaveMoved && !Columns.NUMBERS.contains(name));
             Pattern end = isText ? END_IN_MEMO : END_IN_NUMBER;
             String joined = row.get(i - 1) + "," + row.get(i);
-            if (Columns.NUMBERS.contains(names.get(i - 1))
-                    && kind.has(names.get(i - 1))
-                    && BEGINNING.matcher(Columns.plain(row.get(i - 1))).matches()
+            // A balance of whole points has no decimals, so a count of visits or a phone number may follow it.
+            boolean isWhole = form.kind() == TableKind.CUSTOMERS && form.decimals() == 0;
+            boolean maySpill = BEGINNING.matcher(Columns.plain(row.get(i - 1))).matches()
                     && end.matcher(Columns.plain(row.get(i))).matches()
-                    && textOf(row, table).contains(joined)) {
-                return "`" + joined + "` can be one number or two cells: write the number without groups and with a"
-                        + " decimal point, or put the " + names.get(i) + " in quotes";
+                    && (!isWhole || THOUSANDS.matcher(Columns.plain(joined)).matches())
+                    && textOf(row, table).contains(joined);
+            if (maySpill || (!hasHeadings && TWO_NUMBERS.matcher(joined).matches())) {
+                return "`" + joined + "` can be one number or two cells: write the number without groups"
+                        + (form.decimals() > 0 ? " and with a decimal point" : "") + ", or put the cell of `"
+                        + columns.get(i).heading() + "` in quotes";
             }
         }
         return null;

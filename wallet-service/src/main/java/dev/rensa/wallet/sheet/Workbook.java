@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
@@ -17,7 +18,7 @@ import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.SheetVisibility;
 
 /**
- * Turns a workbook (.xlsx) into a text that {@link Sheet} and the wallet's page read. The separator is a semicolon, so
+ * Turns a workbook (.xlsx) into a text that {@link Sheet} reads and the wallet's page shows. The separator is a semicolon, so
  * that a text such as 1.000 in a cell stays ambiguous. Each line has the number of its row, unless cells have line breaks.
  */
 public final class Workbook {
@@ -37,6 +38,7 @@ public final class Workbook {
     private static final Pattern THREE_DECIMALS = Pattern.compile("(\\.[0-9]{3})(?![0-9])");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[;,|\t\"\r\n]");
 
+    private final TableForm form;
     private final SheetScan scan;
     private final MergedCells merged;
 
@@ -46,7 +48,8 @@ public final class Workbook {
     private boolean isBelowHeadings;
 
     /** Each sheet has its own instance. */
-    private Workbook(SheetScan scan) {
+    private Workbook(SheetScan scan, TableForm form) {
+        this.form = form;
         this.scan = scan;
         this.merged = scan.mergedCells();
     }
@@ -62,11 +65,16 @@ public final class Workbook {
      * @throws SheetException if the file is no .xlsx, or it is not certain what is to be paid
      */
     public static String text(byte[] file) {
+        // Payouts of coins and of assets have their amounts under the same headings.
+        return text(file, TableForm.ofCoins("", TableForm.Sender.PAGE));
+    }
+
+    static String text(byte[] file, TableForm form) {
         try {
             WorkbookScan scan = WorkbookScan.of(file);
             try (ReadableWorkbook workbook =
                     new ReadableWorkbook(new ByteArrayInputStream(file), new ReadingOptions(scan.hasStyles(), false))) {
-                return onlySheet(workbook, scan);
+                return onlySheet(workbook, scan, form);
             }
         } catch (SheetException e) {
             throw e;
@@ -77,7 +85,12 @@ public final class Workbook {
         }
     }
 
-    private static String onlySheet(ReadableWorkbook workbook, WorkbookScan scan) throws IOException {
+    /** The row that begins at a position of the text. Line breaks inside cells do not count. */
+    static long rowAt(String text, int position) {
+        return text.substring(0, position).replaceAll("\"[^\"]*\"", "").lines().count() + 1;
+    }
+
+    private static String onlySheet(ReadableWorkbook workbook, WorkbookScan scan, TableForm form) throws IOException {
         WorkbookScan.requireSmall(!scan.hasStyles()
                 || workbook.getNumFmtIdToFormat().values().stream().allMatch(code -> code.length() <= MAX_FORMAT));
         String found = "";
@@ -88,7 +101,7 @@ public final class Workbook {
             SheetScan scanned = scan.sheet(sheet.getId());
             scanned.requireClear(scan.asksForCalculation(), style -> formatOf(workbook, style));
             try (Stream<Row> rows = sheet.openStream()) {
-                String text = new Workbook(scanned).lines(rows.iterator());
+                String text = new Workbook(scanned, form).lines(rows.iterator());
                 if (!found.isEmpty() && !text.isEmpty()) {
                     throw new SheetException(
                             "the workbook has several sheets with content: keep only the one that is to be paid");
@@ -146,17 +159,19 @@ public final class Workbook {
             left -= text.length() + 1;
             WorkbookScan.requireSmall(left >= 0);
             if (!isBelowHeadings) {
-                amounts.set(column, Columns.Heading.ofCustomers(text).namesNumbers());
+                amounts.set(column, form.namesNumbers(text));
             } else if (amounts.get(column) && cell != null && cell.getValue() instanceof BigDecimal) {
                 // A number of the workbook is certain, and a fourth decimal says so in the text.
                 text = THREE_DECIMALS.matcher(text).replaceFirst("$10");
             }
-            cells.add(NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text);
+            cells.add(text);
         }
-        isBelowHeadings = isBelowHeadings || TableKind.CUSTOMERS.isHead(cells);
+        isBelowHeadings = isBelowHeadings || form.isHead(cells);
         while (!cells.isEmpty() && cells.getLast().isEmpty()) {
             cells.removeLast();
         }
-        return String.join(";", cells);
+        return cells.stream()
+                .map(text -> NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text)
+                .collect(Collectors.joining(";"));
     }
 }

@@ -1,17 +1,18 @@
 package dev.rensa.wallet.sheet;
 
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.sheet.TableFault.Kind;
 import java.math.BigDecimal;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * An amount in a cell. Its unit stands in the cell, or else in the heading. The wallet's page reads amounts by the same
- * rules ({@code payments.js}).
+ * An amount in a cell. Its unit stands in the cell, or else in the heading.
  *
  * @param number with a point before its decimals and without groups
- * @param inCoins whether it counts coins and not mon
+ * @param inCoins whether it counts whole coins or points, and not their smallest unit
  */
 public record WrittenAmount(String number, boolean inCoins) {
 
@@ -21,7 +22,13 @@ public record WrittenAmount(String number, boolean inCoins) {
     /** Yen are coins only on a network whose symbol is one of these. */
     private static final Set<String> YEN = Set.of("jpy", "yen", "円", "¥");
 
-    private static final Pattern WITH_UNIT = Pattern.compile("([^0-9.,-]*)(-?[0-9](?:.*[0-9])?)([^0-9]*)");
+    /** The same for points. */
+    private static final Set<String> POINTS = Set.of("point", "points", "pt", "pts", "p", "ポイント", "点");
+
+    private static final Pattern THOUSANDS = Pattern.compile("-?[1-9][0-9]{0,2},[0-9]{3}");
+
+    /** A spreadsheet's error, such as #DIV/0!, is no number with a unit. */
+    private static final Pattern WITH_UNIT = Pattern.compile("([^0-9.,#-]*)(-?[0-9](?:.*[0-9])?)([^0-9]*)");
 
     /** Programs print whole numbers with one decimal. Two or more are a sum of money with cents. */
     private static final Pattern WHOLE = Pattern.compile("(-?[0-9]+)(?:\\.0)?");
@@ -29,34 +36,56 @@ public record WrittenAmount(String number, boolean inCoins) {
     /**
      * Reads a cell.
      *
-     * @param columnUnit the unit of a cell that names none
-     * @param symbol of the network's coin
      * @param pointIsDecimal whether a single point certainly stands before decimals
      * @throws SheetException if number or unit are not certain
      */
-    static WrittenAmount read(String cell, String columnUnit, String symbol, boolean pointIsDecimal) {
+    static WrittenAmount read(String cell, Sheet.Column column, TableForm form, boolean pointIsDecimal) {
         WrittenNumber.requireShort(cell);
         Matcher parts = WITH_UNIT.matcher(Columns.plain(cell));
-        String unit = parts.matches() ? (parts.group(1) + parts.group(3)).strip() : "";
-        String digits = unit.isEmpty() ? cell : parts.group(2);
-        if (isCoins(unit.isEmpty() ? columnUnit : unit, cell, symbol)) {
-            return new WrittenAmount(WrittenNumber.read(digits, pointIsDecimal), true);
+        String own = parts.matches() ? (parts.group(1) + parts.group(3)).strip() : "";
+        String digits = own.isEmpty() ? cell : parts.group(2);
+        // Without decimals the comma of 1,300 sets thousands apart, and a person sees that in the preview.
+        if (form.decimals() == 0
+                && form.sender() != TableForm.Sender.PROGRAM
+                && THOUSANDS.matcher(Columns.plain(digits)).matches()) {
+            digits = Columns.plain(digits).replace(",", "");
         }
-        Matcher whole = WHOLE.matcher(WrittenNumber.read(digits, false));
+        String unit = own.isEmpty() ? column.unit() : own;
+        if (unit.isEmpty() ? column.name().equals(Columns.COINS) : isCoins(unit, cell, form)) {
+            return new WrittenAmount(WrittenNumber.read(digits, pointIsDecimal, form.decimals()), true)
+                    .payable(cell, form);
+        }
+        Matcher whole = WHOLE.matcher(WrittenNumber.read(digits, false, form.decimals()));
         if (!whole.matches()) {
-            throw new SheetException(
-                    "`" + cell + "` has decimals, but `amount` and `fee` count whole mon: for coins, name"
-                            + " the column `coins` or write " + symbol + " after the number");
+            throw fraction(cell, form);
         }
-        return new WrittenAmount(whole.group(1), false);
+        return new WrittenAmount(whole.group(1), false).payable(cell, form);
     }
 
-    /** The unit of a column whose heading names none. It is empty for mon, because a coin may be called MON. */
-    static String unitOf(String column) {
-        return column.equals(Columns.COINS) ? Columns.COINS : "";
+    private WrittenAmount payable(String cell, TableForm form) {
+        BigDecimal units = units(form.decimals()).stripTrailingZeros();
+        if (units.signum() < 0 || units.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+            throw Kind.WRONG_NUMBER.refusal("`" + cell + "` is " + (units.signum() < 0 ? "below 0" : "too large"), cell);
+        }
+        if (units.scale() > 0) {
+            throw Kind.TOO_MANY_DECIMALS.refusal(
+                    "`" + cell + "` has too many decimals: " + form.symbol() + " has "
+                            + (form.decimals() == 0 ? "none" : Integer.toString(form.decimals())),
+                    cell,
+                    form.decimals());
+        }
+        return this;
     }
 
-    /** The number of mon. It has a fraction if the cell has too many decimals. */
+    private static SheetException fraction(String cell, TableForm form) {
+        String advice = form.kind() == TableKind.COINS
+                ? "whole mon: for coins, name the column `coins` or write " + form.symbol() + " after the number"
+                : "the smallest unit of " + form.symbol()
+                        + (form.decimals() == 0 ? ": write a whole number" : ": name the column `quantity`");
+        return Kind.FRACTION_OF_UNIT.refusal("`" + cell + "` has decimals, but these cells count " + advice, cell);
+    }
+
+    /** The number of mon. */
     public BigDecimal mon() {
         return units(Amount.COIN_DECIMALS);
     }
@@ -66,14 +95,23 @@ public record WrittenAmount(String number, boolean inCoins) {
         return new BigDecimal(number).movePointRight(inCoins ? decimals : 0);
     }
 
-    private static boolean isCoins(String unit, String cell, String symbol) {
-        String coin = Columns.plain(symbol);
-        boolean isCoin = COINS.contains(unit) || unit.equals(coin) || (YEN.contains(unit) && YEN.contains(coin));
-        boolean isMon = unit.isEmpty() || unit.equals(MON);
+    /** Whether a unit is the table's symbol, or another word for it. */
+    static boolean isSymbol(String unit, TableForm form) {
+        String symbol = Columns.plain(form.symbol());
+        return unit.equals(symbol)
+                || Stream.of(YEN, POINTS).anyMatch(words -> words.contains(unit) && words.contains(symbol));
+    }
+
+    private static boolean isCoins(String unit, String cell, TableForm form) {
+        boolean ofCoins = form.kind() == TableKind.COINS;
+        boolean isCoin = isSymbol(unit, form) || (ofCoins && COINS.contains(unit));
+        boolean isMon = ofCoins && unit.equals(MON);
         if (isCoin == isMon) {
-            throw new SheetException(
-                    "the unit `" + unit + "` of `" + cell + "` is not certain on this network, whose coin is " + symbol
-                            + ": write plain numbers in the column `coins`");
+            String advice = ofCoins
+                    ? " on this network, whose coin is " + form.symbol() + ": write plain numbers in the column `coins`"
+                    : " in a table of " + form.symbol() + ": remove the unit";
+            throw Kind.UNIT.refusal(
+                    "the unit `" + unit + "` of `" + cell + "` is not certain" + advice, unit, form.symbol());
         }
         return isCoin;
     }

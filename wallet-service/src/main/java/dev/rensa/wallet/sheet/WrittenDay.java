@@ -1,5 +1,6 @@
 package dev.rensa.wallet.sheet;
 
+import dev.rensa.wallet.sheet.TableFault.Kind;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Last days as people and spreadsheets write them. The wallet's page reads them by the same rules ({@code payments.js}). */
+/** Last days as people and spreadsheets write them. */
 public final class WrittenDay {
 
     private static final String NEVER = "never";
@@ -19,7 +20,8 @@ public final class WrittenDay {
     private static final Set<String> NO_END = Set.of(NEVER, "無期限");
 
     /** The beginning or the end of a day, as exports add it. Any other time may belong to another zone. */
-    private static final Pattern WHOLE_DAY = Pattern.compile("[ t](0?0:00(:00)?|23:59(:59)?)$");
+    private static final Pattern WHOLE_DAY =
+            Pattern.compile("[ t](0?0:00(:00(\\.0+)?)?|23:59(:59(\\.[0-9]+)?)?) ?(z|utc|[+-][0-9]{2}(:?[0-9]{2})?)?$");
 
     private static final Pattern YEAR_FIRST = Pattern.compile("([0-9]{4})[-/.年]([0-9]{1,2})[-/.月]([0-9]{1,2})日?");
     private static final Pattern COMPACT = Pattern.compile("([0-9]{4})([0-9]{2})([0-9]{2})");
@@ -72,8 +74,13 @@ public final class WrittenDay {
         if (second > MONTHS) {
             return Optional.of(LocalDate.of(year, first, second));
         }
-        throw new SheetException("`" + text + "` can mean " + LocalDate.of(year, first, second) + " or "
-                + LocalDate.of(year, second, first) + ": write the year first");
+        LocalDate monthFirst = LocalDate.of(year, first, second);
+        LocalDate dayFirst = LocalDate.of(year, second, first);
+        throw Kind.AMBIGUOUS_DAY.refusal(
+                "`" + text + "` can mean " + monthFirst + " or " + dayFirst + ": write the year first",
+                text,
+                monthFirst,
+                dayFirst);
     }
 
     private static int number(Matcher parts, int group) {
@@ -81,7 +88,7 @@ public final class WrittenDay {
     }
 
     private static SheetException unreadable(String cell) {
-        return new SheetException("`" + cell.substring(0, Math.min(cell.length(), MAX_QUOTED))
-                + "` is not a last day such as 2027-03-31 or never");
+        String quoted = cell.substring(0, Math.min(cell.length(), MAX_QUOTED));
+        return Kind.WRONG_DAY.refusal("`" + quoted + "` is not a last day such as 2027-03-31 or never", quoted);
     }
 }

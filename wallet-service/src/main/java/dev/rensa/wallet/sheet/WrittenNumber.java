@@ -1,12 +1,13 @@
 package dev.rensa.wallet.sheet;
 
+import dev.rensa.wallet.sheet.TableFault.Kind;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.regex.Pattern;
 
 /**
  * Numbers as people and spreadsheets write them: full-width digits, groups of three, and a point or a comma before the
- * decimals. The wallet's page reads amounts by the same rules ({@code money.js}).
+ * decimals. The wallet's page reads the amounts of its fields by the same rules ({@code money.js}).
  */
 public final class WrittenNumber {
 
@@ -31,7 +32,8 @@ public final class WrittenNumber {
     /** Messages quote a text, so it must be short. */
     static void requireShort(String text) {
         if (text.length() > MAX_LENGTH) {
-            throw new SheetException("a number has at most " + MAX_LENGTH + " characters");
+            throw Kind.WRONG_NUMBER.refusal(
+                    "a number has at most " + MAX_LENGTH + " characters", text.substring(0, MAX_LENGTH) + "…");
         }
     }
 
@@ -39,20 +41,17 @@ public final class WrittenNumber {
      * The number with a point before its decimals and without groups.
      *
      * @param pointIsDecimal whether a single point certainly stands before decimals
+     * @param decimals of its unit; no message proposes a number with more
      * @throws SheetException if the text is no number, or could be two
      */
-    public static String read(String text, boolean pointIsDecimal) {
+    static String read(String text, boolean pointIsDecimal, int decimals) {
         requireShort(text);
         String plain = Normalizer.normalize(text, Normalizer.Form.NFKC)
                 .strip()
                 .replace('\u2019', '\'')
                 .replace('\u2212', '-');
         if (EITHER.matcher(plain).matches() && !(pointIsDecimal && plain.indexOf('.') >= 0)) {
-            String digits = plain.replaceAll("[.,]", "");
-            String fraction = plain.replace(',', '.');
-            String shortest = new BigDecimal(fraction).stripTrailingZeros().toPlainString();
-            throw new SheetException("`" + text + "` can mean " + digits + " or " + fraction + ": write " + digits
-                    + " or " + (shortest.equals(fraction) ? fraction + "0" : shortest));
+            throw ambiguous(text, plain, decimals);
         }
         if (PLAIN.matcher(plain).matches()) {
             return plain.replace(',', '.');
@@ -66,10 +65,25 @@ public final class WrittenNumber {
         if (GROUPED_BY_POINT.matcher(plain).matches()) {
             return plain.replace(".", "").replace(',', '.');
         }
-        throw new SheetException(
-                SHORTENED.matcher(plain).matches()
-                        ? "`" + text
-                                + "` was shortened by a spreadsheet: show the column as whole numbers and save again"
-                        : "`" + text + "` is not a number such as 1234.5");
+        String problem = SHORTENED.matcher(plain).matches()
+                ? "was shortened by a spreadsheet: show the column as whole numbers and save again"
+                : "is not a number such as " + (decimals == 0 ? "1234" : "1234.5");
+        throw Kind.WRONG_NUMBER.refusal("`" + text + "` " + problem, text);
+    }
+
+    private static SheetException ambiguous(String text, String plain, int decimals) {
+        String digits = plain.replaceAll("[.,]", "");
+        String fraction = plain.replace(',', '.');
+        BigDecimal shortest = new BigDecimal(fraction).stripTrailingZeros();
+        if (shortest.scale() > decimals) {
+            return Kind.TOO_MANY_DECIMALS.refusal(
+                    "`" + text + "` is not certain: if it means " + digits + ", write that", text, decimals);
+        }
+        String certain = shortest.toPlainString().equals(fraction) ? fraction + "0" : shortest.toPlainString();
+        return Kind.AMBIGUOUS_NUMBER.refusal(
+                "`" + text + "` can mean " + digits + " or " + fraction + ": write " + digits + " or " + certain,
+                text,
+                digits,
+                certain);
     }
 }

@@ -103,7 +103,11 @@ public final class JdbcPolicyStore implements PolicyStore {
     }
 
     @Override
-    public long counted(String wallet, AssetId asset, long sinceMillis) {
+    public long counted(String wallet, @Nullable AssetId asset, long sinceMillis) {
+        if (asset == null) {
+            return database.number(
+                    "SELECT SUM(cost) FROM policy_spend WHERE wallet_id = ? AND at > ?", wallet, sinceMillis);
+        }
         return database.number(
                 "SELECT SUM(units) FROM policy_spend WHERE wallet_id = ? AND asset = ? AND at > ?",
                 wallet,

@@ -1,7 +1,7 @@
 // The preview of a payout: each line with its recipient or its problem, and the totals.
 import { dayText } from "./days.js";
 import { copy, fillList, say, setOptional, setText } from "./dom.js";
-import { MAX_MEMO_BYTES, bytesOf, feeFor } from "./fees.js";
+import { feeFor } from "./fees.js";
 import { groupBy } from "./groups.js";
 import { sentence } from "./money.js";
 import { resolve, showParty } from "./names.js";
@@ -36,12 +36,9 @@ function remarksOn(valid, skipped, ignored) {
 
 function checkLine(payment, fees, today) {
   const { address, problem } = resolve(payment.recipient);
-  const bytes = bytesOf(payment.memo);
   const problems = [
-    problem && say(problem),
-    payment.problem && say(payment.problem.words, ...payment.problem.values),
+    payment.problem ?? (problem && say(problem)),
     payment.lastDay < today && say("lastDayWrong", dayText(today)),
-    bytes > MAX_MEMO_BYTES && say("memoLong", bytes),
   ];
   return {
     ...payment,

@@ -2,26 +2,21 @@
 import { call, explain, get, query } from "./api.js";
 import { loadAsset, loadAssets, loadHoldingList, maySend } from "./asset/catalog.js";
 import { offerLastDay, readLastDay } from "./asset/tasks.js";
-import { Unclear } from "./csv.js";
 import { deliveryOf, repetitionOf } from "./delivery.js";
 import { announce, ask, copy, fillList, say, setText, setTime } from "./dom.js";
 import { loadFees } from "./fees.js";
 import { focusInvalid, forgiveEdits, offerAccounts, submits, whenTyped } from "./forms.js";
 import { sentence, show, unitsToExact } from "./money.js";
-import { isName, labelOf, learnTexts } from "./names.js";
+import { labelOf } from "./names.js";
 import { everything, symbol } from "./network.js";
-import { readPayments, writePayments } from "./payments.js";
 import { checkPayout, showPayout } from "./payout-preview.js";
+import { readTable, writePayments } from "./payout-table.js";
 import { showStates, totalOf } from "./payouts.js";
-import { readText } from "./textfile.js";
+import { readText, Unclear } from "./textfile.js";
 
 /** What the browser keeps for a tab has room for this, whatever else is kept. */
 const MAX_CHARACTERS = 2 * 1024 * 1024;
-const MAX_LINES = 10_000;
 const UNFINISHED = "rensa.unfinished-payout.";
-
-/** Titles above the heading line of a table are short. */
-const MAX_TITLE_CHARACTERS = 1000;
 
 /** @param issued the symbol of an asset, if the reader came to issue it */
 export async function payoutView(id, issued) {
@@ -124,17 +119,17 @@ async function readFile(form) {
 async function preview(form) {
   const { parts } = form;
   const [text, choice] = [parts.text.value, chosen(form)];
-  // A line above the heading that names a wallet must not be skipped as a title.
-  await learnTexts(text.slice(0, MAX_TITLE_CHARACTERS).split(/[,;|\t\r\n"]/));
-  const table = read(text, choice);
-  const isTable = typeof table !== "string";
-  await learnTexts(isTable ? table.payments.map(({ recipient }) => recipient) : []);
+  const table = await read(form.path, text, choice).catch((failure) => ({ failure }));
   if (text !== parts.text.value || choice !== chosen(form)) {
     return null;
   }
-  parts.preview.hidden = !isTable;
-  if (!isTable) {
-    setText(parts.error, table);
+  parts.preview.hidden = !table.payments;
+  if (table.failure) {
+    explain(parts.error, table.failure);
+    return null;
+  }
+  if (table.problem) {
+    setText(parts.error, table.problem);
     return null;
   }
   const payout = checkPayout(table, choice.kind ? null : form.fees, choice.asset?.today);
@@ -165,24 +160,11 @@ function problemOf({ valid, wrong, amounts, fees }, choice, available) {
   return tooMuch ? say(choice.kind ? "quantityTooMuch" : "amountTooMuch", sentence(available, choice.symbol)) : "";
 }
 
-/** The table, or a sentence that says why the text is not a table of payments. */
-function read(text, choice) {
+async function read(path, text, choice) {
   if (!text.trim()) {
-    return say("payoutMissing");
+    return { problem: say("payoutMissing") };
   }
-  if (text.length > MAX_CHARACTERS) {
-    return say("payoutTooLong");
-  }
-  try {
-    const payout = readPayments(text, choice.symbol, isName, choice.decimals, Boolean(choice.asset));
-    const { length } = payout.payments;
-    return length === 0 || length > MAX_LINES ? say(length === 0 ? "payoutNoLines" : "payoutTooLong") : payout;
-  } catch (failure) {
-    if (failure instanceof Unclear) {
-      return say(failure.words, ...failure.values);
-    }
-    throw failure;
-  }
+  return text.length > MAX_CHARACTERS ? { problem: say("payoutTooLong") } : readTable(path, text, choice);
 }
 
 async function review(form) {
@@ -235,13 +217,11 @@ function deliveryFor(parts, id, path) {
   });
 }
 
-/** People look for a wrong line where it stands in their own text; each gets a line of its own. */
+/** People look for a wrong line where it stands in their own text. */
 function inLines(failure, places) {
-  if (failure.code === "invalid-lines") {
-    failure.message = failure.message
-      .replace(/line (\d+): /g, (_, line) => `line ${places?.[line] ?? Number(line) + 1}: `)
-      .replace(/ \(line \d+ of the text\)/g, "")
-      .replaceAll("; ", ";\n");
+  const line = places?.[failure.document?.operation];
+  if (line) {
+    failure.message = `line ${line}: ${failure.message}`;
   }
   return failure;
 }

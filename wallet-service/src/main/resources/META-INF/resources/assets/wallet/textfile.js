@@ -1,6 +1,5 @@
 // Text files as programs save them. A file tells its encoding by its first bytes, or it is UTF-8, or the reader must tell it.
 import { call } from "./api.js";
-import { Unclear } from "./csv.js";
 
 const WORKBOOK = "504b0304";
 const OLD_WORKBOOK = "d0cf11e0";
@@ -10,6 +9,14 @@ const MARKS = [
   ["fffe", "utf-16le"],
   ["feff", "utf-16be"],
 ];
+
+/** A file that cannot be read, with the key of the page's words for it. */
+export class Unclear extends Error {
+  constructor(words) {
+    super(words);
+    this.words = words;
+  }
+}
 
 /** The text of a file, which the wallet extracts from a workbook; `encoding` is what the reader chose, if anything. */
 export async function readText(file, encoding) {

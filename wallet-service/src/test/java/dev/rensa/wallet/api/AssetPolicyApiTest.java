@@ -6,10 +6,12 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
+import static org.hamcrest.Matchers.startsWith;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.customer.Customers;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
@@ -25,7 +27,9 @@ import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
@@ -48,6 +52,9 @@ class AssetPolicyApiTest {
     @Inject
     ApprovalStore approvals;
 
+    @Inject
+    Customers customers;
+
     private final String points = AssetSteps.freshSymbol();
     private final String yen = AssetSteps.freshSymbol();
     private String cafe;
@@ -57,6 +64,7 @@ class AssetPolicyApiTest {
     @Test
     void shouldLimitAndApproveAssets() {
         open();
+        triesAMoveInAgainstTheLedger();
         refusesAssetsWithoutAnEntry();
         keepsEntriesUnlessTheyAreRemoved();
         limitsRequestsAndRecipients();
@@ -85,6 +93,21 @@ class AssetPolicyApiTest {
                         .formatted(points),
                 "{'kind':'define','definition':{'symbol':'%s','decimals':2}}".formatted(yen),
                 AssetSteps.move("issue", "380", points, LOST))));
+    }
+
+    private void triesAMoveInAgainstTheLedger() {
+        String capped = AssetSteps.freshSymbol();
+        String other = json(ADMIN, "{'label':'other','reference':'other'}").post("/wallets").path("address");
+        mine(accepted(operate(
+                "{'kind':'define','definition':{'symbol':'%s','controllable':true,'cap':9}}".formatted(capped),
+                "{'kind':'freeze','asset':'%s','holder':'%s'}".formatted(capped, other))));
+
+        trial(capped, "1", "never").body("frozen", equalTo(List.of("other")));
+        refused(trial(capped, "2", "never").body("operation", equalTo(2)), 422, "cap-exceeded");
+
+        // After a restore the ledger knows a customer that the wallet lacks, and may have these very issues.
+        chain.fund(customers.keyOf("new", Customers.Origin.ADMINISTRATOR), 1);
+        Awaitility.await().untilAsserted(() -> trial(capped, "2", "never").statusCode(200));
     }
 
     private void refusesAssetsWithoutAnEntry() {
@@ -147,7 +170,24 @@ class AssetPolicyApiTest {
         refused(payout(7), 422, "transfer-limit");
         refused(payout(6), 422, "approval-needed");
         refused(payout(5, 5, 1), 422, "day-limit");
+        payout(5, 7).body("detail", startsWith("line 3 of the table: "));
+        refused(trial(points, "7", "never").body("operation", equalTo(2)), 422, "transfer-limit");
+        refused(trial(points, "1", "2999-12-31").body("operation", equalTo(2)), 422, "last-day-too-far");
+        refused(trial(points, "3", "never"), 422, "day-limit");
+        String lastDay = LocalDate.parse(get("/assets/" + points).getString("today")).plusDays(89).toString();
+        trial(points, "2", "never").body("defaultLastDay", equalTo(lastDay));
+        assertThat(get(cafe + "/payouts?asset=all").getList("payouts")).isEmpty();
         payout(5, 5).statusCode(202);
+    }
+
+    /** Tries to move in 8 points in two lines, and a third line. */
+    private ValidatableResponse trial(String asset, String quantity, String lastDay) {
+        String lines = "{'recipient':'new','quantity':'4'},".repeat(2)
+                + "{'recipient':'other','quantity':'%s','lastDay':'%s'}".formatted(quantity, lastDay);
+        return json(ADMIN, "{'asset':'%s','lines':[%s]}".formatted(asset, lines))
+                .header("Idempotency-Key", "move-in")
+                .post(cafe + "/trials/payouts")
+                .then();
     }
 
     private void guardsHandingOver() {

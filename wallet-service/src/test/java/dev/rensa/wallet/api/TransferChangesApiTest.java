@@ -81,8 +81,8 @@ class TransferChangesApiTest {
                 .statusCode(422)
                 .body("code", equalTo("invalid-lines"))
                 .body("detail", containsString("2 of 3 lines"))
-                .body("detail", containsString("line 1: "))
-                .body("detail", containsString("line 2: "));
+                .body("detail", containsString("line 3 of the table: "))
+                .body("detail", containsString("line 4 of the table: "));
 
         when().get("/wallets/" + id + "/transfers").then().body("transfers", hasSize(0));
     }
@@ -119,7 +119,7 @@ class TransferChangesApiTest {
                 .statusCode(422)
                 .body("code", equalTo("invalid-lines"))
                 .body("detail", containsString("write decimals with a point"))
-                .body("detail", containsString("(line 2 of the text)"));
+                .body("detail", containsString("; line 2 of the table: "));
 
         when().get("/wallets/" + id + "/transfers").then().body("transfers", hasSize(0));
     }

@@ -148,7 +148,7 @@ class RememberedPoliciesTest {
         }
 
         @Override
-        public long counted(String wallet, AssetId asset, long sinceMillis) {
+        public long counted(String wallet, @Nullable AssetId asset, long sinceMillis) {
             return 0;
         }
 

@@ -19,12 +19,8 @@ import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
@@ -36,31 +32,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(FakeNetwork.class)
 @Tag("long")
 class AssetPageTest extends PageTestBase {
-
-    /** What the page reads in each table of an asset with so many decimals: its units, or the key of the problem. */
-    private static final String READ = """
-            async (cases) => {
-              const { readPayments, writePayments } = await import("/assets/wallet/payments.js");
-              return cases.map(([text, decimals]) => {
-                try {
-                  const lines = readPayments(text, "POINT", () => false, decimals).payments;
-                  return lines[0].problem?.words ?? writePayments(lines, decimals).split("\\r\\n")[1].split(",")[1];
-                } catch (unclear) {
-                  return unclear.words;
-                }
-              });
-            }""";
-
-    /** Each cell of a list with the last day that the page sends for it. */
-    private static final String READ_DAYS = """
-            async (cases) => {
-              const { readPayments, writePayments } = await import("/assets/wallet/payments.js");
-              return cases.map((each) => each.split(",")[0]).map((cell) => {
-                const lines = readPayments(`recipient;quantity;Last day\\nAiko;1;${cell}`, "POINT", () => false, 0, true).payments;
-                const refusal = { payoutDayEither: "either", payoutDayWrong: "wrong" }[lines[0].problem?.words];
-                return `${cell},${refusal ?? writePayments(lines, 0).split("\\r\\n")[1].split(",")[3]}`;
-              });
-            }""";
 
     @Test
     void shouldIssueShowWhatExpiresAndRedeemTwoAssetsInOneRequest() {
@@ -182,36 +153,29 @@ class AssetPageTest extends PageTestBase {
     }
 
     @Test
-    void shouldReadTheQuantitiesAndLastDaysOfATableOnlyIfTheyAreCertain() throws IOException {
+    void shouldIssueATableAndNameItsOwnLineInARefusal() {
+        String cafe = WalletSteps.wallet("Bonus café");
+        WalletSteps.fund(cafe, chain);
+        String points = AssetSteps.freshSymbol();
+        carryOut(cafe, chain, "{'kind':'define','definition':{'symbol':'%s'}}".formatted(points));
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
-        page.navigate("/#/vault");
+        page.navigate("/#/wallets/" + cafe + "/payouts");
+        page.getByLabel("What to pay").selectOption("Issue " + points);
+        Locator table = page.getByLabel("Or paste a table");
 
-        Object read = page.evaluate(
-                READ,
-                List.of(
-                        List.of("Aiko\t1,000", 0),
-                        List.of("Aiko, 1.000, tea", 0),
-                        List.of("Aiko\t1,000", 3),
-                        List.of("宛先,金額\nAiko,1.5 POINT", 2),
-                        List.of("Aiko, 1.5, tea", 0),
-                        List.of("Aiko, 5 RNS", 0),
-                        List.of("recipient,coins\nAiko,5", 0)));
+        table.fill("Bonus café;5 RNS");
+        assertThat(page.locator(".preview .wrong")).containsText("this payout is in " + points);
+        table.fill("recipient;quantity;expires\n\n\nBonus café;1,300;2999-12-31");
+        button(page, "Review").click();
+        button(page, "Issue all").click();
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Line 4: the last day 2999-12-31");
+        expectConsoleError("422");
+        table.fill("Bonus café;1,300");
+        button(page, "Review").click();
+        button(page, "Issue all").click();
 
-        Assertions.assertThat(read)
-                .isEqualTo(List.of(
-                        "1000",
-                        "payoutEither",
-                        "payoutEither",
-                        "150",
-                        "payoutAssetDecimals",
-                        "payoutAssetUnit",
-                        "payoutAssetColumns"));
-        try (InputStream file = getClass().getResourceAsStream("/dev/rensa/wallet/sheet/last-days.csv")) {
-            List<String> days = new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-            Assertions.assertThat(page.evaluate(READ_DAYS, days)).isEqualTo(days);
-        }
+        assertThat(heading(page)).containsText("Payouts");
+        AssetSteps.mineUntil(chain, "/wallets/" + cafe + "/assets?asset=" + points, "assets[0].available", 1300);
     }
 
     /** Answers the dialog, and follows the request until it is final. */

@@ -12,7 +12,6 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeNetwork;
-import dev.rensa.wallet.fixture.PayoutTexts;
 import dev.rensa.wallet.fixture.TestWorkbook;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -20,7 +19,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,21 +31,6 @@ class PayoutPageTest extends PageTestBase {
 
     private static final String AIKO = address("44");
     private static final String REN = address("55");
-
-    /** What the page's own script reads in a text: payments, or the key of its words for what is wrong. */
-    private static final String READ = """
-            async ([text, symbol]) => {
-              const { readPayments, writePayments } = await import("/assets/wallet/payments.js");
-              try {
-                const lines = readPayments(text, symbol).payments;
-                const wrong = lines.find((line) => line.problem);
-                if (wrong) throw wrong.problem;
-                const again = readPayments(writePayments(lines), symbol).payments;
-                return again.map(({ recipient, mon, memo }) => [recipient, String(mon), memo]);
-              } catch (unclear) {
-                return [unclear.words, ...unclear.values.slice(0, 1)].join(" ");
-              }
-            }""";
 
     @Test
     void shouldPayManyFromAFileOnceAndReportEachLine() {
@@ -114,6 +97,7 @@ class PayoutPageTest extends PageTestBase {
         String wallet = WalletSteps.wallet("No heading");
         WalletSteps.fund(wallet, chain);
         WalletSteps.contact("Mori, Hana", address("66"), "");
+        WalletSteps.wallet("Sum");
         WalletSteps.wallet("Twin");
         WalletSteps.wallet("Twin");
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
@@ -126,6 +110,8 @@ class PayoutPageTest extends PageTestBase {
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("Line 1 is a payment above");
         table.fill("Mori, Hana\t1\n" + REN + "\t1\n" + address("66") + "\t1");
         assertThat(page.locator("[data-part=remarks]")).containsText("each is paid: 1 = 3");
+        table.fill("Mori, Hana\t1\nSum\t1");
+        assertThat(page.locator("[data-part=count]")).hasText("2 payments");
         table.fill("Mori, Hana\t11");
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("more than the account has");
         table.fill("mori, hana\t1,5\tJuly\n" + REN + "\t2");
@@ -136,18 +122,6 @@ class PayoutPageTest extends PageTestBase {
         Assertions.assertThat(WalletSteps.payments(wallet))
                 .extracting("recipient", "coins")
                 .containsExactlyInAnyOrder(Assertions.tuple(address("66"), "1.5"), Assertions.tuple(REN, "2"));
-    }
-
-    @Test
-    void shouldReadTablesByTheSameRulesAsTheWallet() {
-        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
-        page.navigate("/");
-
-        for (PayoutTexts.Case table : PayoutTexts.all()) {
-            Object read = page.evaluate(READ, List.of(table.text(), table.coin()));
-
-            Assertions.assertThat(read).as(table.name()).isEqualTo(table.page() == null ? table.lines() : table.page());
-        }
     }
 
     @Test

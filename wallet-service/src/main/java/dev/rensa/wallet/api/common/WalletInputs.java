@@ -117,10 +117,13 @@ public final class WalletInputs {
     public static final class DisplayNameCheck implements ConstraintValidator<DisplayName, String> {
         @Override
         public boolean isValid(@Nullable String name, ConstraintValidatorContext context) {
-            String text = name == null ? "" : name.strip();
-            return !text.isEmpty()
-                    && text.length() <= Wallet.MAX_LABEL_LENGTH
-                    && text.chars().noneMatch(Character::isISOControl);
+            return name != null && isName(name, Wallet.MAX_LABEL_LENGTH);
         }
+    }
+
+    /** Whether a text can name a wallet. White space around it does not count. */
+    public static boolean isName(String name, int maxLength) {
+        String text = name.strip();
+        return !text.isEmpty() && text.length() <= maxLength && text.chars().noneMatch(Character::isISOControl);
     }
 }

@@ -2,25 +2,33 @@ package dev.rensa.wallet.api.payment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Memo;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.sheet.Columns;
-import dev.rensa.wallet.sheet.SavedText;
 import dev.rensa.wallet.sheet.Sheet;
 import dev.rensa.wallet.sheet.SheetException;
+import dev.rensa.wallet.sheet.TableFault;
+import dev.rensa.wallet.sheet.TableFault.Kind;
+import dev.rensa.wallet.sheet.TableForm;
+import dev.rensa.wallet.sheet.TableForm.Sender;
 import dev.rensa.wallet.sheet.TableKind;
-import dev.rensa.wallet.sheet.Workbook;
 import dev.rensa.wallet.sheet.WrittenAmount;
 import dev.rensa.wallet.sheet.WrittenDay;
 import dev.rensa.wallet.transfer.Payout;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Parses payouts and reports the error of each invalid line. */
@@ -42,37 +50,20 @@ public final class PayoutReader {
      *
      * @param textLine number of its line in a text, counted from 1; 0 if it came as JSON
      * @param problem why it cannot be read, if so
-     * @param name of a customer
      */
-    public record Line(
-            PaymentBodies.NewTransfer transfer,
-            long textLine,
-            @Nullable String problem,
-            @Nullable String name) {
+    public record Line(PaymentBodies.NewTransfer transfer, long textLine, @Nullable TableFault problem) {
         public static Line of(PaymentBodies.NewTransfer transfer) {
-            return new Line(transfer, 0, null, null);
+            return new Line(transfer, 0, null);
         }
 
-        private static Line wrong(long textLine, String problem) {
-            return new Line(PaymentBodies.NewTransfer.of(null, null, null), textLine, problem, null);
+        private static Line wrong(long textLine, TableFault problem) {
+            return new Line(PaymentBodies.NewTransfer.of(null, null, null), textLine, problem);
         }
-    }
 
-    /**
-     * The lines of a table.
-     *
-     * @param ignored the headings of the columns that were not read
-     */
-    record Table(List<Line> lines, List<String> ignored) {}
-
-    /** Who has written a table, and what that person is shown. */
-    enum Reading {
-        /** Nobody sees how it is read. */
-        OF_PROGRAM,
-        /** A person may write 25.000 for thousands also between commas. */
-        TYPED,
-        /** The same, and the person is told which columns are ignored. */
-        WITH_REMARKS
+        /** Where the sender finds it: in the table, or at a position of the JSON. */
+        String place(int position) {
+            return textLine == 0 ? "line " + position : "line " + textLine + " of the table";
+        }
     }
 
     /**
@@ -82,40 +73,41 @@ public final class PayoutReader {
      * @param symbol of the network's coin
      */
     public static List<Line> table(byte[] file, @Nullable String charset, String symbol) {
-        return table(file, charset, symbol, Amount.COIN_DECIMALS, TableKind.COINS, Reading.OF_PROGRAM)
-                .lines();
+        return table(file, charset, TableForm.ofCoins(symbol, Sender.PROGRAM));
     }
 
     /** The same for an asset. The column {@code quantity} takes the place of {@code coins}. */
     public static List<Line> table(byte[] file, @Nullable String charset, AssetDefinition asset) {
-        return table(file, charset, asset.symbol(), asset.decimals(), TableKind.ASSET, Reading.OF_PROGRAM)
-                .lines();
+        return table(file, charset, TableForm.ofAsset(asset, Sender.PROGRAM));
     }
 
-    static Table table(
-            byte[] file, @Nullable String charset, String symbol, int decimals, TableKind kind, Reading reading) {
+    private static List<Line> table(byte[] file, @Nullable String charset, TableForm form) {
         try {
-            String text = Workbook.isOne(file) ? Workbook.text(file) : SavedText.decode(file, charset);
-            // One more row may be the total.
-            Sheet read = Sheet.read(text, Payout.MAX_LINES + 1, kind);
-            if (reading != Reading.WITH_REMARKS) {
-                read.requireNothingIgnored(kind);
-            }
-            // A program writes three decimals only for a unit that has them.
-            Sheet sheet = reading != Reading.OF_PROGRAM || decimals < 3 ? read.doubtingPoints() : read;
-            List<Sheet.Row> rows = sheet.rows();
-            boolean hasTotal = rows.size() > 1 && rows.getLast().isTotal();
-            List<Sheet.Row> payments = hasTotal ? rows.subList(0, rows.size() - 1) : rows;
-            requireFewEnough(payments.size());
-            List<Line> lines = new ArrayList<>();
-            payments.forEach(row -> lines.add(line(sheet, row, symbol, kind)));
-            if (hasTotal && lines.stream().allMatch(line -> line.problem() == null)) {
-                wrongTotal(sheet, payments, symbol, decimals).ifPresent(lines::add);
-            }
-            return new Table(lines, sheet.ignored());
+            return lines(sheet(file, charset, form));
         } catch (SheetException e) {
-            throw ProblemException.malformed(String.valueOf(e.getMessage()));
+            throw ProblemException.malformed(e.fault().message());
         }
+    }
+
+    static Sheet sheet(byte[] file, @Nullable String charset, TableForm form) {
+        // One more row may be the total.
+        return Sheet.read(file, charset, Payout.MAX_LINES + 1, form);
+    }
+
+    static boolean hasTotal(Sheet sheet) {
+        return sheet.rows().size() > 1 && sheet.rows().getLast().isTotal();
+    }
+
+    /** One line for each row. The total has one only if it is wrong. */
+    static List<Line> lines(Sheet sheet) {
+        List<Sheet.Row> payments = sheet.rows().subList(0, sheet.rows().size() - (hasTotal(sheet) ? 1 : 0));
+        requireFewEnough(payments.size());
+        List<Line> lines = new ArrayList<>();
+        payments.forEach(row -> lines.add(line(sheet, row)));
+        if (hasTotal(sheet) && lines.stream().allMatch(line -> line.problem() == null)) {
+            wrongTotal(sheet, payments).ifPresent(lines::add);
+        }
+        return lines;
     }
 
     /** Passes each line to a reader. If it refuses some, the problem names all of them. */
@@ -124,94 +116,127 @@ public final class PayoutReader {
             throw ProblemException.malformed("the payout has no lines");
         }
         requireFewEnough(lines.size());
-        List<String> wrong = new ArrayList<>();
+        NavigableMap<Integer, String> wrong = new TreeMap<>();
         for (int number = 0; number < lines.size(); number++) {
             Line line = lines.get(number);
             try {
                 if (line.problem() != null) {
-                    throw ProblemException.malformed(line.problem());
+                    throw ProblemException.malformed(line.problem().message());
                 }
                 reader.accept(line.transfer());
             } catch (ProblemException e) {
-                wrong.add("line " + number + ": " + e.getMessage()
-                        + (line.textLine() == 0 ? "" : " (line " + line.textLine() + " of the text)"));
+                wrong.put(number, String.valueOf(e.getMessage()));
             }
         }
         if (!wrong.isEmpty()) {
-            throw new ProblemException(
-                    WalletProblem.INVALID_LINES,
-                    wrong.size() + " of " + lines.size() + " lines are wrong, and nothing was accepted; "
-                            + String.join("; ", wrong.subList(0, Math.min(wrong.size(), MAX_NAMED)))
-                            + (wrong.size() > MAX_NAMED ? "; and more" : ""));
+            String named = wrong.entrySet().stream()
+                    .limit(MAX_NAMED)
+                    .map(each -> lines.get(each.getKey()).place(each.getKey()) + ": " + each.getValue())
+                    .collect(Collectors.joining("; "));
+            throw new ProblemException(WalletProblem.INVALID_LINES
+                    .problem(wrong.size() + " of " + lines.size() + " lines are wrong, and nothing was accepted; "
+                            + named + (wrong.size() > MAX_NAMED ? "; and more" : ""))
+                    .inOperation(wrong.firstKey(), wrong.get(wrong.firstKey())));
         }
     }
 
-    private static void requireFewEnough(int lines) {
+    /** A refusal of one line, with the place of that line in its detail. Empty for any other refusal. */
+    static Optional<RuntimeException> placed(Problem problem, List<Line> lines) {
+        return Optional.ofNullable(problem.operation())
+                .map(position -> new ProblemException(
+                        problem.withDetail(lines.get(position).place(position) + ": " + problem.cause())));
+    }
+
+    static void requireFewEnough(int lines) {
         if (lines > Payout.MAX_LINES) {
             throw new ProblemException(
                     WalletProblem.TOO_MANY_LINES, "a payout has at most " + Payout.MAX_LINES + " lines: split it");
         }
     }
 
-    private static Line line(Sheet sheet, Sheet.Row row, String symbol, TableKind kind) {
+    static Line line(Sheet sheet, Sheet.Row row) {
         if (row.problem() != null) {
-            return Line.wrong(row.line(), row.problem());
+            return Line.wrong(row.line(), Kind.CELLS.fault(row.problem()));
         }
-        if (row.cells().containsKey(Columns.AMOUNT) && row.cells().containsKey(Columns.COINS)) {
-            return Line.wrong(row.line(), "give `amount` or `coins`, not both");
-        }
-        String recipient = row.cells().get(Columns.RECIPIENT);
         try {
-            WrittenAmount amount = amount(sheet, row, symbol);
-            WrittenAmount fee = sheet.amount(row, Columns.FEE, symbol);
-            PaymentBodies.NewTransfer transfer = PaymentBodies.NewTransfer.of(
-                    recipient == null ? null : AROUND.matcher(recipient).replaceAll(""),
-                    amount == null || amount.inCoins() ? null : mon(amount),
-                    amount != null && amount.inCoins() ? JsonNodeFactory.instance.textNode(amount.number()) : null,
-                    fee == null ? null : mon(fee),
-                    row.cells().get(Columns.MEMO));
-            String lastDay = row.cells().get(Columns.LAST_DAY);
-            return new Line(
-                    kind == TableKind.COINS
-                            ? transfer
-                            : transfer.ofAsset(lastDay == null ? null : WrittenDay.read(lastDay)),
-                    row.line(),
-                    null,
-                    row.cells().get(Columns.NAME));
+            return new Line(transfer(sheet, row), row.line(), null);
         } catch (SheetException e) {
-            return Line.wrong(row.line(), String.valueOf(e.getMessage()));
+            return Line.wrong(row.line(), e.fault());
+        }
+    }
+
+    private static PaymentBodies.NewTransfer transfer(Sheet sheet, Sheet.Row row) {
+        boolean ofCoins = sheet.form().kind() == TableKind.COINS;
+        if (row.cells().containsKey(Columns.AMOUNT) && row.cells().containsKey(Columns.COINS)) {
+            String units = sheet.heading(Columns.AMOUNT);
+            String whole = sheet.heading(Columns.COINS);
+            throw Kind.TWO_AMOUNTS.refusal("give `" + units + "` or `" + whole + "`, not both", units, whole);
+        }
+        if (!ofCoins && row.cells().containsKey(Columns.FEE)) {
+            String heading = sheet.heading(Columns.FEE);
+            throw Kind.FEE_OF_ASSET.refusal(
+                    "a line of an asset has no fee: remove the column `" + heading + "`", heading);
+        }
+        String recipient = recipient(row);
+        if (recipient.isEmpty()) {
+            throw Kind.NO_RECIPIENT.refusal("the cell of `" + sheet.heading(Columns.RECIPIENT) + "` is empty");
+        }
+        WrittenAmount amount = amount(sheet, row);
+        WrittenAmount fee = sheet.amount(row, Columns.FEE);
+        PaymentBodies.NewTransfer transfer = PaymentBodies.NewTransfer.of(
+                recipient,
+                amount.inCoins() ? null : mon(amount),
+                amount.inCoins() ? JsonNodeFactory.instance.textNode(amount.number()) : null,
+                fee == null ? null : mon(fee),
+                sheet.cell(row, Columns.MEMO, PayoutReader::memo));
+        return ofCoins ? transfer : transfer.ofAsset(sheet.cell(row, Columns.LAST_DAY, WrittenDay::read));
+    }
+
+    static String recipient(Sheet.Row row) {
+        return AROUND.matcher(row.cells().getOrDefault(Columns.RECIPIENT, "")).replaceAll("");
+    }
+
+    private static String memo(String cell) {
+        try {
+            return RequestReader.memo(cell);
+        } catch (ProblemException e) {
+            int bytes = cell.getBytes(StandardCharsets.UTF_8).length;
+            throw (bytes > Memo.MAX_BYTES ? Kind.LONG_MEMO : Kind.OTHER).refusal(String.valueOf(e.getMessage()), bytes);
         }
     }
 
     /** A total that differs from the sum shows that a row is missing or was misread. */
-    private static Optional<Line> wrongTotal(Sheet sheet, List<Sheet.Row> payments, String symbol, int decimals) {
+    private static Optional<Line> wrongTotal(Sheet sheet, List<Sheet.Row> payments) {
         Sheet.Row total = sheet.rows().getLast();
-        BigDecimal sum = payments.stream()
-                .map(row -> amount(sheet, row, symbol))
-                .map(amount -> amount == null ? BigDecimal.ZERO : amount.units(decimals))
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        BigDecimal sum = payments.stream().map(row -> quantity(sheet, row)).reduce(BigDecimal.ZERO, BigDecimal::add);
         try {
-            WrittenAmount written = amount(sheet, total, symbol);
-            if (written != null && written.units(decimals).compareTo(sum) == 0) {
+            if (quantity(sheet, total).compareTo(sum) == 0) {
                 return Optional.empty();
             }
         } catch (SheetException e) {
-            return Optional.of(Line.wrong(total.line(), String.valueOf(e.getMessage())));
+            return Optional.of(Line.wrong(total.line(), e.fault()));
         }
-        String coins = sum.movePointLeft(decimals).stripTrailingZeros().toPlainString();
-        return Optional.of(
-                Line.wrong(total.line(), "the total is not the sum of the payments, " + coins + " " + symbol));
+        String right = sum.stripTrailingZeros().toPlainString() + " " + sheet.form().symbol();
+        return Optional.of(Line.wrong(
+                total.line(), Kind.WRONG_TOTAL.fault("the total is not the sum of the lines, " + right, right)));
     }
 
-    private static @Nullable WrittenAmount amount(Sheet sheet, Sheet.Row row, String symbol) {
-        return sheet.amount(row, row.cells().containsKey(Columns.COINS) ? Columns.COINS : Columns.AMOUNT, symbol);
+    /** The coins or the quantity of a row. */
+    static BigDecimal quantity(Sheet sheet, Sheet.Row row) {
+        int decimals = sheet.form().decimals();
+        return amount(sheet, row).units(decimals).movePointLeft(decimals).stripTrailingZeros();
     }
 
-    /** A fraction of a mon is refused later, like one in JSON. */
+    private static WrittenAmount amount(Sheet sheet, Sheet.Row row) {
+        String column = sheet.amountColumn(row);
+        WrittenAmount amount = sheet.amount(row, column);
+        if (amount == null) {
+            throw Kind.NO_AMOUNT.refusal("the cell of `" + sheet.heading(column) + "` is empty: write a number");
+        }
+        return amount;
+    }
+
     private static JsonNode mon(WrittenAmount amount) {
-        BigDecimal mon = amount.mon().stripTrailingZeros();
-        return mon.scale() > 0
-                ? JsonNodeFactory.instance.numberNode(mon)
-                : JsonNodeFactory.instance.numberNode(mon.toBigInteger());
+        return JsonNodeFactory.instance.numberNode(amount.mon().toBigIntegerExact());
     }
 }

@@ -18,6 +18,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -249,9 +250,16 @@ public class PayoutResource {
             int account,
             Optional<AssetRequestReader.PayoutTerms> terms,
             List<PayoutReader.Line> lines) {
-        Payouts.Accepted accepted =
-                payouts.submit(terms.map(it -> assets.payout(wallet, account, it, lines, key, caller.actor()))
-                        .orElseGet(() -> reader.payout(wallet, account, lines, key, caller.actor())));
+        PayoutSubmitter.PreparedPayout prepared = terms.map(it -> assets.payout(wallet, account, it, lines, key, caller.actor()))
+                        .orElseGet(() -> reader.payout(wallet, account, lines, key, caller.actor()));
+        Payouts.Accepted accepted;
+        try {
+            accepted = payouts.submit(prepared);
+        } catch (ProblemException e) {
+            throw PayoutReader.placed(e.problem(), lines).orElse(e);
+        } catch (TransferRefusedException e) {
+            throw PayoutReader.placed(e.document(), lines).orElse(e);
+        }
         return Response.accepted(presenter.view(accepted.payout()))
                 .header(
                         "Location",

@@ -61,7 +61,19 @@ public final class Payouts {
      */
     public record Accepted(Payout payout, boolean replayed) {}
 
-    private Accepted accept(WriterState state, PayoutRequest request, AccountView view) {
+    /** Fails as {@link #accept} would now, and stores nothing. The result tells whether it was accepted before. */
+    public CompletionStage<Boolean> check(PayoutRequest request, AccountView view) {
+        return writer.submit(request.network(), state -> {
+            if (earlier(request).isPresent()) {
+                return true;
+            }
+            state.loader().claim(List.of(request.from().key()));
+            state.admission().check(request, view);
+            return false;
+        });
+    }
+
+    private Optional<Payout> earlier(PayoutRequest request) {
         Optional<Payout> earlier =
                 store.findByIdempotencyKey(request.network(), request.from().wallet(), request.idempotencyKey());
         if (earlier.isPresent()) {
@@ -79,6 +91,13 @@ public final class Payouts {
                                 + ", which was open when the network was reset. Check its lines, and use a new key for "
                                 + "the unpaid ones");
             }
+        }
+        return earlier;
+    }
+
+    private Accepted accept(WriterState state, PayoutRequest request, AccountView view) {
+        Optional<Payout> earlier = earlier(request);
+        if (earlier.isPresent()) {
             return new Accepted(earlier.get(), true);
         }
         state.loader().claim(List.of(request.from().key()));

@@ -138,6 +138,11 @@ final class TransferAdmission {
      * @throws TransferRefusedException if the account cannot pay all of them, or too many are open
      */
     List<Transfer> request(PayoutRequest payout, AccountView view) {
+        return add(check(payout, view));
+    }
+
+    /** Plans the lines of a payout or refuses them in the same way, but adds nothing. */
+    List<Transfer> check(PayoutRequest payout, AccountView view) {
         List<Transfer> lines = new ArrayList<>(payout.orders().size());
         int line = 0;
         for (Order order : payout.orders()) {
@@ -154,7 +159,7 @@ final class TransferAdmission {
                 payout.planning() == null
                         ? Stream.empty()
                         : Stream.of(payout.from().key()));
-        return admit(lines, view, payout.planning(), foreign);
+        return plan(lines, view, payout.planning(), foreign);
     }
 
     private static String kindOf(Order order) {
@@ -165,6 +170,14 @@ final class TransferAdmission {
     }
 
     private List<Transfer> admit(
+            List<Transfer> offered,
+            AccountView view,
+            @Nullable PlanningInput planning,
+            ForeignSpending.Stored foreign) {
+        return add(plan(offered, view, planning, foreign));
+    }
+
+    private List<Transfer> plan(
             List<Transfer> offered,
             AccountView view,
             @Nullable PlanningInput planning,
@@ -196,15 +209,18 @@ final class TransferAdmission {
         if (cost > view.balance() - reservedMon) {
             requirePaidOrPayable(requested, view, reservedMon, isBehind.getAsBoolean());
         }
-        List<Transfer> admitted = planning == null
+        return planning == null
                 ? requested
                 : new AssetAdmission(recognition, each -> refunds.excess(each, () -> openOf(sender)))
                         .plan(requested, planning.state(), reservedLots(queue, planning.state(), foreign), isBehind);
+    }
 
-        if (here) {
+    private List<Transfer> add(List<Transfer> admitted) {
+        PublicKey sender = admitted.getFirst().sender();
+        if (leases.holds(sender)) {
             admitted.forEach(journal.open()::add);
         } else {
-            journal.foreignSpending().add(sender, cost, admitted);
+            journal.foreignSpending().add(sender, cost(admitted), admitted);
         }
         return admitted;
     }

@@ -4,21 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.api.payment.PayoutPreviewResource.PreviewLine;
+import dev.rensa.wallet.api.payment.TablePreview.PreviewLine;
+import dev.rensa.wallet.fixture.PayoutTexts;
+import dev.rensa.wallet.fixture.TestWorkbook;
+import dev.rensa.wallet.sheet.Columns;
+import dev.rensa.wallet.sheet.TableForm;
+import dev.rensa.wallet.sheet.TableForm.Sender;
 import dev.rensa.wallet.sheet.TableKind;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The command line pays these rows, so they must mean what the table means. */
+/** The page and the command line pay these rows, so they must mean what the table means. */
 class PayoutPreviewTest {
 
     @Test
     void shouldShowMonAsCoinsAndKeepNamesAndFees() {
         assertThat(preview("recipient;amount;fee;memo\nhanako;150000000;200;tea\n"))
-                .containsExactly(new PreviewLine(2, "hanako", "1.5", "tea", 200L, null, null, null));
+                .containsExactly(new PreviewLine(2, "hanako", "1.5", "tea", 200L, null, null, null, null));
     }
 
     @Test
@@ -38,8 +50,8 @@ class PayoutPreviewTest {
         assertThat(preview.ignoredColumns()).containsExactly("Visits", "備考2");
         assertThat(preview.lines())
                 .containsExactly(
-                        new PreviewLine(3, "007", "120", null, null, "2027-03-31", "山田 花子", null),
-                        new PreviewLine(4, "008", "0", null, null, null, null, null));
+                        new PreviewLine(3, "007", "120", null, null, "2027-03-31", "山田 花子", null, null),
+                        new PreviewLine(4, "008", "0", null, null, null, null, null, null));
     }
 
     @Test
@@ -71,12 +83,97 @@ class PayoutPreviewTest {
                 .isEqualTo(meaning);
     }
 
+    @ParameterizedTest
+    @MethodSource("dev.rensa.wallet.fixture.PayoutTexts#all")
+    void shouldGiveThePageTheRowsOrTheKindOfFault(PayoutTexts.Case table) {
+        TablePreview preview = preview(table.text(), TableForm.ofCoins(table.coin(), Sender.PAGE));
+        Stream<String> faults = Stream.concat(
+                Stream.ofNullable(preview.fault()).map(it -> (it.kind() + " " + String.join("", it.values())).strip()),
+                preview.lines().stream()
+                        .flatMap(line -> Stream.ofNullable(line.fault()).map(it -> it.kind() + " " + line.line())));
+
+        assertThat(faults.findFirst().orElse(null)).isEqualTo(table.page());
+        if (table.page() == null) {
+            assertThat(preview.lines())
+                    .map(line -> List.of(
+                            line.recipient(),
+                            new BigDecimal(line.quantity()).movePointRight(Amount.COIN_DECIMALS).toPlainString(),
+                            Objects.requireNonNullElse(line.memo(), "")))
+                    .isEqualTo(table.lines());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            会員ID,お名前(姓),お名前(名),ポイント,備考 | 7,山田,花子,1300,秘密 | 山田 花子 |
+            会員番号,氏名(フリガナ),氏名,残高(pt) | 7,ハナコ,花子,"1,300" | 花子 |
+            顧客コード,累計ポイント,金額,保有ポイント,ポイント有効期限 | 7,9,9,1300pt,2027/3/31 | | 2027-03-31
+            customer_id,point,expired_at,Memo | 7,1300,2027-03-31,secret | | 2027-03-31
+            Member No.,loyalty_balance,visits | 7,1300,12 | |
+            """)
+    void shouldKnowTheUsualHeadingsAndReadNoNotes(String headings, String row, String name, String lastDay) {
+        assertThat(preview(headings + "\n" + row, customers(Map.of())).lines())
+                .containsExactly(new PreviewLine(2, "7", "1300", null, null, lastDay, name, null, null));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Amount", "金額", "残高(円)", "ポイント(累計)", "Balance,Points", "Points,Points left"})
+    void shouldTakeNoDoubtfulColumnForTheBalance(String headings) {
+        assertThatThrownBy(() -> preview("Export\ncustomer," + headings + "\n7,1", customers(Map.of())))
+                .hasMessageContainingAll("line 2", "--balance-column", "`" + headings.replace(",", "`, `") + "`");
+    }
+
+    @Test
+    void shouldReadTheChosenColumnsAndCountTheRowsOfAWorkbook() {
+        byte[] file = new TestWorkbook()
+                .row("Our\ncustomers")
+                .row("Nr", "Stars\nleft", "points", "name", "Note")
+                .row("7", 5, 9, "two\nlines", "")
+                .row("8", 6, 9, "", "welcome")
+                .bytes();
+        Map<String, List<String>> chosen = Map.of(
+                Columns.RECIPIENT, List.of("nr"),
+                Columns.COINS, List.of("Stars left"),
+                Columns.NAME, List.of(),
+                Columns.MEMO, List.of("Note"));
+
+        assertThat(TablePreview.of(file, null, customers(chosen)).lines())
+                .containsExactly(
+                        new PreviewLine(3, "7", "5", null, null, null, null, null, null),
+                        new PreviewLine(4, "8", "6", "welcome", null, null, null, null, null));
+        assertThatThrownBy(() -> preview("Nr,Stars left\n7,5", customers(chosen)))
+                .hasMessageContaining("no heading `Note`");
+    }
+
+    @Test
+    void shouldRefuseCellsWithTheirOwnHeadingsAndWithoutAdviceForCoins() {
+        String table = "Member;Points;氏名;備考\n1;3 mon\n2;1.300\n3;1.5\n4;1;\"a\nb\"\n5;1;;" + "あ".repeat(100)
+                + "\n小計;5\n" + "6".repeat(200) + ";1";
+        TableForm form = customers(Map.of(Columns.MEMO, List.of("備考")));
+
+        assertThat(preview(table, form).lines())
+                .allSatisfy(line -> assertThat(line.problem()).doesNotContain("coin", "or 1.3"))
+                .map(line -> line.line() + " " + String.valueOf(line.problem()).split("`", -1)[1])
+                .containsExactly("2 Points", "3 Points", "4 Points", "5 氏名", "7 備考", "8 小計", "9 Member");
+        assertThat(preview("member,points,note\n7,1,300", customers(Map.of())).lines().getFirst().problem())
+                .contains("one number or two cells");
+        assertThatThrownBy(() -> TablePreview.of(new byte[] {-119}, null, form)).hasMessageContaining("--charset");
+    }
+
     private static List<PreviewLine> preview(String table) {
         return preview(table, TableKind.COINS, false).lines();
     }
 
-    private static PayoutPreviewResource.Preview preview(String table, TableKind kind, boolean remarks) {
-        return PayoutPreviewResource.preview(
-                table.getBytes(StandardCharsets.UTF_8), null, "RNS", Amount.COIN_DECIMALS, kind, remarks);
+    private static TablePreview preview(String table, TableKind kind, boolean remarks) {
+        Sender sender = remarks ? Sender.COMMAND : Sender.OLD_COMMAND;
+        return preview(table, new TableForm(kind, "RNS", Amount.COIN_DECIMALS, sender, Map.of()));
+    }
+
+    private static TablePreview preview(String table, TableForm form) {
+        return TablePreview.of(table.getBytes(StandardCharsets.UTF_8), null, form);
+    }
+
+    private static TableForm customers(Map<String, List<String>> chosen) {
+        return new TableForm(TableKind.CUSTOMERS, "POINT", 0, Sender.COMMAND, chosen);
     }
 }

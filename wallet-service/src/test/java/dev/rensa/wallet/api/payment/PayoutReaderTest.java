@@ -12,7 +12,6 @@ import dev.rensa.wallet.fixture.PayoutTexts;
 import dev.rensa.wallet.fixture.TestWorkbook;
 import dev.rensa.wallet.fixture.TestWorkbook.Cell;
 import dev.rensa.wallet.payment.CoinDraft;
-import dev.rensa.wallet.sheet.TableKind;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -96,18 +95,13 @@ class PayoutReaderTest {
     }
 
     @Test
-    void shouldDoubtThreeDecimalsOfAPersonAndOfAnAssetWithoutThem() {
+    void shouldDoubtThreeDecimalsOfAnAssetWithoutThem() {
         byte[] points = ("recipient,quantity\n" + AIKO + ",25.000\n").getBytes(StandardCharsets.UTF_8);
-        byte[] coins = ("recipient,coins\n" + AIKO + ",1.125\n").getBytes(StandardCharsets.UTF_8);
 
         assertThat(PayoutReader.table(
                         points, null, OutsideIssuer.definition(PublicKey.fromHex("44".repeat(32)), "POINT")))
-                .extracting(PayoutReader.Line::problem)
-                .containsExactly("`25.000` can mean 25000 or 25.000: write 25000 or 25");
-        assertThat(PayoutReader.table(coins, null, "RNS", 8, TableKind.COINS, PayoutReader.Reading.TYPED)
-                        .lines())
-                .extracting(PayoutReader.Line::problem)
-                .containsExactly("`1.125` can mean 1125 or 1.125: write 1125 or 1.1250");
+                .extracting("problem.message")
+                .containsExactly("in the column `quantity`, `25.000` can mean 25000 or 25.000: write 25000 or 25");
     }
 
     @Test

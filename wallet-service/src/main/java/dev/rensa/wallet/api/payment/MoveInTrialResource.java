@@ -1,0 +1,183 @@
+package dev.rensa.wallet.api.payment;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
+import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.customer.Customers;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletQuery;
+import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.PayoutSubmitter;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the checks of the payout that ends {@code move-in}, before any wallet is created. It changes nothing, and is no
+ * part of the public API.
+ */
+@Path("/wallets/{id}/trials/payouts")
+@RunOnVirtualThread
+public class MoveInTrialResource {
+
+    /** A payout that the ledger has already may have used up what these refusals miss. */
+    private static final Set<String> USED_UP =
+            Set.of(RejectionReason.CAP_EXCEEDED.code(), WalletProblem.INSUFFICIENT_FUNDS.code());
+
+    /** Concurrent calls to a node, enough to hide network latency. */
+    private static final int MAX_AT_ONCE = 16;
+
+    private final WalletLookup lookup;
+    private final Wallets wallets;
+    private final Customers customers;
+    private final AssetRequestReader reader;
+    private final PayoutSubmitter payouts;
+    private final Assets assets;
+    private final Nodes nodes;
+    private final Caller caller;
+
+    MoveInTrialResource(
+            WalletLookup lookup,
+            Wallets wallets,
+            Customers customers,
+            AssetRequestReader reader,
+            PayoutSubmitter payouts,
+            Assets assets,
+            Nodes nodes,
+            Caller caller) {
+        this.lookup = lookup;
+        this.wallets = wallets;
+        this.customers = customers;
+        this.reader = reader;
+        this.payouts = payouts;
+        this.assets = assets;
+        this.nodes = nodes;
+        this.caller = caller;
+    }
+
+    /**
+     * What the payout would do.
+     *
+     * @param repeated whether it was accepted before
+     * @param defaultLastDay of the lines without one of their own, if there are any
+     * @param frozen the customers whose lines would end unpaid
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record MoveInTrial(boolean repeated, @Nullable String defaultLastDay, List<String> frozen) {}
+
+    /** The recipient of each line is a customer's reference. The role is the one that creates wallets. */
+    @POST
+    @RolesAllowed("admin")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Produces(MediaType.APPLICATION_JSON)
+    @Operation(hidden = true)
+    public MoveInTrial tryMoveIn(
+            @PathParam("id") String id,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull String key,
+            @NotNull PaymentBodies.NewPayout body) {
+        Wallet issuer = lookup.wallet(id);
+        wallets.requireUnlocked();
+        AssetRequestReader.PayoutTerms terms = reader.terms(body.asset(), "issue", body.lastDay()).orElseThrow();
+        Map<PublicKey, String> existing = new HashMap<>();
+        List<String> missing = new ArrayList<>();
+        List<PayoutReader.Line> lines = addressed(body, existing, missing);
+        if (lines.isEmpty()) {
+            return new MoveInTrial(false, null, List.of());
+        }
+        PayoutSubmitter.PreparedPayout payout =
+                reader.payout(issuer, RequestReader.index(body.account()), terms, lines, key, caller.actor());
+        try {
+            if (payouts.check(payout)) {
+                return new MoveInTrial(true, null, List.of());
+            }
+        } catch (TransferRefusedException e) {
+            if (!USED_UP.contains(e.document().code()) || missing.isEmpty() || !isForgotten(missing.getFirst())) {
+                throw e;
+            }
+        }
+        List<Issue> issues = payout.request().orders().stream()
+                .flatMap(order -> ((Order.Assets) order).operations().requested().stream())
+                .map(Issue.class::cast)
+                .toList();
+        String lastDay = IntStream.range(0, lines.size())
+                .filter(index -> lines.get(index).transfer().lastDay() == null)
+                .mapToObj(index -> issues.get(index).lastDay().toString())
+                .findFirst()
+                .orElse(null);
+        return new MoveInTrial(false, lastDay, frozen(terms.definition().id(), existing));
+    }
+
+    /** Replaces references by addresses, and notes which customers have a wallet. */
+    private List<PayoutReader.Line> addressed(PaymentBodies.NewPayout body, Map<PublicKey, String> existing, List<String> missing) {
+        List<PaymentBodies.@Nullable NewTransfer> given = body.lines() == null ? List.of() : body.lines();
+        PayoutReader.requireFewEnough(given.size());
+        String prefix = nodes.requireNetwork().addressPrefix();
+        List<PayoutReader.Line> lines = new ArrayList<>();
+        for (PaymentBodies.NewTransfer line : given) {
+            if (line == null || line.recipient() == null) {
+                throw ProblemException.malformed("each line needs a customer's reference as `recipient`");
+            }
+            String reference = line.recipient();
+            Optional<PublicKey> known = wallets.list(WalletQuery.ofReference(reference)).stream()
+                    .map(wallet -> wallet.accounts().getFirst().key())
+                    .findFirst();
+            known.ifPresentOrElse(account -> existing.put(account, reference), () -> missing.add(reference));
+            String address = new Address(prefix, known.orElseGet(() -> standIn(reference))).toString();
+            lines.add(PayoutReader.Line.of(PaymentBodies.NewTransfer.of(address, null, line.quantity(), null, line.memo())
+                    .ofAsset(line.lastDay())));
+        }
+        return lines;
+    }
+
+    /** An account for a customer who has none yet. Deriving the real keys of 10,000 would outlast the request. */
+    private static PublicKey standIn(String reference) {
+        return PublicKey.of(Sha256.hash(reference.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Whether a restore has lost this customer. Only the real payout can then recognise what was issued before. */
+    private boolean isForgotten(String reference) {
+        return assets.lots(customers.keyOf(reference, Customers.Origin.ADMINISTRATOR), null).known();
+    }
+
+    private List<String> frozen(AssetId asset, Map<PublicKey, String> existing) {
+        return existing.entrySet().stream()
+                .gather(Gatherers.mapConcurrent(
+                        MAX_AT_ONCE, each -> Map.entry(each.getValue(), assets.lots(each.getKey(), asset))))
+                .filter(each -> Assets.standing(each.getValue(), asset).frozen())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}
