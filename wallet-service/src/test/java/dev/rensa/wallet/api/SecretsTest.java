@@ -213,7 +213,7 @@ class SecretsTest {
         all.add(DataKey.of(vault));
         all.add(new AdminBodies.NewPassphrase(PASSPHRASE, PASSPHRASE));
         all.add(new AdminViews.KeyView(
-                "id", "n", "reader", null, null, null, GuardedSettings.ADMIN_KEY, 0, "x", null, null, null));
+                "id", "n", "reader", null, null, null, null, GuardedSettings.ADMIN_KEY, 0, "x", null, null, null));
         all.forEach(each -> kept.add(each.toString()));
     }
 
