@@ -265,6 +265,10 @@ public final class TillRefunds {
         } catch (TransferRefusedException | ProblemException | NodeUnavailableException e) {
             LOG.debugf("the refunds of account %s must wait: %s", holding.account(), e.getMessage());
             return Optional.empty();
+        } catch (RuntimeException e) {
+            // The other cards would otherwise wait behind this one in every round.
+            LOG.errorf(e, "could not continue the refunds of account %s", holding.account());
+            return Optional.empty();
         }
     }
 }

@@ -67,6 +67,7 @@ class TillApiTest {
         servesTablets();
         showsTheCardsPage();
         cancelsAWaitingSale();
+        settlesADebt();
         replacesALostCard();
     }
 
@@ -213,6 +214,18 @@ class TillApiTest {
         awaited(till, "/sales/cash/refunds", "{}").body("refund.state", equalTo("final"), "repeated", equalTo(true));
         post(till, "/sales", sale).body("state", equalTo("failed"), "reasonCode", equalTo("cancelled"));
         refused(as(till).get("/sales/cash/receipt").then(), 409, "no-receipt");
+    }
+
+    private void settlesADebt() {
+        awaited(till, "/sales", sale("'earnQuantity':'9'").replace("4712", "coat"));
+        awaited(till, "/sales", sale("'quantity':'509'").replace("4712", "scarf"));
+        awaited(till, "/sales/coat/refunds", "{}").body("refund.owed.quantity", equalTo("9"));
+
+        awaited(till, "/sales", sale("'earnQuantity':'2'").replace("4712", "tea"));
+
+        as(till).get("/sales/coat").then().body("owed.quantity", equalTo("7"));
+        awaited(till, "/sales/tea/refunds", "{}");
+        awaited(till, "/sales/scarf/refunds", "{}").body("refund.settled.quantity", equalTo("9"));
     }
 
     private void replacesALostCard() {

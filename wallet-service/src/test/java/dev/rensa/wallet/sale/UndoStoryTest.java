@@ -2,6 +2,7 @@ package dev.rensa.wallet.sale;
 
 import static dev.rensa.wallet.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
@@ -52,7 +53,11 @@ class UndoStoryTest {
 
     @BeforeEach
     void open() {
-        cafe = new Cafe(TestDatabase.sqlite(directory), directory);
+        cafe = new Cafe(database(directory), directory);
+    }
+
+    TestDatabase database(Path home) {
+        return TestDatabase.sqlite(home);
     }
 
     @AfterEach
@@ -81,7 +86,7 @@ class UndoStoryTest {
 
     @Test
     void shouldFindDebtsAndLastDaysAgainAfterTheDatabaseWentBack() {
-        Map<Day, Long> before = cafe.lots();
+        assumeFalse(cafe.shop.wallet.database().isShared(), "only SQLite is copied");
         cafe.sell("first", 30, 50);
         cafe.sell("second", 520, 0);
         TestDatabase snapshot = cafe.snapshot();
@@ -95,7 +100,7 @@ class UndoStoryTest {
         cafe.shop.runUntil(() -> cafe.totals().equals(totals));
         undo("second");
 
-        assertThat(cafe.lots()).isEqualTo(Map.of(cafe.soon, 100L, Day.NEVER, before.get(Day.NEVER) + 5));
+        assertThat(cafe.lots()).isEqualTo(Map.of(cafe.soon, 100L, Day.NEVER, 405L));
     }
 
     @Test

@@ -181,7 +181,9 @@ public final class JdbcRefundStore implements RefundStore {
                         TransactionId.fromHex(row.getString(3))),
                 nowMillis,
                 MAX_NAMED);
-        due.forEach(each -> setDue(each, untilMillis));
+        if (!due.isEmpty()) {
+            together(() -> due.forEach(each -> setDue(each, untilMillis)));
+        }
         return due;
     }
 
