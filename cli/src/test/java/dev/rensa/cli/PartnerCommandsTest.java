@@ -22,6 +22,7 @@ class PartnerCommandsTest {
     private static final Path VECTORS = Path.of("../protocol/src/test/resources/vectors/assets");
     private static final String STATEMENT = "statement POINT --month 2026-02 --shop ";
     private static final String SALE = "5a".repeat(32);
+    private static final String SUMS = "{'shop':'s','redeemed':120,'issued':7,'revoked':2}";
     private static final String TABLE = "{'shop':'%s','height':9,'complete':%s,'sold':{'quantity':'120'},"
             + "'refunded':{'quantity':'0'},'owed':{'quantity':'120'},'doubtful':{'quantity':'20'},'rowCount':101,"
             + "'doubtfulRows':[{'atMillis':0,'kind':'refund','quantity':'-20','memo':'','marks':['other-account']}]}";
@@ -51,7 +52,7 @@ class PartnerCommandsTest {
                 .on("POST /wallets", own)
                 .on("POST /keys", "{'id':'k','role':'till','secret':'s','tillUrl':'https://cafe.example/till'}")
                 .on("GET /assets/POINT", "{'id':'a','today':'2026-12-26'," + point + "}")
-                .on("GET /assets/POINT/shops", "{" + point + ",'complete':true,'shops':[{'shop':'s','redeemed':120}]}")
+                .on("GET /assets/POINT/shops", "{" + point + ",'complete':true,'shops':[" + SUMS + "]}")
                 .on("GET /wallets/s/settlement", TABLE.formatted(shop, true))
                 .on("GET /wallets/s/received", received)
                 .on("GET /transfers", "{'transfers':[]}")
@@ -94,6 +95,7 @@ class PartnerCommandsTest {
 
         assertThat(run.status()).isEqualTo(6);
         assertThat(written()).contains("goes to another account", "lower the sum by 20 POINT", "is incomplete");
+        assertThat(written()).containsPattern(" 9 +2 +7\\R").contains("does not know all points");
         assertThat(folder).isEmptyDirectory();
     }
 

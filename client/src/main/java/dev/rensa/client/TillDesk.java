@@ -99,7 +99,19 @@ public final class TillDesk {
      * @param day null for today
      */
     public ShopDay day(@Nullable String asset, @Nullable LocalDate day) {
-        HttpCall call = call("GET", "sales").query("asset", asset);
+        return day(asset, day, 0);
+    }
+
+    /**
+     * The same for a day that begins at a later hour, such as the night of a bar.
+     *
+     * @param day on which the 24 hours begin; null for those that contain the present
+     * @param beginsHour from 0 to 23, in the asset's offset from UTC
+     */
+    public ShopDay day(@Nullable String asset, @Nullable LocalDate day, int beginsHour) {
+        // A wallet of release 0.4 refuses the parameter.
+        HttpCall call =
+                call("GET", "sales").query("asset", asset).query("dayBegins", beginsHour == 0 ? null : beginsHour);
         JsonObject first = calls.http.json(call.query("day", day));
         // Later pages name the day, because it may end meanwhile.
         JsonObject query = JsonObject.EMPTY.with("day", first.text("day"));

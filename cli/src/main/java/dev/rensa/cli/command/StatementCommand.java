@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.command.shop.GivenByShops;
 import dev.rensa.cli.command.shop.ShopStatement;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.PeriodOptions;
@@ -159,6 +160,7 @@ public final class StatementCommand {
         if (isAny(report.redeemed()) || isAny(report.refunded())) {
             showShops(report, session);
         }
+        GivenByShops.showAll(report, session);
         if (!report.isClosed()) {
             terminal.say(PeriodOptions.NOT_OVER);
         }

@@ -113,10 +113,19 @@ public final class TillCommands {
             @Option(names = "--day", paramLabel = "DAY", description = "one of the asset's days (default: today)")
                     @Nullable
                     LocalDate date,
+            @Option(
+                            names = "--day-begins",
+                            paramLabel = "HOUR",
+                            defaultValue = "0",
+                            description = "0 to 23, for a till that is open past midnight (default: 0)")
+                    int begins,
             @Mixin ShopOption shop,
             @Mixin Listing listing,
             @Mixin WalletSession session) {
-        ShopDay day = shop.till(session).day(symbol == null ? null : symbol.toUpperCase(Locale.ROOT), date);
+        if (begins < 0 || begins > 23) {
+            throw CommandFailure.usage("--day-begins takes an hour from 0 to 23.");
+        }
+        ShopDay day = shop.till(session).day(symbol == null ? null : symbol.toUpperCase(Locale.ROOT), date, begins);
         List<ShopSale> sales = listing.take(day.sales().all());
         TextTable table = new TextTable(2, 3, 4).row("TIME", "ORDER", "SPENT", "EARNED", "REFUNDED", "STATE");
         for (ShopSale sale : sales) {
@@ -135,7 +144,7 @@ public final class TillCommands {
                 sales.stream().map(ShopSale::json).toList(),
                 table,
                 terminal);
-        terminal.say(day.net().asset() + " on " + day.day());
+        terminal.say(day.net().asset() + " on " + day.day() + (begins == 0 ? "" : ", 24 hours from " + begins + ":00"));
         terminal.say(totals(day));
     }
 
@@ -150,12 +159,22 @@ public final class TillCommands {
     }
 
     private static TextTable totals(ShopDay day) {
-        return new TextTable(1)
+        TextTable table = new TextTable(1)
                 .row("spent", Display.number(day.spent().value()))
                 .row("refunded", Display.number(day.refunded().value()))
                 .row("spent after refunds", Display.number(day.net().value()))
                 .row("earned", Display.number(day.earned().value()))
                 .row("taken back", Display.number(day.takenBack().value()));
+        addUnlessZero(table, "not taken back", day.kept());
+        addUnlessZero(table, "owed by cards, all days", day.owed());
+        addUnlessZero(table, "promised, all days", day.promised());
+        return table;
+    }
+
+    private static void addUnlessZero(TextTable table, String name, Quantity figure) {
+        if (figure.value().signum() != 0) {
+            table.row(name, Display.number(figure.value()));
+        }
     }
 
     private static void sell(TillOrder request, OrderOptions order, Terminal terminal) {
@@ -241,7 +260,7 @@ public final class TillCommands {
     /** Whose sales a command means. */
     static final class ShopOption {
 
-        @Option(names = "--shop", paramLabel = "WALLET", description = "for an administrator; a till's key has its own")
+        @Option(names = "--shop", paramLabel = "WALLET", description = "needed unless the key is a till's")
         @Nullable
         String name;
 

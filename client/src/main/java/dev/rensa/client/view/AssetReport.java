@@ -75,6 +75,21 @@ public record AssetReport(JsonObject json) {
         return byShop("refunded");
     }
 
+    /** What the same shops have given, less {@link #revokedByShop()}. */
+    public Map<String, Quantity> issuedByShop() {
+        return byShop("issued");
+    }
+
+    /** What was taken back in the period of the points that these shops have given. */
+    public Map<String, Quantity> revokedByShop() {
+        return byShop("revoked");
+    }
+
+    /** Whether these two have all that shops have given and taken back. It is false with services of release 0.4. */
+    public boolean hasAllIssues() {
+        return json.flag("issuesComplete");
+    }
+
     /** The part of the redemptions that {@link #shops()} lacks. */
     public Quantity unlisted() {
         return quantity(json, "unlisted");

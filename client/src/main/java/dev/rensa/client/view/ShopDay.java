@@ -5,7 +5,7 @@ import dev.rensa.client.json.JsonObject;
 import java.time.LocalDate;
 
 /**
- * One day of a till or a shop. The totals count only what is final, and a refund counts on its own day.
+ * One day of a till or a shop. The totals count only what is final, at the time of its block.
  *
  * @param sales newest first
  */
@@ -44,6 +44,26 @@ public record ShopDay(Page<ShopSale> sales) {
     /** The earned points that refunds have taken back. */
     public Quantity takenBack() {
         return total("takenBack");
+    }
+
+    /** The earned points that refunds could not take back, less the debts that were settled. */
+    public Quantity kept() {
+        return totalOrZero("kept");
+    }
+
+    /** What cards still owe, from sales of any day. */
+    public Quantity owed() {
+        return totalOrZero("owed");
+    }
+
+    /** The points that paid sales of any day have not given yet. */
+    public Quantity promised() {
+        return totalOrZero("promised");
+    }
+
+    /** A wallet of release 0.4 lacks some fields. */
+    private Quantity totalOrZero(String field) {
+        return json().object("totals").has(field) ? total(field) : Quantity.of(0, json().text("symbol"));
     }
 
     private Quantity total(String field) {

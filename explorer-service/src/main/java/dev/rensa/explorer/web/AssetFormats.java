@@ -85,6 +85,13 @@ final class AssetFormats {
         return statement.shops().stream().limit(MAX_SHOPS).toList();
     }
 
+    /** Only the issuer can add to these, so the page shows all of them. */
+    static List<StatementView.ShopView> givingShops(StatementView statement) {
+        return statement.shops().stream()
+                .filter(StatementView.ShopView::hasIssues)
+                .toList();
+    }
+
     /** The sum of the shops that the page does not show; null if there are none. */
     static StatementView.@Nullable ShopView otherShops(StatementView statement) {
         List<StatementView.ShopView> shown = shownShops(statement);

@@ -4,6 +4,7 @@ import dev.rensa.node.chain.asset.AssetIndex;
 import dev.rensa.node.chain.asset.Redemptions;
 import dev.rensa.node.chain.asset.SaleReversals;
 import dev.rensa.node.chain.asset.ShopFigures;
+import dev.rensa.node.chain.asset.ShopIssues;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.state.StoredEntries;
 import dev.rensa.node.chain.storage.Column;
@@ -87,19 +88,24 @@ public final class HeadState implements StateReader {
         return place != null && Records.decodePlace(place).height() > base.height();
     }
 
-    /** See {@link Redemptions#byShop}. */
+    /** See {@link ShopIndex#byShop}. */
     public Map<PublicKey, ShopFigures> redemptions(AssetId asset, Day from, Day to) {
-        return Redemptions.byShop(storage, asset, from, to);
+        return Redemptions.INDEX.byShop(storage, asset, from, to);
     }
 
-    /** See {@link Redemptions#at}. */
+    /** See {@link ShopIssues}. Only the issuer names these shops, so they need no pages. */
+    public Map<PublicKey, ShopFigures> issues(AssetId asset, Day from, Day to) {
+        return ShopIssues.INDEX.byShop(storage, asset, from, to);
+    }
+
+    /** See {@link ShopIndex#at}. */
     public ShopFigures redeemedAt(AssetId asset, Day from, Day to, PublicKey shop) {
-        return Redemptions.at(storage, asset, from, to, shop);
+        return Redemptions.INDEX.at(storage, asset, from, to, shop);
     }
 
-    /** See {@link Redemptions#page}. */
+    /** See {@link ShopIndex#page}. */
     public SequencedMap<PublicKey, ShopFigures> shops(
             AssetId asset, Day from, Day to, @Nullable PublicKey after, int limit) {
-        return Redemptions.page(storage, asset, from, to, after, limit);
+        return Redemptions.INDEX.page(storage, asset, from, to, after, limit);
     }
 }

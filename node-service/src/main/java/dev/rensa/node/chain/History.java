@@ -1,5 +1,6 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.asset.ShopIssues;
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
@@ -132,6 +133,21 @@ public final class History {
         boolean sweeps = swept < chain.lowestHeight();
         boolean thins = Math.max(thinned, chain.lowestHeight()) < lastOld();
         return (sweeps || thins) && chain.guard.writing(() -> sweeps ? sweep() : thinOut());
+    }
+
+    /** Adds some blocks to {@link ShopIssues} that it lacks, and returns whether there may be more. */
+    public boolean indexIssues() {
+        if (chain.awaitsState() || chain.isImporting() || chain.head().header().version() < RulesVersion.ASSETS) {
+            return false;
+        }
+        StorageBatch batch = new StorageBatch();
+        var kept = new ShopIssues.KeptBlocks(chain.baseHeight(), chain.head().height(), chain::canonicalHash, chain::block);
+        ShopIssues.stageMissing(kept, chain, storage, batch);
+        return !batch.changes().isEmpty()
+                && chain.guard.writing(() -> {
+                    storage.commit(batch);
+                    return true;
+                });
     }
 
     /** Whether the head is on the chain, and nothing below the base waits for its deletion. */

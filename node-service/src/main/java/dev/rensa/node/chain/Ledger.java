@@ -1,6 +1,7 @@
 package dev.rensa.node.chain;
 
 import dev.rensa.node.chain.asset.Redemptions;
+import dev.rensa.node.chain.asset.ShopIssues;
 import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.block.TransactionPosition;
@@ -275,6 +276,7 @@ final class Ledger {
         StorageBatch batch = update.batch();
         stagePositions(block, batch);
         Redemptions.stageConnected(block, changes, storage, batch);
+        ShopIssues.stageConnected(block, changes, storage, batch);
         batch.put(Column.UNDO, block.hash().toBytes(), Records.encodeUndo(changes.previous()))
                 .put(
                         Column.CANONICAL,
@@ -350,6 +352,7 @@ final class Ledger {
                 .forEach(transaction ->
                         batch.delete(Column.POSITIONS, transaction.id().toBytes()));
         Redemptions.stageDisconnected(block, state, storage, batch);
+        ShopIssues.stageDisconnected(block, state, storage, batch);
         batch.delete(Column.UNDO, hash.toBytes()).delete(Column.CANONICAL, Records.height(block.height()));
         moveHead(update, restored, headers.require(block.header().parent()));
     }

@@ -38,6 +38,11 @@ public final class Pruner {
     }
 
     private void step() {
+        if (chain.history().indexIssues()) {
+            // No block is deleted before the sums per shop have it.
+            timers.after(BUSY_MILLIS, this::step);
+            return;
+        }
         long now = clock.millis();
         if (window.isPresent() && Math.abs(now - lookedMillis) >= IDLE_MILLIS) {
             lookedMillis = now;

@@ -75,11 +75,21 @@ public final class StatementCsv {
         for (StatementView.ShopView shop : statement.shops()) {
             row("shop", shop.shop(), shop.redeemed());
             rowUnlessZero("shop-refunded", shop.shop(), shop.refunded());
+            if (shop.hasIssues()) {
+                row("shop-issued", shop.shop(), shop.issued());
+            }
+            rowUnlessZero("shop-revoked", shop.shop(), shop.revoked());
         }
         if (statement.unlisted() != 0 || statement.unlistedRefunds() != 0) {
             row("unlisted", null, statement.unlisted());
         }
         rowUnlessZero("unlisted-refunded", null, statement.unlistedRefunds());
+        if (!statement.issuesComplete() && (statement.issued() != 0 || statement.revoked() != 0)) {
+            long listed = statement.shops().stream()
+                    .mapToLong(StatementView.ShopView::issued)
+                    .sum();
+            row("unlisted-issued", null, statement.issued() - listed);
+        }
     }
 
     private void rowUnlessZero(String item, @Nullable String shop, long units) throws IOException {

@@ -2,6 +2,7 @@ package dev.rensa.service.node;
 
 import dev.rensa.protocol.api.asset.ShopsPage;
 import dev.rensa.protocol.api.asset.StatementView;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -19,20 +20,23 @@ public final class ShopSums {
         return fullest(
                 answers,
                 StatementView::closed,
+                StatementView::issuesComplete,
                 it -> Math.max(Math.abs(it.unlisted()), Math.abs(it.unlistedRefunds())));
     }
 
     public static ShopsPage fullestPage(Stream<ShopsPage> answers) {
-        return fullest(answers, ShopsPage::closed, it -> it.complete() ? 0 : 1);
+        return fullest(answers, ShopsPage::closed, ShopsPage::issuesComplete, it -> it.complete() ? 0 : 1);
     }
 
-    private static <T> T fullest(Stream<T> answers, Predicate<T> isClosed, ToLongFunction<T> lack) {
+    private static <T> T fullest(
+            Stream<T> answers, Predicate<T> isClosed, Predicate<T> hasIssues, ToLongFunction<T> lack) {
+        Comparator<T> byLack = Comparator.comparingLong(lack).thenComparing(it -> !hasIssues.test(it));
         Iterator<T> rest = answers.iterator();
         T fullest = rest.next();
-        while (lack.applyAsLong(fullest) > 0 && rest.hasNext()) {
+        while ((lack.applyAsLong(fullest) > 0 || !hasIssues.test(fullest)) && rest.hasNext()) {
             T other = rest.next();
             // A node that lags must not open a closed period again.
-            if (lack.applyAsLong(other) < lack.applyAsLong(fullest)
+            if (byLack.compare(other, fullest) < 0
                     && (isClosed.test(other) || !isClosed.test(fullest))) {
                 fullest = other;
             }

@@ -57,7 +57,7 @@ final class StatementShops {
                 true,
                 shops,
                 found.size() > shops.size() ? shops.getLast().shop() : null,
-                statement.height());
+                statement.height(), false);
     }
 
     private PublicKey key(String address) throws NodeRefusalException {

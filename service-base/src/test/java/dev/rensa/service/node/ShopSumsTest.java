@@ -25,20 +25,21 @@ class ShopSumsTest {
     @Test
     void shouldAskNoFurtherNodeAfterACompletePage() {
         ShopsPage whole = page(true);
+        ShopsPage withoutIssues = new ShopsPage("", null, "", "", true, true, List.of(), null, 0, false);
         Stream<ShopsPage> further = Stream.generate(() -> {
             throw new AssertionError("a further node was asked");
         });
 
-        assertThat(ShopSums.fullestPage(Stream.concat(Stream.of(page(false), whole), further)))
+        assertThat(ShopSums.fullestPage(Stream.concat(Stream.of(page(false), withoutIssues, whole), further)))
                 .isSameAs(whole);
     }
 
     private static StatementView statement(boolean closed, long unlisted, long unlistedRefunds) {
         return new StatementView(
-                "", null, "", "", closed, null, null, 0, 0, 0, List.of(), unlisted, 0, 0, 0, 0, unlistedRefunds);
+                "", null, "", "", closed, null, null, 0, 0, 0, List.of(), unlisted, 0, 0, 0, 0, unlistedRefunds, true);
     }
 
     private static ShopsPage page(boolean complete) {
-        return new ShopsPage("", null, "", "", true, complete, List.of(), null, 0);
+        return new ShopsPage("", null, "", "", true, complete, List.of(), null, 0, true);
     }
 }

@@ -84,7 +84,10 @@ public final class AssetPreparer {
         Network network = nodes.requireNetwork();
         AccountView sender = accounts.get(from.key());
         PlanningState state = assets.planningState(from.key(), draft.operations(), true);
-        List<AssetOperation> dated = withLastDays(draft.operations(), draft.definitions(), draft.validities(), state);
+        List<AssetOperation> marked = draft.operations().stream()
+                .map(each -> RevocationMarks.add(each, nodes))
+                .toList();
+        List<AssetOperation> dated = withLastDays(marked, draft.definitions(), draft.validities(), state);
         long deadline = Objects.requireNonNullElse(draft.validUntilMillis(), deadlines.lastLedgerTime(state));
         Order order = new Order.Assets(
                 withLots.apply(

@@ -145,7 +145,13 @@ class TillApiTest {
                 .body("refund.takenBack.quantity", equalTo("5"));
         post(till, "/sales/4712/refunds", "{}").statusCode(202).body("repeated", equalTo(true));
         refused(post(till, "/sales", sale), 409, "order-undone");
-        for (var day : List.of(as(till).get("/sales"), as(ADMIN).get("/sales?shop=" + bakery + "&asset=" + points))) {
+        String reader = post(ADMIN, "/keys", "{'name':'accounts','role':'reader'}")
+                .extract()
+                .path("secret");
+        String address = as(reader).get("/sales/4712?shop=" + bakery).path("shop");
+        refused(post(reader, "/sales/4712/refunds?shop=" + bakery, "{}"), 403, "role-missing");
+        as(till).get("/sales?day=2020-01-01&dayBegins=5").then().body("dayBegins", equalTo(5));
+        for (var day : List.of(as(till).get("/sales"), as(reader).get("/sales?shop=" + address + "&asset=" + points))) {
             day.then()
                     .body("sales.till", contains("till 1"), "totals.spent.amount", equalTo(1200))
                     .body("totals.net.amount", equalTo(0));

@@ -161,7 +161,7 @@ class SettlementsTest {
     /** Takes the sums that the node claims. */
     private Settlement today(long owed, long refunded) {
         var sums = List.of(new StatementView.ShopView("", owed, refunded));
-        var ofNode = new ShopsPage("", null, "", "", false, true, sums, null, chain.height());
+        var ofNode = new ShopsPage("", null, "", "", false, true, sums, null, chain.height(), true);
         var assets = new Assets(bench.nodes());
         var books = new JdbcBookStore(bench.database());
         var lists = new JdbcPaymentLists(bench.database());

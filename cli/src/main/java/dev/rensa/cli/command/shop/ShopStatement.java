@@ -15,6 +15,7 @@ import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.Where;
 import dev.rensa.client.view.Asset;
+import dev.rensa.client.view.AssetReport;
 import dev.rensa.client.view.PaymentState;
 import dev.rensa.client.view.ShopSum;
 import java.math.BigDecimal;
@@ -51,7 +52,8 @@ public record ShopStatement(Asset asset, String address, PeriodOptions.Days days
     /** Shows the statement, and writes the files that are given. */
     public void show(@Nullable Path csv, @Nullable Path proof) {
         boolean wantsFiles = csv != null || proof != null;
-        ShopSum ofNode = session.rensa().assets().shop(asset.symbol(), address, days.first(), days.last());
+        JsonObject page = sumsOfNode();
+        ShopSum ofNode = ShopSum.listOf(page).getFirst();
         Optional<Table> table = table(wantsFiles);
         if (wantsFiles && table.isEmpty()) {
             throw CommandFailure.usage("None of your wallets has this address, so only its sum is known."
@@ -63,11 +65,16 @@ public record ShopStatement(Asset asset, String address, PeriodOptions.Days days
                 : new ShopSum(ofNode.shop(), figure(complete.get().json(), "owed"), ofNode.isClosed(), true);
         showSum(sum);
         table.ifPresent(it -> showTable(it.json()));
+        AssetReport given = new AssetReport(page);
+        GivenByShops.showOne(given, session);
         JsonObject result = JsonObject.EMPTY
                 .with("shop", sum.shop())
                 .with("quantity", sum.redeemed().value().toPlainString())
                 .with("closed", sum.isClosed())
                 .with("complete", sum.isComplete())
+                .with("issued", only(given.issuedByShop()))
+                .with("revoked", only(given.revokedByShop()))
+                .with("issuesComplete", given.hasAllIssues())
                 .with("settlement", table.map(Table::json).orElse(null));
         if (!sum.isComplete()) {
             throw CommandFailure.partial(
@@ -81,6 +88,18 @@ public record ShopStatement(Asset asset, String address, PeriodOptions.Days days
                     proof);
         }
         session.terminal().result(result);
+    }
+
+    private JsonObject sumsOfNode() {
+        HttpCall call = HttpCall.get("assets", asset.symbol(), "shops")
+                .query("from", days.first())
+                .query("to", days.last())
+                .query("shop", address);
+        return session.rensa().connection().json(call);
+    }
+
+    private static String only(Map<String, Quantity> ofOneShop) {
+        return ofOneShop.values().iterator().next().value().toPlainString();
     }
 
     private Optional<Table> table(boolean isNeeded) {

@@ -157,8 +157,9 @@ public final class AssetAnswers {
         AssetTotals closing = range.to().isBefore(today) ? AssetCalendar.atEndOf(range.to(), asset.id(), state) : now;
         long redeemed = closing.redeemed() - opening.redeemed();
         ReversalSum reversed = AssetCalendar.reversed(range.from(), range.to(), asset.id(), state);
-        List<StatementView.ShopView> shops =
-                largestShops(asset.id(), range.from(), range.to().isBefore(today) ? range.to() : today);
+        Day last = range.to().isBefore(today) ? range.to() : today;
+        GivenPoints given = GivenPoints.read(state, asset.id(), range.from(), last);
+        List<StatementView.ShopView> shops = largestShops(asset.id(), range.from(), last, given);
         return new StatementView(
                 asset.id().toHex(),
                 DefinitionView.of(asset.definition(), addressPrefix),
@@ -182,22 +183,29 @@ public final class AssetAnswers {
                 reversed.refunded()
                         - shops.stream()
                                 .mapToLong(StatementView.ShopView::refunded)
-                                .sum());
+                                .sum(),
+                given.isComplete() && shops.stream().filter(StatementView.ShopView::hasIssues).count() == given.byShop().size());
     }
 
-    private List<StatementView.ShopView> largestShops(AssetId asset, Day from, Day to) {
-        return state.redemptions(asset, from, to).entrySet().stream()
+    private List<StatementView.ShopView> largestShops(AssetId asset, Day from, Day to, GivenPoints given) {
+        Map<PublicKey, ShopFigures> redemptions = state.redemptions(asset, from, to);
+        if (redemptions.isEmpty() && !state.shops(asset, from, to, null, 1).isEmpty()) {
+            // There are too many shops to read. One that has given points must not seem to be owed nothing.
+            return List.of();
+        }
+        return given.addShopsTo(redemptions, null).entrySet().stream()
                 .sorted(Map.Entry.<PublicKey, ShopFigures>comparingByValue(Comparator.comparingLong(ShopFigures::net))
                         .reversed()
                         .thenComparing(Map.Entry.comparingByKey()))
                 .limit(MAX_SHOPS)
-                .map(this::shopView)
+                .map(shop -> shopView(shop, given))
                 .toList();
     }
 
-    private StatementView.ShopView shopView(Map.Entry<PublicKey, ShopFigures> shop) {
+    private StatementView.ShopView shopView(Map.Entry<PublicKey, ShopFigures> shop, GivenPoints given) {
+        ShopFigures issues = given.at(shop.getKey());
         return new StatementView.ShopView(
-                address(shop.getKey()), shop.getValue().net(), shop.getValue().refunded());
+                address(shop.getKey()), shop.getValue().net(), shop.getValue().undone(), issues.net(), issues.undone());
     }
 
     /**
@@ -216,12 +224,14 @@ public final class AssetAnswers {
         DayRange range = DayRange.ofStatement(from, to, today);
         Day last = range.to().isBefore(today) ? range.to() : today;
         PublicKey only = choice.only();
+        GivenPoints given = GivenPoints.read(state, asset.id(), range.from(), last);
         Map<PublicKey, ShopFigures> found = only == null
-                ? state.shops(asset.id(), range.from(), last, choice.after(), choice.limit() + 1)
+                ? given.addShopsTo(
+                        state.shops(asset.id(), range.from(), last, choice.after(), choice.limit() + 1), choice.after())
                 : Map.of(only, state.redeemedAt(asset.id(), range.from(), last, only));
         List<StatementView.ShopView> shops = found.entrySet().stream()
                 .limit(choice.limit())
-                .map(this::shopView)
+                .map(shop -> shopView(shop, given))
                 .toList();
         return new ShopsPage(
                 asset.id().toHex(),
@@ -232,7 +242,8 @@ public final class AssetAnswers {
                 hasAll(asset, range.from(), last, genesis),
                 shops,
                 found.size() > shops.size() ? shops.getLast().shop() : null,
-                height);
+                height,
+                given.isComplete());
     }
 
     /**
@@ -254,7 +265,7 @@ public final class AssetAnswers {
         ShopFigures indexed =
                 state.redemptions(asset.id(), from, last).values().stream().reduce(ShopFigures.ZERO, ShopFigures::plus);
         return indexed.net() == total
-                && indexed.refunded()
+                && indexed.undone()
                         == AssetCalendar.reversed(from, last, asset.id(), state).refunded();
     }
 

@@ -41,6 +41,9 @@ public final class AssetIndex {
     /** See {@link SaleReversals}. */
     static final int REVERSALS = 0xa3;
 
+    /** See {@link ShopIssues}. */
+    static final int ISSUES = 0xa4;
+
     private static final int HOLDER_END = 1 + PublicKey.LENGTH;
 
     private AssetIndex() {}
@@ -55,7 +58,7 @@ public final class AssetIndex {
         return new byte[] {(byte) (SYMBOLS + 1)};
     }
 
-    /** The first key after all indexes. */
+    /** The first key after the indexes that every release with assets writes. */
     public static byte[] endKey() {
         return new byte[] {(byte) (REVERSALS + 1)};
     }
@@ -86,8 +89,9 @@ public final class AssetIndex {
 
     /** Deletes all indexes, if there are any. */
     public static void stageClear(StorageReader storage, StorageBatch batch) {
-        storage.scanWhile(COLUMN, firstKey(), endKey(), (_, _) -> {
-            batch.deleteRange(COLUMN, firstKey(), endKey());
+        byte[] end = {(byte) (ISSUES + 1)};
+        storage.scanWhile(COLUMN, firstKey(), end, (_, _) -> {
+            batch.deleteRange(COLUMN, firstKey(), end);
             return false;
         });
     }

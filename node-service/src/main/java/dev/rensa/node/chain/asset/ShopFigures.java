@@ -6,9 +6,10 @@ import dev.rensa.protocol.codec.ByteWriter;
 /**
  * The figures of one shop for some days.
  *
- * @param redeemed whatever was refunded
+ * @param amount redeemed or issued, whatever was undone
+ * @param undone refunded or revoked
  */
-public record ShopFigures(long redeemed, long refunded) {
+public record ShopFigures(long amount, long undone) {
 
     public static final ShopFigures ZERO = new ShopFigures(0, 0);
 
@@ -18,20 +19,20 @@ public record ShopFigures(long redeemed, long refunded) {
 
     /** Without refunds the row is that of release 0.3, which must be able to open a store of rules 2. */
     byte[] toBytes() {
-        ByteWriter writer = new ByteWriter(2 * Long.BYTES).writeU63(redeemed);
-        return (refunded == 0 ? writer : writer.writeU63(refunded)).toBytes();
+        ByteWriter writer = new ByteWriter(2 * Long.BYTES).writeU63(amount);
+        return (undone == 0 ? writer : writer.writeU63(undone)).toBytes();
     }
 
     public ShopFigures plus(ShopFigures other) {
-        return new ShopFigures(Math.addExact(redeemed, other.redeemed), Math.addExact(refunded, other.refunded));
+        return new ShopFigures(Math.addExact(amount, other.amount), Math.addExact(undone, other.undone));
     }
 
     ShopFigures times(int sign) {
-        return new ShopFigures(sign * redeemed, sign * refunded);
+        return new ShopFigures(sign * amount, sign * undone);
     }
 
-    /** What the shop is owed. It is negative if more was refunded than redeemed. */
+    /** Negative if the period has undone more than its own amount. */
     public long net() {
-        return redeemed - refunded;
+        return amount - undone;
     }
 }

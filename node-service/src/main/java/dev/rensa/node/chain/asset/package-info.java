@@ -1,5 +1,5 @@
 /// Indexes of assets, which answer what the hashed keys of the state cannot: the lots of an account, all symbols,
-/// redemptions per shop, and the refunds of a sale. No state root covers them. They change in the same batch as the
+/// sums per shop, and the refunds of a sale. No state root covers them. They change in the same batch as the
 /// state.
 ///
 /// **They share the table of single values.** RocksDB refuses to open a store with a table that the program does not

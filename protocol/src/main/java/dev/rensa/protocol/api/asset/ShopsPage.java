@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of what was redeemed at each shop in a period of days. No number of other shops changes or hides a sum.
+ * A page of the sums of each shop in a period of days. No number of other shops changes or hides a sum.
  *
  * @param closed whether a final block is dated after the period. The sums never change then
  * @param complete whether this node has all redemptions and refunds of the period. A node that began with a snapshot,
@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param shops in the order of their keys. A shop that was asked for is listed also with 0
  * @param next the {@code after} of the next page; absent on the last one
  * @param height of the block that this was read at
+ * @param issuesComplete whether {@code shops} has all that these shops have given and taken back
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ShopsPage(
@@ -24,4 +25,5 @@ public record ShopsPage(
         boolean complete,
         List<StatementView.ShopView> shops,
         @Nullable String next,
-        long height) {}
+        long height,
+        boolean issuesComplete) {}

@@ -12,7 +12,7 @@ import java.util.List;
  * @param closing the totals at the end of the last day
  * @param issued during the period, less {@code revoked}. It is negative if more was revoked than issued
  * @param redeemed during the period, less {@code refunded}. It is negative if more was refunded than redeemed
- * @param shops the redemptions of the period per shop, the largest first
+ * @param shops the figures of the period per shop, the largest redemptions first
  * @param unlisted the part of {@code redeemed} that {@code shops} lacks, because the list is limited or the node started
  *     from a snapshot. A {@link ShopsPage} has the shops beyond the limit
  * @param height of the block that this was read at
@@ -21,6 +21,7 @@ import java.util.List;
  * @param revoked during the period, also of earlier issues
  * @param unlistedRefunds the part of {@code refunded} that {@code shops} lacks. The list is complete if this and
  *     {@code unlisted} are 0
+ * @param issuesComplete whether {@code shops} has all that shops have given and taken back
  */
 public record StatementView(
         String asset,
@@ -39,12 +40,24 @@ public record StatementView(
         long timeMillis,
         long refunded,
         long revoked,
-        long unlistedRefunds) {
+        long unlistedRefunds,
+        boolean issuesComplete) {
 
     /**
-     * What holders redeemed at one shop.
+     * What holders redeemed and earned at one shop.
      *
      * @param redeemed less {@code refunded}: what the shop is owed. It can be negative
+     * @param issued what the shop has given, less {@code revoked}. It can be negative
      */
-    public record ShopView(String shop, long redeemed, long refunded) {}
+    public record ShopView(String shop, long redeemed, long refunded, long issued, long revoked) {
+
+        /** A shop that has given nothing. */
+        public ShopView(String shop, long redeemed, long refunded) {
+            this(shop, redeemed, refunded, 0, 0);
+        }
+
+        public boolean hasIssues() {
+            return issued != 0 || revoked != 0;
+        }
+    }
 }

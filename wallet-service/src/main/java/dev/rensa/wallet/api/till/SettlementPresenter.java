@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.till;
 
+import dev.rensa.protocol.api.asset.ShopsPage;
+import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -14,7 +16,7 @@ import java.util.Set;
 
 /** Converts one settlement to JSON and CSV. */
 record SettlementPresenter(
-        Presenter presenter, String shop, AssetDefinition asset, Day first, Day last, Settlement settlement) {
+        Presenter presenter, String shop, AssetDefinition asset, Day first, Day last, Settlement settlement, ShopsPage ofNode) {
 
     SettlementViews.SettlementView view(int limit) {
         Settlement.Sums sums = settlement.sums();
@@ -33,6 +35,9 @@ record SettlementPresenter(
                 figure(sums.refunded()),
                 figure(sums.owed()),
                 figure(-doubtful.stream().mapToLong(ShopEntry::amount).sum()),
+                figure(ofNode.shops().stream().mapToLong(StatementView.ShopView::issued).sum()),
+                figure(ofNode.shops().stream().mapToLong(StatementView.ShopView::revoked).sum()),
+                ofNode.issuesComplete(),
                 sums.count(),
                 settlement.entries().get().limit(limit).map(this::row).toList(),
                 doubtful.stream().limit(limit).map(this::row).toList());

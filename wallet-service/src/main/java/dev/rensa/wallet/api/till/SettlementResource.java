@@ -130,6 +130,6 @@ public class SettlementResource {
             LockSupport.parkNanos(PAUSE.toNanos());
         }
         return new SettlementPresenter(
-                presenter, address, asset, first, last, settlements.of(shop, asset, first, last, ofNode));
+                presenter, address, asset, first, last, settlements.of(shop, asset, first, last, ofNode), ofNode);
     }
 }

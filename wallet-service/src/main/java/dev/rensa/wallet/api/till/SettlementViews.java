@@ -17,6 +17,8 @@ public final class SettlementViews {
      * @param differsFromNode whether a node reports other sums
      * @param owed sold less refunded, also less the doubtful refunds
      * @param doubtful the sum of the marked refunds
+     * @param issued what the shop has given, less {@code revoked}. Both are a node's sums, and have no rows
+     * @param issuesComplete whether that node has all issues and revocations of the period
      * @param rowCount of the whole period
      * @param rows the newest ones, up to the limit
      * @param doubtfulRows the newest marked refunds, up to the limit
@@ -35,6 +37,9 @@ public final class SettlementViews {
             SaleViews.Figure refunded,
             SaleViews.Figure owed,
             SaleViews.Figure doubtful,
+            SaleViews.Figure issued,
+            SaleViews.Figure revoked,
+            boolean issuesComplete,
             long rowCount,
             List<SettlementRowView> rows,
             List<SettlementRowView> doubtfulRows) {}

@@ -74,10 +74,26 @@ function showStatement(parts, statement) {
   parts.noShops.hidden = shops.length > 0;
   parts.shopForm.hidden = !isCut;
   setText(parts.shopSum, "");
+  showGiven(parts, statement);
   parts.proof.hidden = !closed;
   parts.notOver.hidden = closed;
   parts.command.hidden = true;
   parts.result.hidden = false;
+}
+
+function showGiven(parts, statement) {
+  const { decimals, symbol } = statement.definition;
+  const amount = (units) => unitsToExact(units ?? 0, decimals);
+  const hasIssues = ({ issued, revoked }) => amount(issued) !== 0n || amount(revoked) !== 0n;
+  const givers = statement.shops.filter(hasIssues);
+  fillList(parts.givers, givers, ({ shop }) => shop, () => copy("item-shop"), (item, { shop, issued, revoked }) => {
+    setText(item.name, partyOf(shop));
+    item.name.title = shop;
+    setOptional(item.refunds, amount(revoked) > 0n && say("afterTakingBack", sentence(amount(revoked), symbol)));
+    setText(item.value, sentence(amount(issued), symbol));
+  });
+  parts.givenIncomplete.hidden = statement.issuesComplete || !hasIssues(statement);
+  parts.given.hidden = givers.length === 0 && parts.givenIncomplete.hidden;
 }
 
 /** A statement lists only the largest shops, so holders who make shops up can push a real one out of it. */
