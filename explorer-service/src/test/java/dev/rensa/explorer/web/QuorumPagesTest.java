@@ -199,6 +199,7 @@ class QuorumPagesTest {
     void shouldShowRefundsPerShopAndTheGuardian() {
         assertThat(words("/asset/POINT?month=2026-03", "en"))
                 .contains("+ Issued (less 1.5 revoked) −1.5 − Redeemed (less 20 refunded) −20")
+                .contains("Given per shop", "(less 0.7 revoked) 4.3")
                 .contains("Refunded After refunds", "19.5 −19.5 Other shops 0.5 −0.5", "Guardian " + address(ALICE));
         assertThat(words("/asset/POINT?month=2026-03", "ja")).contains("利用取消 20 を差し引き済み", "ガーディアン");
         get("/api/asset/POINT").then().body("guardian", is(address(ALICE)));

@@ -3,10 +3,10 @@ package dev.rensa.wallet.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.wallet.asset.Placeholders;
-import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
@@ -48,7 +48,7 @@ class ShopMarkStoryTest {
         Revoke revoke = new Revoke(
                 cafe.points.id(), cafe.hanako.key(), earning.transaction().id(), Day.NEVER, 2, "a mistake");
 
-        Transfer revocation = new AssetClient(cafe.shop.wallet, cafe.issuer).request("revoke", revoke);
+        Transfer revocation = order(revoke, "revoke");
 
         assertThat(earning.paidOperations().getFirst().memo()).isEqualTo("shop:22" + MARK);
         assertThat(((Order.Assets) revocation.order()).operations().plan().getFirst().memo())
@@ -62,9 +62,7 @@ class ShopMarkStoryTest {
         WalletBench wallet = cafe.shop.wallet;
         Issue issue = new Issue(cafe.points.id(), cafe.hanako.key(), Placeholders.DEFAULT_LAST_DAY, 9, "1");
         String key = "earn " + Sale.id(cafe.chain.network(), Cafe.BAKERY, "1");
-        Transfer given = BenchOrders.of(wallet, new SpendingRules(new JdbcPolicyStore(wallet.database()), new TestClock()))
-                .order(cafe.issuer, List.of(issue), "1", key, "key:till 1")
-                .transfer();
+        Transfer given = order(issue, key);
         wallet.runUntil(() -> wallet.isIn(given, TransferState.FINAL));
         if (isForgotten) {
             cafe.putBack(before);
@@ -74,6 +72,13 @@ class ShopMarkStoryTest {
         assertThat(cafe.sell("1", 0, 9).earning().isFinal()).isTrue();
 
         assertThat(cafe.balance()).isEqualTo(509);
+    }
+
+    private Transfer order(AssetOperation operation, String key) {
+        WalletBench wallet = cafe.shop.wallet;
+        return BenchOrders.of(wallet, new SpendingRules(new JdbcPolicyStore(wallet.database()), new TestClock()))
+                .order(cafe.issuer, List.of(operation), operation.memo(), key, "local")
+                .transfer();
     }
 
     private Transfer transfer(SaleStep step) {

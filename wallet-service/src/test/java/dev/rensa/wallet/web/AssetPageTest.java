@@ -134,6 +134,7 @@ class AssetPageTest extends PageTestBase {
         look(page, "/assets/" + points + "/statement", "Statement", "closing-en-phone");
         assertThat(page.locator("[data-part=shops]"))
                 .containsText("Corner café after refunds of 20 %s100 %1$s".formatted(points));
+        assertThat(page.locator("[data-part=givers]")).containsText("Corner café");
     }
 
     @Test
