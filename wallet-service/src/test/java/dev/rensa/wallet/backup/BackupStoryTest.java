@@ -93,6 +93,7 @@ class BackupStoryTest {
             "sale_refund",
             "till_day",
             "card_due",
+            "till_hour",
             "recovery");
 
     private static final PublicKey WATCHED = PublicKey.fromHex("22".repeat(32));

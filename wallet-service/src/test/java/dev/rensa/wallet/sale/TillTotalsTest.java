@@ -9,6 +9,7 @@ import dev.rensa.wallet.sale.totals.SaleCount;
 import dev.rensa.wallet.sale.totals.TillDay;
 import dev.rensa.wallet.sale.totals.TillJournal;
 import dev.rensa.wallet.sale.totals.TotalsStore;
+import dev.rensa.wallet.store.till.ChangedSales;
 import dev.rensa.wallet.store.till.JdbcTotalsStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,6 +130,17 @@ class TillTotalsTest {
 
         assertDay(day, sold, "1");
         assertDay(day(cafe.till, cafe.today(), 10), DayTotals.ZERO);
+    }
+
+    @Test
+    void shouldCountAgainAfterABackupThatLacksTheSums() {
+        cafe.sell("1", 100, 0);
+        countAll();
+        cafe.database.execute("DELETE FROM till_hour");
+
+        cafe.shop.wallet.database().write(ChangedSales::ofBackup);
+
+        assertDay(day(cafe.till, cafe.today(), 0), new DayTotals(1, 0, 100, 0, 0, 0, 0), "1");
     }
 
     /** Checks the sums alone, and then the same with sales that wait to be counted again. */

@@ -52,7 +52,7 @@ public final class JdbcTotalsStore implements TotalsStore {
 
     @Override
     public Reading read(TillDay day, ListPlace before, int limit) {
-        return database.inSnapshot(sql -> {
+        return alongIndexes(sql -> {
             List<Uncounted> uncounted = load(sql, uncountedIds(day)).stream()
                     .filter(it -> it.sale().terms().network().equals(day.network())
                             && it.sale().terms().asset().equals(day.asset().id()))
@@ -134,7 +134,7 @@ public final class JdbcTotalsStore implements TotalsStore {
         List<Object> end = before == null
                 ? List.of(Integer.MAX_VALUE, 0L, "")
                 : List.of(before.day().number(), before.atMillis(), before.id());
-        return database.inSnapshot(sql -> load(sql, ids(query, network.toHex(), end, limit)));
+        return alongIndexes(sql -> load(sql, ids(query, network.toHex(), end, limit)));
     }
 
     /** In the order of the ids. */
@@ -212,6 +212,17 @@ public final class JdbcTotalsStore implements TotalsStore {
                 row -> row.getLong(1),
                 block.height(),
                 block.hash().toBytes());
+    }
+
+    /** PostgreSQL's statistics lag behind a busy day. It would expect few sales, and read and sort all of them. */
+    private <T> T alongIndexes(Database.Call<T> call) {
+        return database.inSnapshot(sql -> {
+            if (database.isShared()) {
+                sql.execute("SET LOCAL enable_seqscan = off; SET LOCAL enable_bitmapscan = off;"
+                        + " SET LOCAL enable_sort = off; SET LOCAL jit = off");
+            }
+            return call.with(sql);
+        });
     }
 
     private List<String> ids(String query, Object... parameters) {
