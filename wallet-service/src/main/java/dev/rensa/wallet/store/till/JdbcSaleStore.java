@@ -90,7 +90,7 @@ public final class JdbcSaleStore implements SaleStore {
     @Override
     public void earn(String id, TransferId transfer) {
         database.update(
-                "UPDATE sale SET earn_transfer = ?, due_at = NULL,"
+                "UPDATE sale SET earn_transfer = ?, due_at = NULL, changes = changes + 1,"
                         + " check_at = CASE WHEN cancelled_at IS NULL THEN check_at ELSE 0 END" + BY_ID,
                 transfer.value(),
                 id);
