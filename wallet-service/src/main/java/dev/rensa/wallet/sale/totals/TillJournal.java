@@ -104,7 +104,10 @@ public final class TillJournal {
     }
 
     private static boolean hasEnded(Uncounted waiting) {
-        return !waiting.hasWork() && SaleTimes.steps(waiting.sale()).noneMatch(SaleStep::isPending);
+        Sale sale = waiting.sale();
+        return !waiting.hasWork()
+                && SaleTimes.steps(sale).noneMatch(SaleStep::isPending)
+                && sale.requests().stream().noneMatch(request -> request.step().isPending());
     }
 
     private void addToSums(List<Uncounted> ended) {
