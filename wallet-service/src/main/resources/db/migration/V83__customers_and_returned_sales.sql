@@ -9,6 +9,9 @@ ALTER TABLE api_key ADD COLUMN admits TEXT;
 
 -- 1 if the sale was read from the ledger after the database had lost it.
 ALTER TABLE sale ADD COLUMN returned INTEGER;
+-- Set until the refunds that the database may have lost are read from the ledger.
+ALTER TABLE sale ADD COLUMN reconcile_at BIGINT;
+CREATE INDEX sale_to_reconcile ON sale (reconcile_at) WHERE reconcile_at IS NOT NULL;
 
 -- Set until the transaction has been searched for a sale. The default also covers what an earlier version adds.
 ALTER TABLE unknown_transaction ADD COLUMN due_at BIGINT DEFAULT 0;

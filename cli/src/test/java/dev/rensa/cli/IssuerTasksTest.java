@@ -150,6 +150,17 @@ class IssuerTasksTest {
     }
 
     @Test
+    void shouldCreateCustomersThatEnrollersMayServe() {
+        wallet.on(PREVIEW, "{'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'2','quantity':'0'}]}")
+                .on("POST /wallets?customer=true", CUSTOMER.formatted("2", "Taro"))
+                .on("POST /wallets/w2/enrollers", "{}");
+
+        run("move-in pom.xml --asset POINT --enrollers --yes");
+
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).endsWith("POST /wallets/w2/enrollers");
+    }
+
+    @Test
     void shouldMoveNoBalanceIntoAWalletThatAnEnrollerHasCreated() {
         wallet.on(PREVIEW, "{'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'1','quantity':'5'}]}")
                 .on("POST /wallets", 409, "{'code':'reference-taken'}");

@@ -86,6 +86,9 @@ public final class MoveInCommand {
     @Nullable
     String charset;
 
+    @Option(names = "--enrollers", description = "let enrollers create and replace the cards of these customers")
+    boolean permitsEnrollers;
+
     @Option(names = "--preview", description = "show all lines, make all checks, and change nothing")
     boolean onlyPreview;
 
@@ -299,6 +302,10 @@ public final class MoveInCommand {
         session.terminal()
                 .say("Created " + Display.count(created, "wallet") + " for "
                         + Display.count(customers.size(), "customer") + ".");
+        if (permitsEnrollers) {
+            wallets.values().forEach(wallet -> session.rensa().cards().permitEnrollers(wallet.id()));
+            session.terminal().say("Enrollers may serve these customers.");
+        }
         int given = cards.map(each -> each.giveTo(wallets.values(), session)).orElse(0);
         return JsonObject.EMPTY
                 .with("customers", customers.size())
@@ -314,8 +321,8 @@ public final class MoveInCommand {
             for (Line line : missing) {
                 progress.show("Creating wallet " + (wallets.size() + 1) + " of " + customers.size());
                 try {
-                    NewWallet wallet = NewWallet.labelled(nameOf(line)).reference(line.recipient());
-                    wallets.put(line.recipient(), session.rensa().wallets().create(wallet));
+                    String reference = line.recipient();
+                    wallets.put(reference, session.rensa().wallets().createCustomer(nameOf(line), reference));
                 } catch (RefusalException e) {
                     throw new Explainer(session)
                             .explain(e)

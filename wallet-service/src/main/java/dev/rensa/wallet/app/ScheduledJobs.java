@@ -9,6 +9,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.recovery.Recoveries;
 import dev.rensa.wallet.sale.SaleProgress;
 import dev.rensa.wallet.sale.TillRefunds;
+import dev.rensa.wallet.sale.restore.ReturningSales;
 import dev.rensa.wallet.sale.totals.TillJournal;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
@@ -39,6 +40,7 @@ class ScheduledJobs {
     private final SaleProgress saleProgress;
     private final TillRefunds refunds;
     private final Recoveries recoveries;
+    private final ReturningSales returningSales;
     private final TillJournal journal;
 
     ScheduledJobs(
@@ -56,6 +58,7 @@ class ScheduledJobs {
             TillJournal journal,
             SaleProgress saleProgress,
             TillRefunds refunds,
+            ReturningSales returningSales,
             Recoveries recoveries) {
         this.pool = pool;
         this.nodes = nodes;
@@ -71,6 +74,7 @@ class ScheduledJobs {
         this.saleProgress = saleProgress;
         this.refunds = refunds;
         this.recoveries = recoveries;
+        this.returningSales = returningSales;
         this.journal = journal;
     }
 
@@ -149,6 +153,11 @@ class ScheduledJobs {
     @Scheduled(every = "2s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void countSales() {
         journal.round();
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void bringBackSales() {
+        returningSales.round();
     }
 
     /** Delivers events to webhooks. */

@@ -19,17 +19,15 @@ import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.TransferRefusedException;
-import dev.rensa.wallet.transfer.UnknownTransactions;
+import dev.rensa.wallet.transfer.tracking.ReadBlocks;
+import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
 import jakarta.inject.Singleton;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what the ledger knows of an account that is not stored here. Thread-safe. */
@@ -37,11 +35,6 @@ import org.jspecify.annotations.Nullable;
 public final class CustomerHistory {
 
     private static final int PAGE = 1_000;
-
-    /** The wallet reads a block some milliseconds after a node has it. A longer lag refuses the request for now. */
-    private static final int MAX_LOOKS = 20;
-
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(25);
 
     private final Nodes nodes;
     private final PaymentLists payments;
@@ -81,7 +74,7 @@ public final class CustomerHistory {
         String address = new Address(network.addressPrefix(), account).toString();
         AccountView view = chain.account(address);
         if (view.pendingNextNonce() > 0) {
-            requireRead(network.hash(), account, view);
+            ReadBlocks.require(reconciliation, network.hash(), account, view);
             return Optional.of(read(network.hash(), account, chain));
         }
         boolean hasReceived = view.pendingBalance() > 0
@@ -98,15 +91,6 @@ public final class CustomerHistory {
         }
         unknown.examineAgain(past.account());
         received.requestSearch(past.network());
-    }
-
-    private void requireRead(BlockHash network, PublicKey account, AccountView view) {
-        for (int look = 1; reconciliation.isBehind(network, account, view); look++) {
-            if (look == MAX_LOOKS) {
-                throw TransferRefusedException.reconciling();
-            }
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-        }
     }
 
     private Past read(BlockHash network, PublicKey account, CanonicalChain chain) {

@@ -14,6 +14,7 @@ import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.wallet.transfer.TransferRequest;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,6 +70,15 @@ public final class AssetOrders {
     /** The same for an order that is prepared already. */
     public Acceptance order(PreparedTransfer prepared, Companion companion) {
         return submitter.accept(new PreparedTransfer(prepared.request().with(companion), prepared.sender()));
+    }
+
+    /**
+     * Gives an unknown transaction its transfer. The order gets a deadline that has passed, so the writer refuses it
+     * unless it recognises the transaction. No policy applies, because nothing is paid.
+     */
+    public Acceptance recognise(PreparedTransfer paid, Companion companion) {
+        TransferRequest request = paid.withDeadline(_ -> 1).request().with(companion);
+        return submitter.accept(new PreparedTransfer(request, paid.sender()), Optional.empty());
     }
 
     /** A refund as it is requested. The wallet chooses its lots. */

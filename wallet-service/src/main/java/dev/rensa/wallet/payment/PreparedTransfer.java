@@ -10,6 +10,7 @@ import dev.rensa.wallet.transfer.TransferRequest;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 
 /**
  * A transfer request whose defaults are resolved.
@@ -33,14 +34,19 @@ public record PreparedTransfer(TransferRequest request, AccountView sender, bool
     /** Shortens the default deadline of operations. The request keeps its hash, so it can be repeated later. */
     public PreparedTransfer validAtMost(Duration time) {
         long now = Objects.requireNonNull(request.planning()).state().timeMillis();
+        return withDeadline(deadline -> Math.min(deadline, now + time.toMillis()));
+    }
+
+    /** Changes the deadline of operations. The request keeps its hash. */
+    public PreparedTransfer withDeadline(LongUnaryOperator change) {
         Order.Assets order = (Order.Assets) request.order();
-        long deadline = Math.min(order.operations().validUntilMillis(), now + time.toMillis());
-        return with(request.withOrder(order.withDeadline(deadline)));
+        return with(request.withOrder(
+                order.withDeadline(change.applyAsLong(order.operations().validUntilMillis()))));
     }
 
     /** Operations that outlast any outage. */
     public PreparedTransfer withoutDeadline() {
-        return with(request.withOrder(((Order.Assets) request.order()).withDeadline(0)));
+        return withDeadline(_ -> 0);
     }
 
     private PreparedTransfer with(TransferRequest changed) {

@@ -95,7 +95,7 @@ public final class TransferSubmitter {
         return rules.policy(request.from().wallet().value());
     }
 
-    private Acceptance accept(PreparedTransfer transfer, Optional<Policy> policy) {
+    Acceptance accept(PreparedTransfer transfer, Optional<Policy> policy) {
         wallets.requireUnlocked();
         TransferRequest request = transfer.request();
         wallets.prepareKey(request.from());

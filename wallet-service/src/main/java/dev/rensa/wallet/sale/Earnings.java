@@ -96,9 +96,14 @@ public final class Earnings {
 
     /** Prepares the issue. Attempts are counted from 1, and each has its own idempotency key. */
     PreparedTransfer prepare(Sale.Terms terms, int attempt, String actor) {
-        String key = Sale.EARNING_KEY + terms.id() + (attempt == 1 ? "" : " " + attempt);
+        String key = key(terms.id(), attempt);
         return orders.prepare(
                 issuers.of(terms.asset()), assets.definition(terms.asset()), issue(terms), terms.order(), key, actor);
+    }
+
+    /** The idempotency key of an attempt. Signatures depend on it, so it must never change. */
+    public static String key(String saleId, int attempt) {
+        return Sale.EARNING_KEY + saleId + (attempt == 1 ? "" : " " + attempt);
     }
 
     private static Issue issue(Sale.Terms terms) {

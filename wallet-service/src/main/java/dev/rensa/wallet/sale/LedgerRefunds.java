@@ -1,6 +1,5 @@
 package dev.rensa.wallet.sale;
 
-import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -27,15 +26,14 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.tracking.ReadBlocks;
 import dev.rensa.wallet.transfer.writer.RefundLimit;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -44,11 +42,6 @@ import java.util.stream.Stream;
  */
 @Singleton
 public final class LedgerRefunds {
-
-    /** The wallet reads a block some milliseconds after a node has it. A longer lag refuses the request for now. */
-    private static final int MAX_LOOKS = 20;
-
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(25);
 
     private final SaleStore sales;
     private final RefundStore store;
@@ -211,12 +204,6 @@ public final class LedgerRefunds {
 
     /** Refuses while the issuer has transactions that the wallet has not read. */
     void requireRead(BlockHash network, PublicKey issuer) {
-        AccountView view = accounts.get(issuer);
-        for (int look = 1; reconciliation.isBehind(network, issuer, view); look++) {
-            if (look == MAX_LOOKS) {
-                throw TransferRefusedException.reconciling();
-            }
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-        }
+        ReadBlocks.require(reconciliation, network, issuer, accounts.get(issuer));
     }
 }

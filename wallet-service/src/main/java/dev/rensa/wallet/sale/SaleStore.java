@@ -59,4 +59,17 @@ public interface SaleStore {
 
     /** The last sales of a wallet's cards, newest first. */
     List<Sale> latest(BlockHash network, WalletId wallet, int limit);
+
+    /** Whether the database has had a sale all the time, or has it from the ledger. */
+    enum Presence {
+        KEPT,
+        /** Its refunds are not read yet. */
+        RETURNING,
+        RETURNED
+    }
+
+    Presence presence(String id);
+
+    /** Gives earned points to a sale that has returned without any. Only then it runs more, in the same transaction. */
+    void addEarned(String id, long units, Runnable more);
 }

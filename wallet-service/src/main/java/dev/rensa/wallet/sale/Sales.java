@@ -102,13 +102,27 @@ public final class Sales {
     }
 
     private Optional<Charged> earlier(String id, Charge charge) {
-        return store.find(id).map(sale -> {
+        return store.find(id).map(first -> {
+            SaleStore.Presence presence = store.presence(id);
+            if (presence == SaleStore.Presence.RETURNING) {
+                throw TransferRefusedException.reconciling();
+            }
+            // Its refunds may have returned since the first read.
+            Sale sale = presence == SaleStore.Presence.KEPT ? first : store.find(id).orElseThrow();
             Sale.Terms terms = sale.terms();
-            if (!terms.till().equals(charge.seller().till())
+            boolean isReturned = presence == SaleStore.Presence.RETURNED;
+            boolean isOfCard = cards.belongsTo(charge.card(), terms.wallet());
+            if (isReturned && !isOfCard) {
+                // The card may have been lost with the sale. A new order number would then charge the customer twice.
+                var _ = cards.presented(charge.card(), charge.seller().guesser());
+            }
+            // The ledger does not always show the till, and never points that were only promised.
+            boolean lacksPoints = isReturned && terms.earned() == 0 && charge.earned() > 0;
+            if (!(isReturned || terms.till().equals(charge.seller().till()))
                     || !terms.asset().equals(charge.asset().id())
                     || terms.spent() != charge.spent()
-                    || terms.earned() != charge.earned()
-                    || !cards.belongsTo(charge.card(), terms.wallet())) {
+                    || !(lacksPoints || terms.earned() == charge.earned())
+                    || !isOfCard) {
                 throw orderTaken(charge.order());
             }
             if (!sale.isAbandoned() && sale.requests().stream().anyMatch(each -> !each.step().isFailed())) {
@@ -117,8 +131,15 @@ public final class Sales {
                         "order " + charge.order() + " was undone, wholly or in part, and is not charged again:"
                                 + " use a new order number");
             }
-            return new Charged(sale, true);
+            return new Charged(lacksPoints && !sale.isAbandoned() ? promise(terms, charge) : sale, true);
         });
+    }
+
+    private Sale promise(Sale.Terms terms, Charge charge) {
+        DailyLimits limits =
+                new DailyLimits(store, charge.seller(), charge.asset(), today(charge)).ofSale(0, charge.earned());
+        store.addEarned(terms.id(), charge.earned(), limits::count);
+        return store.find(terms.id()).orElseThrow();
     }
 
     /** Whether a repetition comes so late that it is probably another purchase with a used order number. */
@@ -181,7 +202,8 @@ public final class Sales {
 
     /** Divides only what fits no single transaction, and only if the wallet could return a part. */
     private Acceptance spend(PreparedTransfer prepared, Rows rows) {
-        PreparedTransfer spending = prepared.validAtMost(VALID_FOR);
+        PreparedTransfer spending =
+                prepared.validAtMost(VALID_FOR).withDeadline(millis -> TillTag.on(millis, rows.terms.till()));
         try {
             return orders.order(spending.forSale(PlanningInput.Division.FOUND), rows);
         } catch (TransferRefusedException e) {
@@ -288,12 +310,19 @@ public final class Sales {
                         WalletProblem.UNKNOWN_ORDER,
                         "this shop has no sale with the order number " + order
                                 + ". Another shop's sale can be read and undone only there"));
-        if (!seller.reaches(sale)) {
+        if (!seller.reaches(sale) && !isOfUnknownTill(sale, seller)) {
             throw new ProblemException(
                     WalletProblem.OTHER_TILL,
                     "order " + order
                             + " was not sold at this till: use the till that sold it, or ask an administrator");
         }
         return sale;
+    }
+
+    private boolean isOfUnknownTill(Sale sale, Seller asking) {
+        Sale.Terms terms = sale.terms();
+        return terms.till().isEmpty()
+                && asking.assets().stream().anyMatch(each -> each.definition().id().equals(terms.asset()))
+                && store.presence(terms.id()) != SaleStore.Presence.KEPT;
     }
 }

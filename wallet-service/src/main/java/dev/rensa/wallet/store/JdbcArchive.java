@@ -145,7 +145,7 @@ public final class JdbcArchive implements Archive {
     @Override
     public Restored restore(Source source, Secrets secrets, long nowMillis) throws IOException {
         try {
-            return database.writeAndGet(sql -> {
+            return database.inTransaction(() -> database.writeAndGet(sql -> {
                 try {
                     lockTables(sql);
                     requireEmpty(sql);
@@ -166,7 +166,7 @@ public final class JdbcArchive implements Archive {
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
-            });
+            }));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (RejectedRowException e) {

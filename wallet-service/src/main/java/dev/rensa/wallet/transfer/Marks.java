@@ -18,7 +18,11 @@ public final class Marks {
 
     /** The mark of a request. Without an idempotency key a request cannot be repeated, and its id identifies it. */
     public static Hash of(WalletId wallet, @Nullable String idempotencyKey, TransferId id) {
-        return idempotencyKey == null ? hash(wallet, "id", id.value()) : hash(wallet, "key", idempotencyKey);
+        return idempotencyKey == null ? hash(wallet, "id", id.value()) : ofKey(wallet, idempotencyKey);
+    }
+
+    public static Hash ofKey(WalletId wallet, String idempotencyKey) {
+        return hash(wallet, "key", idempotencyKey);
     }
 
     /** The mark of a payout's line, counted from 0. */

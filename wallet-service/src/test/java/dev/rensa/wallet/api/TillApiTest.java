@@ -69,6 +69,8 @@ class TillApiTest {
         cancelsAWaitingSale();
         settlesADebt();
         replacesALostCard();
+        servesAnAdministratorsCustomerOnlyWithPermission();
+        admitsNewMembers();
     }
 
     private void enrols() {
@@ -102,6 +104,44 @@ class TillApiTest {
                         "/wallets/faucet/operations",
                         "{'operations':[{'kind':'define','definition':{'symbol':'%s','decimals':1,'controllable':true},'validity':{'days':9}},%s]}"
                                 .formatted(points, AssetSteps.move("issue", "500", points, hanako.get("address"))))
+                .body("state", equalTo("final"));
+    }
+
+    private void servesAnAdministratorsCustomerOnlyWithPermission() {
+        String request = "{'label':'moved in','reference':'card holder 2'}";
+        String wallet = "/wallets/"
+                + post(ADMIN, "/wallets?customer=true", request)
+                        .statusCode(201)
+                        .body("mnemonic", nullValue())
+                        .extract()
+                        .path("id");
+        refused(post(enroller, "/wallets", request), 409, "reference-taken");
+
+        as(ADMIN).post(wallet + "/enrollers").then().statusCode(204);
+        post(enroller, "/wallets", request).statusCode(200);
+        post(ADMIN, "/wallets", request).statusCode(200);
+        as(enroller).post(wallet + "/cards/lost").then().statusCode(201);
+
+        as(ADMIN).delete(wallet + "/enrollers").then().statusCode(204);
+        refused(as(enroller).post(wallet + "/cards/lost").then(), 404, "unknown-wallet");
+    }
+
+    private void admitsNewMembers() {
+        String operations = "/wallets/faucet/operations";
+        awaited(ADMIN, operations, "{'operations':[{'kind':'define','definition':{'symbol':'DESK','membersOnly':true}}]}")
+                .body("state", equalTo("final"));
+        String key = "{'name':'club','role':'%s','admits':['DESK']}";
+        refused(post(ADMIN, "/keys", key.formatted("spender")), 400, "malformed-request");
+        String desk = post(ADMIN, "/keys", key.formatted("enroller")).extract().path("secret");
+
+        String member = post(desk, "/wallets", "{'label':'member','reference':'card holder 3'}")
+                .statusCode(201)
+                .extract()
+                .path("address");
+
+        // This transfer has a later nonce than the admission.
+        awaited(ADMIN, operations, "{'operations':[" + AssetSteps.move("issue", "1", points, member) + "]}");
+        awaited(ADMIN, operations, "{'operations':[" + AssetSteps.move("issue", "1", "DESK", member) + "]}")
                 .body("state", equalTo("final"));
     }
 

@@ -7,6 +7,7 @@ import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.notNullValue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -111,7 +112,7 @@ class TillPageTest extends PageTestBase {
         closesTheDay();
         showsTheCardUntilItIsLost();
         movesThePointsOfALostKey();
-        letsAnEnrollerSignUpACustomer();
+        letsAnEnrollerReplaceALostCard();
         expectConsoleError("Failed to load resource");
     }
 
@@ -332,7 +333,7 @@ class TillPageTest extends PageTestBase {
         assertThat(office.locator("#said")).hasText("The account is frozen, and 856 " + points + " have moved.");
     }
 
-    private void letsAnEnrollerSignUpACustomer() {
+    private void letsAnEnrollerReplaceALostCard() {
         button(office, "Sign out").click();
         enterKey(
                 office,
@@ -340,10 +341,18 @@ class TillPageTest extends PageTestBase {
                         .body(Map.of("name", "desk", "role", "enroller"))
                         .post("/keys")
                         .path("secret"));
+        Map<String, String> taro = Map.of("label", "Taro", "reference", "at the desk");
+        String wallet = "/wallets/"
+                + given().contentType(ContentType.JSON).body(taro).post("/wallets?customer=true").path("id");
+        given().post(wallet + "/cards").then().statusCode(201);
+        given().post(wallet + "/enrollers").then().statusCode(204);
         office.locator("#customer-label").fill("Taro");
+        office.locator("#customer-reference").fill("at the desk");
+        office.getByLabel("has lost a card").check();
         button(office, "Create the card").click();
 
         till.keyboard().type(office.locator(".new-card code").innerText() + "\n");
+        given().get(wallet + "/cards").then().body("cards[1].revokedAtMillis", notNullValue());
         assertThat(till.locator(".entry .sum")).hasText("0 " + points);
     }
 

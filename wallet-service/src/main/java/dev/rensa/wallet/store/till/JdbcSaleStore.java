@@ -133,6 +133,26 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     @Override
+    public Presence presence(String id) {
+        return database.first(
+                        "SELECT reconcile_at FROM sale" + BY_ID + " AND returned = 1",
+                        row -> row.getObject(1) == null ? Presence.RETURNED : Presence.RETURNING,
+                        id)
+                .orElse(Presence.KEPT);
+    }
+
+    @Override
+    public void addEarned(String id, long units, Runnable more) {
+        String add = "UPDATE sale SET earned = ?, due_at = 0, changes = changes + 1" + BY_ID + " AND earned = 0";
+        database.inTransaction(() -> {
+            if (database.update(add, units, id) == 1) {
+                more.run();
+            }
+            return true;
+        });
+    }
+
+    @Override
     public void giveUpEarning(String id, Transfer.Reason reason) {
         database.update(
                 "UPDATE sale SET earn_code = ?, earn_reason = ?, due_at = NULL" + BY_ID + " AND earn_transfer IS NULL",

@@ -4,7 +4,10 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
@@ -28,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -116,6 +120,35 @@ public final class Recognition {
             refresh();
         }
         return senders.contains(sender) ? store.unknown(network, sender, Set.of(recipient)) : List.of();
+    }
+
+    /**
+     * Whether unknown issues were signed with the key of a payout, but for other lines. A line that has moved has another
+     * mark, so it would be paid again. The first transfer is compared with all issues, because all recipients may differ.
+     */
+    boolean hasIssuedOtherLines(List<Transfer> payout) {
+        refresh();
+        if (bySenderOfUnknown(payout).isEmpty()) {
+            return false;
+        }
+        Transfer first = payout.getFirst();
+        List<AssetTransaction> issues = store.unknown(network, first.sender()).stream()
+                .flatMap(each -> each instanceof AssetTransaction it ? Stream.of(it) : Stream.empty())
+                .filter(each -> each.operations().stream()
+                        .anyMatch(line -> line instanceof Issue && ShopMark.in(line).isEmpty()))
+                .toList();
+        for (Transfer transfer : payout) {
+            Set<PublicKey> recipients = Set.copyOf(Counterparties.of(transfer));
+            if (issues.stream()
+                    .filter(each -> transfer.id().equals(first.id())
+                            || each.operations().stream()
+                                    .anyMatch(line -> line instanceof Issue it && recipients.contains(it.recipient())))
+                    .limit(MAX_TRIALS)
+                    .anyMatch(each -> !transfer.isPaidBy(each) && signer.isSignedFor(transfer, each))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the unknown transactions up to the block of a view are stored. */

@@ -1,11 +1,13 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
@@ -40,6 +42,14 @@ public final class Signer {
             case AssetTransaction it -> it.body()::sign;
         };
         return sign(transfer, body).equals(transaction);
+    }
+
+    /** Whether an account has signed a transaction for the request with an idempotency key. */
+    public boolean isSignedFor(Account from, String idempotencyKey, AssetTransaction transaction, BlockHash network) {
+        byte[] mark = Marks.ofKey(from.wallet(), idempotencyKey).toBytes();
+        try (PrivateKey key = wallets.signingKey(from.wallet(), from.index(), from.key())) {
+            return transaction.body().sign(key, network, mark).equals(transaction);
+        }
     }
 
     private Transaction sign(Transfer transfer, Order.Unsigned body) {

@@ -3,12 +3,14 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.asset.RedemptionParts;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
@@ -138,7 +140,30 @@ final class TransferAdmission {
      * @throws TransferRefusedException if the account cannot pay all of them, or too many are open
      */
     List<Transfer> request(PayoutRequest payout, AccountView view) {
-        return add(check(payout, view));
+        List<Transfer> lines = check(payout, view);
+        if (lines.getFirst().order() instanceof Order.Assets order
+                && order.operations().requested().getFirst() instanceof Issue) {
+            requireSameLines(lines, view);
+        }
+        return add(lines);
+    }
+
+    /**
+     * A move-in leaves out the lines that have expired, so it can differ from the one that the database has lost. Its
+     * trial must pass then, so that the customers get their wallets back.
+     */
+    private void requireSameLines(List<Transfer> issues, AccountView view) {
+        PublicKey sender = issues.getFirst().sender();
+        boolean isReconciled = leases.holds(sender) && journal.open().queue(sender).isReconciled();
+        if (!isReconciled && recognition.isBehind(sender, view)) {
+            throw TransferRefusedException.reconciling();
+        }
+        if (recognition.hasIssuedOtherLines(issues)) {
+            throw new TransferRefusedException(
+                    WalletProblem.IDEMPOTENCY_KEY_REUSED,
+                    "this Idempotency-Key was used for a payout with other lines, which the ledger has and the database"
+                            + " has lost: use a new key only for lines that are not paid");
+        }
     }
 
     /** Plans the lines of a payout or refuses them in the same way, but adds nothing. */

@@ -1,9 +1,11 @@
-package dev.rensa.wallet.transfer;
+package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.transfer.Counterparties;
+import dev.rensa.wallet.transfer.Divergence;
 import java.util.List;
 
 /** The unknown transactions as a list of work: each is searched once for a sale. Safe for threads and replicas. */
