@@ -257,6 +257,11 @@ class TillApiTest {
                 .statusCode(202)
                 .body("refund.state", equalTo("pending"), "sale.cancelled", equalTo(true));
 
+        // A cancellation gets its confirmations only from blocks that the wallet sees after it.
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            chain.mine();
+            return "failed".equals(as(till).get("/sales/cash").path("state"));
+        });
         awaited(till, "/sales/cash/refunds", "{}").body("refund.state", equalTo("final"), "repeated", equalTo(true));
         post(till, "/sales", sale).body("state", equalTo("failed"), "reasonCode", equalTo("cancelled"));
         refused(as(till).get("/sales/cash/receipt").then(), 409, "no-receipt");
