@@ -110,7 +110,8 @@ class IssuerTasksTest {
 
         assertThat(wallet.sent)
                 .extracting(ScriptedWallet.Sent::target)
-                .containsExactly(PREVIEW, "POST /wallets", "POST /wallets", TRIAL, "POST /wallets/w2/cards/lost", PAYOUTS);
+                .containsExactly(
+                        PREVIEW, "POST /wallets", "POST /wallets", TRIAL, "POST /wallets/w2/cards/lost", PAYOUTS);
         assertThat(wallet.sent.getLast().idempotencyKey()).isEqualTo("move-in-POINT");
         assertThat(Files.readString(cards).replace("\"", "").lines().skip(1))
                 .containsExactly(
@@ -151,7 +152,9 @@ class IssuerTasksTest {
 
     @Test
     void shouldCreateCustomersThatEnrollersMayServe() {
-        wallet.on(PREVIEW, "{'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'2','quantity':'0'}]}")
+        wallet.on(
+                        PREVIEW,
+                        "{'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'2','quantity':'0'}]}")
                 .on("POST /wallets?customer=true", CUSTOMER.formatted("2", "Taro"))
                 .on("POST /wallets/w2/enrollers", "{}");
 
@@ -162,7 +165,9 @@ class IssuerTasksTest {
 
     @Test
     void shouldMoveNoBalanceIntoAWalletThatAnEnrollerHasCreated() {
-        wallet.on(PREVIEW, "{'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'1','quantity':'5'}]}")
+        wallet.on(
+                        PREVIEW,
+                        "{'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'1','quantity':'5'}]}")
                 .on("POST /wallets", 409, "{'code':'reference-taken'}");
 
         assertThat(run("move-in pom.xml --asset POINT --yes")).contains("line 2: An enroller has created");

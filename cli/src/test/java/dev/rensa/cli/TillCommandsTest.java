@@ -54,7 +54,10 @@ class TillCommandsTest {
         pending | 'cancelled':true                               | 4 | You can take another payment.
         """)
     void shouldNeitherSucceedNorKeepTheCustomerWaiting(String state, String fields, int status, String sentence) {
-        wallet.on("POST /sales", 202, "{" + fields + "," + SALE.formatted(state, "pending").substring(1));
+        wallet.on(
+                "POST /sales",
+                202,
+                "{" + fields + "," + SALE.formatted(state, "pending").substring(1));
         wallet.on("GET /sales/7", 200, SALE.formatted("final", "final"));
 
         CliRun run = run(CHARGE.replace("--timeout 0", "--timeout 60"));

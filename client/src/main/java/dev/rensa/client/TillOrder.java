@@ -68,7 +68,10 @@ public final class TillOrder {
         ShopSale accepted = submit(WalletCalls.hold(limit));
         WalletCalls.Waited<ShopSale> waited = till.await(accepted, time, TillOrder::endsWaiting);
         TillDesk.requireFinal("order " + accepted.order(), waited.last().json(), waited);
-        return new ShopSale(waited.last().json().with("repeated", accepted.isRepeated()).with("earlierDay", accepted.isOfEarlierDay()));
+        return new ShopSale(waited.last()
+                .json()
+                .with("repeated", accepted.isRepeated())
+                .with("earlierDay", accepted.isOfEarlierDay()));
     }
 
     /** Points that wait for a reason, such as the issuer's limit, can take days. */

@@ -62,7 +62,9 @@ public final class TillRefundOrder {
         ShopRefund accepted = submit(WalletCalls.hold(limit));
         WalletCalls.Waited<ShopSale> waited = till.await(accepted.sale(), time, sale -> {
             ShopRefund now = within(sale, accepted);
-            return now.isFinal() || now.hasFailed() || TillDesk.standsStill(now.json().object("refund"));
+            return now.isFinal()
+                    || now.hasFailed()
+                    || TillDesk.standsStill(now.json().object("refund"));
         });
         ShopRefund refund = within(waited.last(), accepted);
         TillDesk.requireFinal("the refund of order " + order, refund.json().object("refund"), waited);

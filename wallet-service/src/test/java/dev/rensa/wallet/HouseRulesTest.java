@@ -48,7 +48,17 @@ class HouseRulesTest extends PackageRules {
             Map.entry("card", Set.of("problem", "access", "key")),
             Map.entry(
                     "sale",
-                    Set.of("problem", "asset", "access", "key", "policy", "node", "transfer", "payment", "card", "books")),
+                    Set.of(
+                            "problem",
+                            "asset",
+                            "access",
+                            "key",
+                            "policy",
+                            "node",
+                            "transfer",
+                            "payment",
+                            "card",
+                            "books")),
             Map.entry(
                     "customer",
                     Set.of("asset", "access", "key", "node", "received", "transfer", "payment", "listing", "card")),

@@ -25,7 +25,9 @@ final class LastDayOption {
     /** A date, {@code never}, or null for the default. */
     @Nullable
     String forApi() {
-        return text == null || text.equals("never") ? text : ArgumentTypes.day(text).toString();
+        return text == null || text.equals("never")
+                ? text
+                : ArgumentTypes.day(text).toString();
     }
 
     Operation issue(Quantity quantity, String recipient) {

@@ -112,7 +112,10 @@ public final class MoveInCommand {
                 "move-in members.csv --asset POINT --cards cards.csv"
             })
     static void moveIn(
-            @Mixin MoveInCommand options, @Mixin ColumnOptions columns, @Mixin LastDayOption lastDay, @Mixin Sending sending) {
+            @Mixin MoveInCommand options,
+            @Mixin ColumnOptions columns,
+            @Mixin LastDayOption lastDay,
+            @Mixin Sending sending) {
         options.run(columns, lastDay, sending);
     }
 
@@ -250,8 +253,9 @@ public final class MoveInCommand {
                 .toList();
         PayoutTable.remark("Customers that have a wallet already", known).ifPresent(remarks::add);
         Set<String> frozen = Set.copyOf(trial.texts("frozen"));
-        List<Line> unpaid =
-                balances.stream().filter(line -> frozen.contains(line.recipient())).toList();
+        List<Line> unpaid = balances.stream()
+                .filter(line -> frozen.contains(line.recipient()))
+                .toList();
         PayoutTable.remark("Lines that will end unpaid, because the customer is frozen", PayoutTable.numbers(unpaid))
                 .ifPresent(remarks::add);
         trial.findText("defaultLastDay")
@@ -263,8 +267,9 @@ public final class MoveInCommand {
         if (balances.stream().anyMatch(line -> !line.memo().isEmpty())) {
             remarks.add("The memos are public: everybody in the network can read them, and nobody can delete them.");
         }
-        remarks.add("Old cards do not pay, because their numbers can be guessed. They must be replaced by the cards that"
-                + " --cards creates.");
+        remarks.add(
+                "Old cards do not pay, because their numbers can be guessed. They must be replaced by the cards that"
+                        + " --cards creates.");
         return remarks;
     }
 

@@ -141,7 +141,9 @@ final class Till implements Runnable {
             order.memo(visit.key()).idempotencyKey(visit.key()).sendAndWait();
             return Outcome.PAID;
         } catch (RuntimeException e) {
-            if (visit.isUndone() && e instanceof RefusalException undone && undone.code().equals("order-undone")) {
+            if (visit.isUndone()
+                    && e instanceof RefusalException undone
+                    && undone.code().equals("order-undone")) {
                 return Outcome.PAID;
             }
             // Of the refusals, only 422 is about the order itself.

@@ -42,7 +42,9 @@ class MixedReplicasIT {
         try (PostgresServer postgres = PostgresServer.durable();
                 LocalNetwork network = ReleasedShop.DATA.validators(home, ReleasedShop.NODE)) {
             Map<String, String> shared = new HashMap<>(postgres.settings("wallet"));
-            shared.put("rensa.wallet.master-secret-file", home.resolve("wallet/master.secret").toString());
+            shared.put(
+                    "rensa.wallet.master-secret-file",
+                    home.resolve("wallet/master.secret").toString());
             try (LocalWallet released = new LocalWallet(network, "released", shared);
                     LocalWallet present = new LocalWallet(network, "present", shared);
                     ReleasedShop older = new ReleasedShop(released);
@@ -69,7 +71,8 @@ class MixedReplicasIT {
         Path folder = Files.createDirectories(home.resolve("backups"));
         Path log = home.resolve(action + ".log");
 
-        int status = wallet.commandFrom(checkout, log, action, folder.toString(), "--passphrase-file", passphrase.toString())
+        int status = wallet.commandFrom(
+                        checkout, log, action, folder.toString(), "--passphrase-file", passphrase.toString())
                 .awaitEnd(BOUND);
 
         assertThat(status).as(Files.readString(log)).isZero();

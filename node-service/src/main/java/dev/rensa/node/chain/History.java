@@ -141,7 +141,8 @@ public final class History {
             return false;
         }
         StorageBatch batch = new StorageBatch();
-        var kept = new ShopIssues.KeptBlocks(chain.baseHeight(), chain.head().height(), chain::canonicalHash, chain::block);
+        var kept = new ShopIssues.KeptBlocks(
+                chain.baseHeight(), chain.head().height(), chain::canonicalHash, chain::block);
         ShopIssues.stageMissing(kept, chain, storage, batch);
         return !batch.changes().isEmpty()
                 && chain.guard.writing(() -> {

@@ -44,7 +44,8 @@ class GivenPointsTest {
         cafe.send(HANAKO, new AssetOperation.Redeem(POINT.id(), SHOP, Day.NEVER, 80, memo(KIOSK)));
         cafe.send(
                 ISSUER,
-                new AssetOperation.Revoke(POINT.id(), HANAKO.publicKey(), cafe.transactionIn(9), Day.NEVER, 7, memo(SHOP)));
+                new AssetOperation.Revoke(
+                        POINT.id(), HANAKO.publicKey(), cafe.transactionIn(9), Day.NEVER, 7, memo(SHOP)));
         ShopView shop = new ShopView(address(SHOP), 80, 0, 83, 7);
         ShopView kiosk = new ShopView(address(KIOSK), 0, 0, 4, 0);
 
@@ -82,7 +83,8 @@ class GivenPointsTest {
         cafe.send(ISSUER, give(SHOP, 4_000));
 
         assertThat(april().shops()).containsExactly(new ShopView(address(SHOP), 0, 0, 4_321, 0));
-        assertThat(api.assetStatement("POINT", "2026-01-01", null).issuesComplete()).isTrue();
+        assertThat(api.assetStatement("POINT", "2026-01-01", null).issuesComplete())
+                .isTrue();
     }
 
     private StatementView april() {

@@ -36,8 +36,7 @@ public final class ShopSums {
         while ((lack.applyAsLong(fullest) > 0 || !hasIssues.test(fullest)) && rest.hasNext()) {
             T other = rest.next();
             // A node that lags must not open a closed period again.
-            if (byLack.compare(other, fullest) < 0
-                    && (isClosed.test(other) || !isClosed.test(fullest))) {
+            if (byLack.compare(other, fullest) < 0 && (isClosed.test(other) || !isClosed.test(fullest))) {
                 fullest = other;
             }
         }

@@ -57,7 +57,8 @@ final class StatementShops {
                 true,
                 shops,
                 found.size() > shops.size() ? shops.getLast().shop() : null,
-                statement.height(), false);
+                statement.height(),
+                false);
     }
 
     private PublicKey key(String address) throws NodeRefusalException {

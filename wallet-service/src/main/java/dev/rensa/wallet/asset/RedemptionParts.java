@@ -67,7 +67,12 @@ public final class RedemptionParts {
     }
 
     public Redeem part(int number, long units) {
-        return new Redeem(whole.asset(), whole.shop(), Placeholders.NO_LOT, units, memo(number).text());
+        return new Redeem(
+                whole.asset(),
+                whole.shop(),
+                Placeholders.NO_LOT,
+                units,
+                memo(number).text());
     }
 
     public PartMemo memo(int number) {

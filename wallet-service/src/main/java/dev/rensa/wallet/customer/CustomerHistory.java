@@ -64,7 +64,11 @@ public final class CustomerHistory {
      * @param sent its transactions to accounts of this service, which include all shops of tills
      * @param first the block of the oldest of them
      */
-    record Past(BlockHash network, PublicKey account, List<Transaction> sent, @Nullable Block first) {}
+    record Past(
+            BlockHash network,
+            PublicKey account,
+            List<Transaction> sent,
+            @Nullable Block first) {}
 
     /** Empty for an account that was never used. */
     Optional<Past> of(PublicKey account) {

@@ -34,11 +34,7 @@ public final class AssetOrders {
     private final AssetPreparer preparer;
     private final TransferSubmitter submitter;
 
-    AssetOrders(
-            Assets assets,
-            WalletStore wallets,
-            AssetPreparer preparer,
-            TransferSubmitter submitter) {
+    AssetOrders(Assets assets, WalletStore wallets, AssetPreparer preparer, TransferSubmitter submitter) {
         this.assets = assets;
         this.wallets = wallets;
         this.preparer = preparer;

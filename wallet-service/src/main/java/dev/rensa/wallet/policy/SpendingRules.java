@@ -140,7 +140,8 @@ public final class SpendingRules {
         Spending total = Spending.total(payments);
         Long maxDay = policy.maxDay();
         if (maxDay != null
-                && total.cost() > Math.max(0, maxDay - policies.counted(wallet, null, clock.millis() - DAY.toMillis()))) {
+                && total.cost()
+                        > Math.max(0, maxDay - policies.counted(wallet, null, clock.millis() - DAY.toMillis()))) {
             throw refusal(new PolicyStore.Excess(new PolicyStore.Claim("", null, total.cost(), maxDay), false));
         }
         total.assets().forEach(asset -> requireRoom(wallet, policy, asset.definition(), asset.units()));

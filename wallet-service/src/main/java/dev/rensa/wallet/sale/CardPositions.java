@@ -130,8 +130,8 @@ public final class CardPositions {
         Set<PublicKey> senders = Set.copyOf(List.of(issuer, holding.account()));
         return card.awaited()
                 .or(() -> transfers.open(holding.network(), senders).stream()
-                        .filter(open -> open.paidOperations().stream()
-                                .anyMatch(each -> concerns(each, open.sender(), holding)))
+                        .filter(open ->
+                                open.paidOperations().stream().anyMatch(each -> concerns(each, open.sender(), holding)))
                         .map(Transfer::id)
                         .findFirst());
     }

@@ -117,13 +117,14 @@ public final class Earnings {
         if (!sale.owesPoints()) {
             return sale;
         }
-        LaterOrders.refusal("the points of sale " + id, () -> give(sale.terms())).ifPresent(refusal -> {
-            if (refusal.code().equals(WalletProblem.OTHER_NETWORK.code())) {
-                store.giveUpEarning(id, refusal);
-            } else {
-                store.postponeEarning(id, refusal, nextAttemptMillis(sale, clock.millis()));
-            }
-        });
+        LaterOrders.refusal("the points of sale " + id, () -> give(sale.terms()))
+                .ifPresent(refusal -> {
+                    if (refusal.code().equals(WalletProblem.OTHER_NETWORK.code())) {
+                        store.giveUpEarning(id, refusal);
+                    } else {
+                        store.postponeEarning(id, refusal, nextAttemptMillis(sale, clock.millis()));
+                    }
+                });
         return store.find(id).orElseThrow();
     }
 

@@ -95,13 +95,14 @@ public final class RefundOrders {
         RefundPlanner.Plan plan = turn.awaited().isPresent()
                 ? new RefundPlanner.Plan(List.of(), List.of(new Addition(turn.sale(), blank)))
                 : plan(turn, blank, 0);
-        return order(turn, plan, actor, limits::count).filter(Acceptance::replayed).isPresent();
+        return order(turn, plan, actor, limits::count)
+                .filter(Acceptance::replayed)
+                .isPresent();
     }
 
     /** A policy adds up all operations. Debts and expired points must not lift an allowed refund above its limits. */
     private RefundPlanner.Plan plan(Turn turn, SaleRefund blank, long leastHeight) {
-        long maxUnits = rules
-                .policy(turn.issuer().wallet().value())
+        long maxUnits = rules.policy(turn.issuer().wallet().value())
                 .map(policy -> policy.assets().get(turn.sale().terms().asset()))
                 .map(limits -> Math.min(
                         Objects.requireNonNullElse(limits.maxTransfer(), Long.MAX_VALUE),
@@ -126,7 +127,11 @@ public final class RefundOrders {
         }
         SaleRefund first = plan.refunds().getFirst().refund();
         PreparedTransfer prepared = orders.prepareRefund(
-                turn.issuer(), plan.operations(), RefundMemo.of(turn.sale(), first), SaleRefund.KEY + first.id(), actor);
+                turn.issuer(),
+                plan.operations(),
+                RefundMemo.of(turn.sale(), first),
+                SaleRefund.KEY + first.id(),
+                actor);
         Acceptance acceptance = orders.order(prepared, transfer -> {
             record.accept(SaleStep.pending(transfer.id()));
             alongside.run();
@@ -186,7 +191,8 @@ public final class RefundOrders {
             return sale.awaited();
         }
         Consumer<Transfer.Reason> end = reason -> {
-            SaleRefund blank = next(sale, request, request.day()).with(new SaleStep(SaleStep.State.FAILED, null, reason));
+            SaleRefund blank =
+                    next(sale, request, request.day()).with(new SaleStep(SaleStep.State.FAILED, null, reason));
             store.add(holding, null, List.of(new Addition(sale, blank)));
         };
         List<SaleStep> failed = sale.refunds().stream()

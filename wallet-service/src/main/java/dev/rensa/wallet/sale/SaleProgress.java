@@ -50,7 +50,9 @@ public final class SaleProgress {
 
     private void check(String id, long claim) {
         Sale sale = earnings.advance(id);
-        if (nodes.network().filter(it -> !it.hash().equals(sale.terms().network())).isPresent()) {
+        if (nodes.network()
+                .filter(it -> !it.hash().equals(sale.terms().network()))
+                .isPresent()) {
             store.checkAgain(id, claim, null);
         } else if (isReturning(sale)) {
             cancellations.advance(sale).ifPresent(refusal -> {

@@ -161,7 +161,9 @@ public record SaleRefund(
 
     private SaleRefund unlessOutdated() {
         Transfer.Reason reason = step.isFailed() && step.transfer() != null ? step.reason() : null;
-        return reason != null && OUTDATED.contains(reason.code()) && !origin.rest().isEmpty()
+        return reason != null
+                        && OUTDATED.contains(reason.code())
+                        && !origin.rest().isEmpty()
                 ? blank(id, day, atMillis, request, origin)
                 : this;
     }

@@ -108,7 +108,8 @@ public final class Sales {
                 throw TransferRefusedException.reconciling();
             }
             // Its refunds may have returned since the first read.
-            Sale sale = presence == SaleStore.Presence.KEPT ? first : store.find(id).orElseThrow();
+            Sale sale =
+                    presence == SaleStore.Presence.KEPT ? first : store.find(id).orElseThrow();
             Sale.Terms terms = sale.terms();
             boolean isReturned = presence == SaleStore.Presence.RETURNED;
             boolean isOfCard = cards.belongsTo(charge.card(), terms.wallet());
@@ -125,7 +126,8 @@ public final class Sales {
                     || !isOfCard) {
                 throw orderTaken(charge.order());
             }
-            if (!sale.isAbandoned() && sale.requests().stream().anyMatch(each -> !each.step().isFailed())) {
+            if (!sale.isAbandoned()
+                    && sale.requests().stream().anyMatch(each -> !each.step().isFailed())) {
                 throw new TransferRefusedException(
                         WalletProblem.ORDER_UNDONE,
                         "order " + charge.order() + " was undone, wholly or in part, and is not charged again:"
@@ -253,7 +255,9 @@ public final class Sales {
         if (charge.spent() > 0 || !asset.is(AssetFlag.CONTROLLABLE)) {
             return assets.today(asset.id());
         }
-        String shop = new Address(nodes.requireNetwork().addressPrefix(), charge.seller().shop()).toString();
+        String shop = new Address(
+                        nodes.requireNetwork().addressPrefix(), charge.seller().shop())
+                .toString();
         LotsView view = assets.ask(node -> node.lots(shop, asset.id().toHex(), null, AssetApi.MAX_LOTS));
         if (view.next() != null) {
             view = assets.lots(charge.seller().shop(), asset.id());
@@ -322,7 +326,8 @@ public final class Sales {
     private boolean isOfUnknownTill(Sale sale, Seller asking) {
         Sale.Terms terms = sale.terms();
         return terms.till().isEmpty()
-                && asking.assets().stream().anyMatch(each -> each.definition().id().equals(terms.asset()))
+                && asking.assets().stream()
+                        .anyMatch(each -> each.definition().id().equals(terms.asset()))
                 && store.presence(terms.id()) != SaleStore.Presence.KEPT;
     }
 }

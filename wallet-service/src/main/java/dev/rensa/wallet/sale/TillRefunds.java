@@ -122,9 +122,8 @@ public final class TillRefunds {
 
     /** The last refund, if it leaves nothing of the sale. */
     private static Optional<SaleRefund> lastOfAll(Sale sale) {
-        List<SaleRefund> valid = sale.requests().stream()
-                .filter(each -> !each.step().isFailed())
-                .toList();
+        List<SaleRefund> valid =
+                sale.requests().stream().filter(each -> !each.step().isFailed()).toList();
         if (sale.spentLeft() == 0
                 && valid.stream().anyMatch(TillRefunds::missesCard)
                 && valid.stream().allMatch(each -> each.refunded() == 0 || missesCard(each))) {

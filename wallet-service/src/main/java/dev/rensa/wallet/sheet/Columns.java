@@ -40,8 +40,8 @@ public final class Columns {
     private static final Set<String> QUANTITY = Set.of("quantity", "数量", "ポイント");
 
     /** These words are compared without spaces, hyphens, points and underscores. */
-    static final Set<String> LAST_DAYS = Set.of(
-            "lastday", "validuntil", "expires", "expiry", "expirydate", "expirationdate", "有効期限", "ポイント有効期限");
+    static final Set<String> LAST_DAYS =
+            Set.of("lastday", "validuntil", "expires", "expiry", "expirydate", "expirationdate", "有効期限", "ポイント有効期限");
 
     private static final Pattern JOINTS = Pattern.compile("[\\s_.-]");
 

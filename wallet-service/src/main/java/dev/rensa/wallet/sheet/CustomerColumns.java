@@ -71,9 +71,12 @@ final class CustomerColumns {
                 && switch (column) {
                     case Columns.RECIPIENT -> CUSTOMER.matcher(word).matches();
                     case Columns.COINS ->
-                        (BALANCE.matcher(word).matches() || VAGUE_BALANCE.matcher(word).matches())
+                        (BALANCE.matcher(word).matches()
+                                        || VAGUE_BALANCE.matcher(word).matches())
                                 && (heading.unit().isEmpty() || WrittenAmount.isSymbol(heading.unit(), form));
-                    case Columns.LAST_DAY -> Columns.LAST_DAYS.contains(word) || LAST_DAY.matcher(word).matches();
+                    case Columns.LAST_DAY ->
+                        Columns.LAST_DAYS.contains(word)
+                                || LAST_DAY.matcher(word).matches();
                     default -> false;
                 };
     }
@@ -121,7 +124,8 @@ final class CustomerColumns {
     private List<String> usualName(List<String> cells) {
         return NAMES.stream()
                 .map(usual -> cells.stream()
-                        .filter(cell -> !isChosen(cell) && usual.matcher(Columns.joined(cell)).matches())
+                        .filter(cell -> !isChosen(cell)
+                                && usual.matcher(Columns.joined(cell)).matches())
                         .toList())
                 .filter(found -> !found.isEmpty())
                 .findFirst()

@@ -85,7 +85,8 @@ record HeadingLine(char separator, long line, int start, List<Sheet.Title> title
     private static HeadingLine none(String text, TableForm form) {
         if (form.sender() != TableForm.Sender.PAGE) {
             throw new SheetException("no line names the columns: the first line must name "
-                    + form.kind().nameOf(Columns.RECIPIENT) + " and " + form.kind().nameOf(Columns.COINS)
+                    + form.kind().nameOf(Columns.RECIPIENT) + " and "
+                    + form.kind().nameOf(Columns.COINS)
                     + ", separated by commas, semicolons or tabs");
         }
         int first = text.replaceAll("\"[^\"]*\"", "")

@@ -52,7 +52,11 @@ public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns
      * @param isTotal whether it has a word for the total in place of a recipient
      * @param problem why the cells cannot be assigned to the columns, if so
      */
-    public record Row(long line, Map<String, String> cells, boolean isTotal, @Nullable String problem) {}
+    public record Row(
+            long line,
+            Map<String, String> cells,
+            boolean isTotal,
+            @Nullable String problem) {}
 
     /**
      * Reads a table.
@@ -111,7 +115,8 @@ public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns
 
     /** The column that has the amount of a row, or should have it. */
     public String amountColumn(Row row) {
-        return row.cells.containsKey(Columns.AMOUNT) || headingsOf(Columns.COINS, columns).isEmpty()
+        return row.cells.containsKey(Columns.AMOUNT)
+                        || headingsOf(Columns.COINS, columns).isEmpty()
                 ? Columns.AMOUNT
                 : Columns.COINS;
     }
@@ -152,13 +157,16 @@ public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns
         if (cells.size() > SheetScan.MAX_COLUMNS) {
             throw new SheetException("line " + line + " has more than " + SheetScan.MAX_COLUMNS + " columns");
         }
-        List<String> written = cells.stream().map(cell -> cell.replaceAll("\\R", " ")).toList();
+        List<String> written =
+                cells.stream().map(cell -> cell.replaceAll("\\R", " ")).toList();
         List<Column> columns = new ArrayList<>();
         for (Heading heading : form.headings(written, line)) {
             String name = form.kind().has(heading.column()) ? heading.column() : "";
             columns.add(new Column(written.get(columns.size()), name, heading.unit()));
             // A name can have several parts.
-            if (!name.isEmpty() && !name.equals(Columns.NAME) && headingsOf(name, columns).size() > 1) {
+            if (!name.isEmpty()
+                    && !name.equals(Columns.NAME)
+                    && headingsOf(name, columns).size() > 1) {
                 throw Kind.COLUMN_TWICE.refusal("line " + line + " names a column twice: keep one of "
                         + Columns.quoted(headingsOf(name, columns)));
             }
@@ -189,8 +197,8 @@ public record Sheet(TableForm form, boolean pointIsDecimal, List<Column> columns
         boolean hasCommas = head.separator() == ',';
         boolean isTooLong = (hasCommas && record.size() > columns.size() && hasHalves(record))
                 || IntStream.range(0, record.size())
-                        .anyMatch(i -> !isEmpty(record.get(i))
-                                && (i >= columns.size() || isEmpty(columns.get(i).heading)));
+                        .anyMatch(i ->
+                                !isEmpty(record.get(i)) && (i >= columns.size() || isEmpty(columns.get(i).heading)));
         if (isTooLong) {
             long named = columns.stream().filter(each -> !isEmpty(each.heading)).count();
             return "the row has " + record.size() + " cells for " + named + " named columns: "

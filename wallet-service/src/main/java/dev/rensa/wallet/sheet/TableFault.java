@@ -33,7 +33,8 @@ public record TableFault(Kind kind, String message, List<String> values) {
         OTHER;
 
         public TableFault fault(String message, Object... values) {
-            return new TableFault(this, message, Stream.of(values).map(String::valueOf).toList());
+            return new TableFault(
+                    this, message, Stream.of(values).map(String::valueOf).toList());
         }
 
         public SheetException refusal(String message, Object... values) {

@@ -65,7 +65,8 @@ public record WrittenAmount(String number, boolean inCoins) {
     private WrittenAmount payable(String cell, TableForm form) {
         BigDecimal units = units(form.decimals()).stripTrailingZeros();
         if (units.signum() < 0 || units.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw Kind.WRONG_NUMBER.refusal("`" + cell + "` is " + (units.signum() < 0 ? "below 0" : "too large"), cell);
+            throw Kind.WRONG_NUMBER.refusal(
+                    "`" + cell + "` is " + (units.signum() < 0 ? "below 0" : "too large"), cell);
         }
         if (units.scale() > 0) {
             throw Kind.TOO_MANY_DECIMALS.refusal(

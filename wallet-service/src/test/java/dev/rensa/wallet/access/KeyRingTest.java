@@ -136,7 +136,17 @@ class KeyRingTest {
     void shouldForgetTheKeyThatWasRevokedFirstRatherThanMakeNoneAnyMore() {
         for (int i = 0; i < 3; i++) {
             store.add(new ApiKey(
-                    "key-" + i, "shop", Role.READER, WalletScope.ALL, null, List.of(), "hash-" + i, i, "local", null, null));
+                    "key-" + i,
+                    "shop",
+                    Role.READER,
+                    WalletScope.ALL,
+                    null,
+                    List.of(),
+                    "hash-" + i,
+                    i,
+                    "local",
+                    null,
+                    null));
         }
         store.revoke("key-1", 5, "key:me");
         store.revoke("key-0", 6, "key:me");

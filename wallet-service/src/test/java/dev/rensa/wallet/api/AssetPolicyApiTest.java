@@ -97,7 +97,9 @@ class AssetPolicyApiTest {
 
     private void triesAMoveInAgainstTheLedger() {
         String capped = AssetSteps.freshSymbol();
-        String other = json(ADMIN, "{'label':'other','reference':'other'}").post("/wallets").path("address");
+        String other = json(ADMIN, "{'label':'other','reference':'other'}")
+                .post("/wallets")
+                .path("address");
         mine(accepted(operate(
                 "{'kind':'define','definition':{'symbol':'%s','controllable':true,'cap':9}}".formatted(capped),
                 "{'kind':'freeze','asset':'%s','holder':'%s'}".formatted(capped, other))));
@@ -174,7 +176,9 @@ class AssetPolicyApiTest {
         refused(trial(points, "7", "never").body("operation", equalTo(2)), 422, "transfer-limit");
         refused(trial(points, "1", "2999-12-31").body("operation", equalTo(2)), 422, "last-day-too-far");
         refused(trial(points, "3", "never"), 422, "day-limit");
-        String lastDay = LocalDate.parse(get("/assets/" + points).getString("today")).plusDays(89).toString();
+        String lastDay = LocalDate.parse(get("/assets/" + points).getString("today"))
+                .plusDays(89)
+                .toString();
         trial(points, "2", "never").body("defaultLastDay", equalTo(lastDay));
         assertThat(get(cafe + "/payouts?asset=all").getList("payouts")).isEmpty();
         payout(5, 5).statusCode(202);

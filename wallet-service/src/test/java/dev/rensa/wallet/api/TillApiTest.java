@@ -128,7 +128,10 @@ class TillApiTest {
 
     private void admitsNewMembers() {
         String operations = "/wallets/faucet/operations";
-        awaited(ADMIN, operations, "{'operations':[{'kind':'define','definition':{'symbol':'DESK','membersOnly':true}}]}")
+        awaited(
+                        ADMIN,
+                        operations,
+                        "{'operations':[{'kind':'define','definition':{'symbol':'DESK','membersOnly':true}}]}")
                 .body("state", equalTo("final"));
         String key = "{'name':'club','role':'%s','admits':['DESK']}";
         refused(post(ADMIN, "/keys", key.formatted("spender")), 400, "malformed-request");

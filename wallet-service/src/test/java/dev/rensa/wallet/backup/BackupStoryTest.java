@@ -411,7 +411,17 @@ class BackupStoryTest {
                         0);
         new JdbcApiKeyStore(database)
                 .add(new ApiKey(
-                        "id", "shop", Role.SPENDER, WalletScope.ALL, null, List.of(), "ab".repeat(32), 5, "local", null, null));
+                        "id",
+                        "shop",
+                        Role.SPENDER,
+                        WalletScope.ALL,
+                        null,
+                        List.of(),
+                        "ab".repeat(32),
+                        5,
+                        "local",
+                        null,
+                        null));
         new JdbcAuditStore(database).add(new AuditEntry("0".repeat(32), 1, "local", "key-created", "shop"));
         new Webhooks(
                         new JdbcWebhookStore(database),

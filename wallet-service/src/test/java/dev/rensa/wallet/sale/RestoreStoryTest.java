@@ -158,7 +158,8 @@ class RestoreStoryTest {
         restore();
 
         assertThatThrownBy(() -> enrol("1", Origin.ENROLLER)).isInstanceOf(WalletExistsException.class);
-        Wallet taken = cafe.shop.wallet.wallets().list(WalletQuery.ofReference("1")).getFirst();
+        Wallet taken =
+                cafe.shop.wallet.wallets().list(WalletQuery.ofReference("1")).getFirst();
         assertThat(new JdbcCardStore(cafe.shop.wallet.database()).isOpenToEnrollers(taken.id()))
                 .isFalse();
         PublicKey second = keyOf(enrol("2", Origin.ADMINISTRATOR));

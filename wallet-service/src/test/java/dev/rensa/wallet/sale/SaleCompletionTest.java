@@ -259,7 +259,9 @@ class SaleCompletionTest {
         charge(stamps, "stamp", 0, 1);
         cafe.sell("1", 0, 5);
 
-        assertThat(new Assets(cafe.shop.wallet.nodes()).lots(cafe.hanako.key(), null).lots())
+        assertThat(new Assets(cafe.shop.wallet.nodes())
+                        .lots(cafe.hanako.key(), null)
+                        .lots())
                 .extracting(LotsView.LotView::expired)
                 .containsExactly(false, false, false);
     }
@@ -293,7 +295,8 @@ class SaleCompletionTest {
 
     private void limitIssuer(long maxDay) {
         Policy policy = Policy.NONE.withAssets(List.of(new AssetLimits(cafe.points, null, maxDay, null)));
-        new JdbcPolicyStore(cafe.shop.wallet.database()).save(cafe.issuer.wallet().value(), policy);
+        new JdbcPolicyStore(cafe.shop.wallet.database())
+                .save(cafe.issuer.wallet().value(), policy);
     }
 
     private void awaitPostponed(String code) {

@@ -51,7 +51,11 @@ class ShopMarkStoryTest {
         Transfer revocation = order(revoke, "revoke");
 
         assertThat(earning.paidOperations().getFirst().memo()).isEqualTo("shop:22" + MARK);
-        assertThat(((Order.Assets) revocation.order()).operations().plan().getFirst().memo())
+        assertThat(((Order.Assets) revocation.order())
+                        .operations()
+                        .plan()
+                        .getFirst()
+                        .memo())
                 .isEqualTo("a" + MARK + " mistake");
     }
 

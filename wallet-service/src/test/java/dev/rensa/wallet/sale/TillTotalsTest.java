@@ -121,7 +121,8 @@ class TillTotalsTest {
         cafe.database.execute("UPDATE sale SET changes = 1, counted_changes = 0, counted = NULL, counted_hour = NULL");
         cafe.putBack(cafe.database);
         TotalsStore slower = new JdbcTotalsStore(cafe.shop.wallet.database());
-        TotalsStore.Uncounted read = slower.uncounted(cafe.chain.network(), null, 1).getFirst();
+        TotalsStore.Uncounted read =
+                slower.uncounted(cafe.chain.network(), null, 1).getFirst();
         TillDay day = day(cafe.till, cafe.today(), 9);
         DayTotals sold = new DayTotals(1, 0, 100, 0, 0, 0, 0);
 
@@ -177,6 +178,7 @@ class TillTotalsTest {
     }
 
     private void moveTo(Day day, Duration afterMidnight) {
-        cafe.chain.moveClockTo(Instant.ofEpochMilli(cafe.points.startMillis(day)).plus(afterMidnight));
+        cafe.chain.moveClockTo(
+                Instant.ofEpochMilli(cafe.points.startMillis(day)).plus(afterMidnight));
     }
 }

@@ -100,7 +100,8 @@ class WorkbookTest {
     void shouldTakeTheTotalRowOfAJapaneseTableForATotal() {
         byte[] file = memo("tea").row("集計", 1).bytes();
 
-        assertThat(Sheet.read(file, null, 10, TableForm.ofCoins("RNS", TableForm.Sender.PROGRAM)).rows())
+        assertThat(Sheet.read(file, null, 10, TableForm.ofCoins("RNS", TableForm.Sender.PROGRAM))
+                        .rows())
                 .extracting(Sheet.Row::isTotal)
                 .containsExactly(false, true);
     }

@@ -143,8 +143,8 @@ class JdbcStoresTest {
     @Test
     void shouldKeepKeysAndTheLogOfOrders() {
         ApiKeyStore keys = new JdbcApiKeyStore(here);
-        ApiKey key =
-                new ApiKey("id", "shop", Role.SPENDER, WalletScope.ALL, null, List.of(), "ab".repeat(32), 5, "local", null, null);
+        ApiKey key = new ApiKey(
+                "id", "shop", Role.SPENDER, WalletScope.ALL, null, List.of(), "ab".repeat(32), 5, "local", null, null);
         keys.add(key);
         AuditStore audit = new JdbcAuditStore(here);
         audit.add(new AuditEntry("0".repeat(32), 1, "local", "key-created", "shop"));

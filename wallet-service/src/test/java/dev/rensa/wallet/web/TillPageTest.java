@@ -343,7 +343,10 @@ class TillPageTest extends PageTestBase {
                         .path("secret"));
         Map<String, String> taro = Map.of("label", "Taro", "reference", "at the desk");
         String wallet = "/wallets/"
-                + given().contentType(ContentType.JSON).body(taro).post("/wallets?customer=true").path("id");
+                + given().contentType(ContentType.JSON)
+                        .body(taro)
+                        .post("/wallets?customer=true")
+                        .path("id");
         given().post(wallet + "/cards").then().statusCode(201);
         given().post(wallet + "/enrollers").then().statusCode(204);
         office.locator("#customer-label").fill("Taro");

@@ -184,7 +184,11 @@ public final class AssetAnswers {
                         - shops.stream()
                                 .mapToLong(StatementView.ShopView::refunded)
                                 .sum(),
-                given.isComplete() && shops.stream().filter(StatementView.ShopView::hasIssues).count() == given.byShop().size());
+                given.isComplete()
+                        && shops.stream()
+                                        .filter(StatementView.ShopView::hasIssues)
+                                        .count()
+                                == given.byShop().size());
     }
 
     private List<StatementView.ShopView> largestShops(AssetId asset, Day from, Day to, GivenPoints given) {

@@ -46,7 +46,10 @@ public final class ShopIssues {
      * @param base the node has the bodies above this height
      */
     public record KeptBlocks(
-            long base, long head, LongFunction<Optional<BlockHash>> hashes, Function<BlockHash, Optional<Block>> bodies) {
+            long base,
+            long head,
+            LongFunction<Optional<BlockHash>> hashes,
+            Function<BlockHash, Optional<Block>> bodies) {
 
         private Optional<Block> at(long height) {
             return height > base && height <= head ? hashes.apply(height).flatMap(bodies) : Optional.empty();
@@ -106,8 +109,11 @@ public final class ShopIssues {
             blocks.at(blocks.head()).ifPresent(head -> stageConnected(head, state, storage, batch));
         } else if (run.high() < blocks.base()) {
             // The blocks in between are deleted, so their days stay incomplete.
-            blocks.hashes().apply(blocks.base()).ifPresent(hash -> new Run(run.low(), blocks.base(), hash).stage(batch));
-        } else if (run.high() > blocks.head() || !blocks.hashes().apply(run.high()).equals(Optional.of(run.hash()))) {
+            blocks.hashes()
+                    .apply(blocks.base())
+                    .ifPresent(hash -> new Run(run.low(), blocks.base(), hash).stage(batch));
+        } else if (run.high() > blocks.head()
+                || !blocks.hashes().apply(run.high()).equals(Optional.of(run.hash()))) {
             batch.deleteRange(AssetIndex.COLUMN, RUN_KEY, AssetIndex.endOf(RUN_KEY));
         } else {
             extend(run, blocks, state, new StagedRows(storage, batch), batch);

@@ -110,7 +110,8 @@ public class MoveInTrialResource {
             @NotNull PaymentBodies.NewPayout body) {
         Wallet issuer = lookup.wallet(id);
         wallets.requireUnlocked();
-        AssetRequestReader.PayoutTerms terms = reader.terms(body.asset(), "issue", body.lastDay()).orElseThrow();
+        AssetRequestReader.PayoutTerms terms =
+                reader.terms(body.asset(), "issue", body.lastDay()).orElseThrow();
         Map<PublicKey, String> existing = new HashMap<>();
         List<String> missing = new ArrayList<>();
         List<PayoutReader.Line> lines = addressed(body, existing, missing);
@@ -141,7 +142,8 @@ public class MoveInTrialResource {
     }
 
     /** Replaces references by addresses, and notes which customers have a wallet. */
-    private List<PayoutReader.Line> addressed(PaymentBodies.NewPayout body, Map<PublicKey, String> existing, List<String> missing) {
+    private List<PayoutReader.Line> addressed(
+            PaymentBodies.NewPayout body, Map<PublicKey, String> existing, List<String> missing) {
         List<PaymentBodies.@Nullable NewTransfer> given = body.lines() == null ? List.of() : body.lines();
         PayoutReader.requireFewEnough(given.size());
         String prefix = nodes.requireNetwork().addressPrefix();
@@ -156,8 +158,9 @@ public class MoveInTrialResource {
                     .findFirst();
             known.ifPresentOrElse(account -> existing.put(account, reference), () -> missing.add(reference));
             String address = new Address(prefix, known.orElseGet(() -> standIn(reference))).toString();
-            lines.add(PayoutReader.Line.of(PaymentBodies.NewTransfer.of(address, null, line.quantity(), null, line.memo())
-                    .ofAsset(line.lastDay())));
+            lines.add(
+                    PayoutReader.Line.of(PaymentBodies.NewTransfer.of(address, null, line.quantity(), null, line.memo())
+                            .ofAsset(line.lastDay())));
         }
         return lines;
     }
@@ -169,7 +172,8 @@ public class MoveInTrialResource {
 
     /** Whether a restore has lost this customer. Only the real payout can then recognise what was issued before. */
     private boolean isForgotten(String reference) {
-        return assets.lots(customers.keyOf(reference, Customers.Origin.ADMINISTRATOR), null).known();
+        return assets.lots(customers.keyOf(reference, Customers.Origin.ADMINISTRATOR), null)
+                .known();
     }
 
     private List<String> frozen(AssetId asset, Map<PublicKey, String> existing) {

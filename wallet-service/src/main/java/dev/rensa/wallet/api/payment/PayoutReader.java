@@ -51,7 +51,10 @@ public final class PayoutReader {
      * @param textLine number of its line in a text, counted from 1; 0 if it came as JSON
      * @param problem why it cannot be read, if so
      */
-    public record Line(PaymentBodies.NewTransfer transfer, long textLine, @Nullable TableFault problem) {
+    public record Line(
+            PaymentBodies.NewTransfer transfer,
+            long textLine,
+            @Nullable TableFault problem) {
         public static Line of(PaymentBodies.NewTransfer transfer) {
             return new Line(transfer, 0, null);
         }
@@ -216,7 +219,8 @@ public final class PayoutReader {
         } catch (SheetException e) {
             return Optional.of(Line.wrong(total.line(), e.fault()));
         }
-        String right = sum.stripTrailingZeros().toPlainString() + " " + sheet.form().symbol();
+        String right =
+                sum.stripTrailingZeros().toPlainString() + " " + sheet.form().symbol();
         return Optional.of(Line.wrong(
                 total.line(), Kind.WRONG_TOTAL.fault("the total is not the sum of the lines, " + right, right)));
     }

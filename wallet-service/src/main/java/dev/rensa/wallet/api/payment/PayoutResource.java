@@ -250,8 +250,9 @@ public class PayoutResource {
             int account,
             Optional<AssetRequestReader.PayoutTerms> terms,
             List<PayoutReader.Line> lines) {
-        PayoutSubmitter.PreparedPayout prepared = terms.map(it -> assets.payout(wallet, account, it, lines, key, caller.actor()))
-                        .orElseGet(() -> reader.payout(wallet, account, lines, key, caller.actor()));
+        PayoutSubmitter.PreparedPayout prepared = terms.map(
+                        it -> assets.payout(wallet, account, it, lines, key, caller.actor()))
+                .orElseGet(() -> reader.payout(wallet, account, lines, key, caller.actor()));
         Payouts.Accepted accepted;
         try {
             accepted = payouts.submit(prepared);

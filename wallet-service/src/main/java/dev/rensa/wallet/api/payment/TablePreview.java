@@ -72,9 +72,12 @@ public record TablePreview(
 
     private static TablePreview of(Sheet sheet) {
         TableKind kind = sheet.form().kind();
-        if (sheet.columns().stream().map(Sheet.Column::name).noneMatch(Set.of(Columns.COINS, Columns.AMOUNT)::contains)) {
+        if (sheet.columns().stream()
+                .map(Sheet.Column::name)
+                .noneMatch(Set.of(Columns.COINS, Columns.AMOUNT)::contains)) {
             throw Kind.NO_AMOUNT_COLUMN.refusal("no column has the amounts: name it `" + kind.nameOf(Columns.COINS)
-                    + "`. The headings are " + sheet.columns().stream().map(Sheet.Column::heading).toList());
+                    + "`. The headings are "
+                    + sheet.columns().stream().map(Sheet.Column::heading).toList());
         }
         List<Sheet.Row> rows = sheet.rows();
         List<PayoutReader.Line> lines = PayoutReader.lines(sheet);

@@ -35,8 +35,9 @@ final class SalePresenter {
 
     SaleViews.SalePage page(TillDay day, @Nullable Sale before, int limit) {
         TillJournal.DayPage page = journal.read(day, before, limit);
-        List<SaleViews.SaleView> views =
-                page.sales().stream().map(it -> sale(it.sale(), it.day(), false, false)).toList();
+        List<SaleViews.SaleView> views = page.sales().stream()
+                .map(it -> sale(it.sale(), it.day(), false, false))
+                .toList();
         return new SaleViews.SalePage(
                 day.day().toString(),
                 day.begins(),

@@ -212,7 +212,9 @@ public class SaleResource {
     @APIResponseSchema(value = SaleViews.UndoneSale.class, responseCode = "202", responseDescription = "The refund")
     @APIResponse(responseCode = "403", description = "other-till, other-shop or role-missing")
     @APIResponse(responseCode = "404", description = "unknown-order or unknown-wallet")
-    @APIResponse(responseCode = "409", description = "sale-pending, sale-failed, refunded-elsewhere, issuer-elsewhere or rules-too-old")
+    @APIResponse(
+            responseCode = "409",
+            description = "sale-pending, sale-failed, refunded-elsewhere, issuer-elsewhere or rules-too-old")
     @APIResponse(
             responseCode = "422",
             description = "refund-above-sale, till-limit, idempotency-key-reused, account-frozen, …")

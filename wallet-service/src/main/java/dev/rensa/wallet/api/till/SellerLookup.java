@@ -38,7 +38,9 @@ final class SellerLookup {
 
     /** The parameter {@code shop}. */
     @Retention(RetentionPolicy.RUNTIME)
-    @Schema(description = "Without a till's key: the id of the shop's wallet. A GET also takes its address", minLength = 1)
+    @Schema(
+            description = "Without a till's key: the id of the shop's wallet. A GET also takes its address",
+            minLength = 1)
     @interface Shop {}
 
     /** The caller as a till; empty for an administrator. A token can claim the role, but has no shop. */

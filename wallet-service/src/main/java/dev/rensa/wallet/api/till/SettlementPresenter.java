@@ -16,7 +16,13 @@ import java.util.Set;
 
 /** Converts one settlement to JSON and CSV. */
 record SettlementPresenter(
-        Presenter presenter, String shop, AssetDefinition asset, Day first, Day last, Settlement settlement, ShopsPage ofNode) {
+        Presenter presenter,
+        String shop,
+        AssetDefinition asset,
+        Day first,
+        Day last,
+        Settlement settlement,
+        ShopsPage ofNode) {
 
     SettlementViews.SettlementView view(int limit) {
         Settlement.Sums sums = settlement.sums();
@@ -35,8 +41,12 @@ record SettlementPresenter(
                 figure(sums.refunded()),
                 figure(sums.owed()),
                 figure(-doubtful.stream().mapToLong(ShopEntry::amount).sum()),
-                figure(ofNode.shops().stream().mapToLong(StatementView.ShopView::issued).sum()),
-                figure(ofNode.shops().stream().mapToLong(StatementView.ShopView::revoked).sum()),
+                figure(ofNode.shops().stream()
+                        .mapToLong(StatementView.ShopView::issued)
+                        .sum()),
+                figure(ofNode.shops().stream()
+                        .mapToLong(StatementView.ShopView::revoked)
+                        .sum()),
                 ofNode.issuesComplete(),
                 sums.count(),
                 settlement.entries().get().limit(limit).map(this::row).toList(),

@@ -94,8 +94,7 @@ public class WalletCardResource {
     /** A card spends its wallet's assets, so an enroller must not get one for a shop or an issuer. */
     private Wallet wallet(String id, Role reachesAll) {
         if (!caller.has(reachesAll) && !store.isOpenToEnrollers(new WalletId(id))) {
-            throw new ProblemException(
-                    WalletProblem.UNKNOWN_WALLET, "no wallet that is open to enrollers has this id");
+            throw new ProblemException(WalletProblem.UNKNOWN_WALLET, "no wallet that is open to enrollers has this id");
         }
         return lookup.wallet(id);
     }

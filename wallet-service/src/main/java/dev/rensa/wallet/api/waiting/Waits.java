@@ -58,8 +58,7 @@ public final class Waits {
             }
             while (awaited.apply(state).isPresent() && end - System.nanoTime() > 0) {
                 Duration time = Duration.ofNanos(Math.min(LOOK_NANOS, end - System.nanoTime()));
-                var over = watch.watch(
-                        awaited.apply(state).orElseThrow(), false, time);
+                var over = watch.watch(awaited.apply(state).orElseThrow(), false, time);
                 if (over.isEmpty()) {
                     return state;
                 }

@@ -74,9 +74,11 @@ public final class ReturningSales {
             List<Transaction> due = unknown.claimDue(network, now, now + RETRY_MILLIS);
             Map<PublicKey, Set<String>> tills = due.isEmpty() ? Map.of() : tillsByShop();
             due.stream().collect(Collectors.groupingBy(SaleEvidence::holderIn)).values().stream()
-                    .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, own -> own.stream()
-                            .filter(each -> examine(network, each, tills))
-                            .toList()))
+                    .gather(Gatherers.mapConcurrent(
+                            MAX_AT_ONCE,
+                            own -> own.stream()
+                                    .filter(each -> examine(network, each, tills))
+                                    .toList()))
                     .flatMap(List::stream)
                     .forEach(examined -> unknown.markExamined(examined.id()));
             returns.claimDue(now, now + RETRY_MILLIS).forEach(this::readRefunds);

@@ -91,7 +91,8 @@ public final class SaleEvidence {
     }
 
     private Optional<Signed> read(BlockHash network, Transaction transaction, Set<PublicKey> shops) {
-        if (!(transaction instanceof AssetTransaction signed) || signed.operations().isEmpty()) {
+        if (!(transaction instanceof AssetTransaction signed)
+                || signed.operations().isEmpty()) {
             return Optional.empty();
         }
         return switch (signed.operations().getFirst()) {

@@ -72,10 +72,11 @@ public final class SaleRebuilder {
                         rowsOf(terms(network, trace, tillOf(trace, tills), millis)));
             });
         }
-        trace.earning().ifPresent(earning -> store.find(id)
-                .filter(sale -> lacks(sale, trace.holder(), earning.request()))
-                .filter(_ -> blockMillis(network, earning).isPresent())
-                .ifPresent(sale -> addEarning(sale.terms(), earning)));
+        trace.earning()
+                .ifPresent(earning -> store.find(id)
+                        .filter(sale -> lacks(sale, trace.holder(), earning.request()))
+                        .filter(_ -> blockMillis(network, earning).isPresent())
+                        .ifPresent(sale -> addEarning(sale.terms(), earning)));
     }
 
     /** A spending is stored without its points, so that nothing orders them before their issue is recognised. */
@@ -124,7 +125,8 @@ public final class SaleRebuilder {
             @Override
             public void writeParts(List<Transfer> parts) {
                 write(parts.getLast());
-                store.addParts(terms.id(), parts.stream().map(Sale.Part::accepted).toList());
+                store.addParts(
+                        terms.id(), parts.stream().map(Sale.Part::accepted).toList());
             }
         };
     }
@@ -171,11 +173,12 @@ public final class SaleRebuilder {
             throw TransferRefusedException.reconciling();
         }
         try {
-            return chain.blockOf(signed.transaction().id()).map(place -> chain.block(place.height())
-                    .filter(block -> block.transactions().contains(signed.transaction()))
-                    .orElseThrow(TransferRefusedException::reconciling)
-                    .header()
-                    .timestampMillis());
+            return chain.blockOf(signed.transaction().id())
+                    .map(place -> chain.block(place.height())
+                            .filter(block -> block.transactions().contains(signed.transaction()))
+                            .orElseThrow(TransferRefusedException::reconciling)
+                            .header()
+                            .timestampMillis());
         } catch (UnknownHistoryException e) {
             if (!chain.everyNodeAnswered()) {
                 throw TransferRefusedException.reconciling();

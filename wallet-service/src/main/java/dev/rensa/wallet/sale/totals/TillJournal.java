@@ -70,7 +70,8 @@ public final class TillJournal {
                 totals,
                 listed.tailMap(start, false).entrySet().stream()
                         .limit(limit)
-                        .map(it -> new DatedSale(it.getValue(), new Day(it.getKey().hour() / TillDay.HOURS)))
+                        .map(it ->
+                                new DatedSale(it.getValue(), new Day(it.getKey().hour() / TillDay.HOURS)))
                         .toList());
     }
 
@@ -81,7 +82,9 @@ public final class TillJournal {
                 .latestMillis()
                 .map(assets.definition(terms.asset())::dayAt)
                 .equals(Optional.of(terms.day()));
-        return isSameDay || !sale.outcome().isFinal() ? terms.day() : new Day(count(sale).hour() / TillDay.HOURS);
+        return isSameDay || !sale.outcome().isFinal()
+                ? terms.day()
+                : new Day(count(sale).hour() / TillDay.HOURS);
     }
 
     /** Adds the sales that have ended to the hourly sums. */

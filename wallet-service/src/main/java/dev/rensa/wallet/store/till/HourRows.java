@@ -54,7 +54,8 @@ final class HourRows {
     }
 
     private static List<Object> key(Sale.Terms terms, SaleCount count, int hour) {
-        return List.of(terms.network().toHex(), terms.shop().toHex(), terms.asset().toHex(), hour, count.till());
+        return List.of(
+                terms.network().toHex(), terms.shop().toHex(), terms.asset().toHex(), hour, count.till());
     }
 
     /** The sums of some hours by till. */
@@ -96,7 +97,8 @@ final class HourRows {
         int end = text.indexOf(';');
         Map<Integer, DayTotals> byHour = new HashMap<>();
         for (String entry : text.substring(0, end).split(",", -1)) {
-            long[] numbers = Stream.of(entry.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+            long[] numbers =
+                    Stream.of(entry.split(" ", -1)).mapToLong(Long::parseLong).toArray();
             byHour.put((int) numbers[0], totals(Arrays.copyOfRange(numbers, 1, numbers.length)));
         }
         return new SaleCount(text.substring(end + 1), hour, byHour);

@@ -193,7 +193,8 @@ public final class JdbcTotalsStore implements TotalsStore {
     @Override
     public Map<TransferId, FollowedBlock> blocksOf(List<TransferId> transfers) {
         Map<TransferId, FollowedBlock> blocks = new HashMap<>();
-        for (List<String> ids : Sql.chunks(transfers.stream().map(TransferId::value).toList())) {
+        for (List<String> ids :
+                Sql.chunks(transfers.stream().map(TransferId::value).toList())) {
             String query = "SELECT id, height, block FROM transfer WHERE block IS NOT NULL AND id IN "
                     + Sql.placeholders(ids.size());
             Sql.RowMapper<Map.Entry<TransferId, FollowedBlock>> mapper = row -> Map.entry(

@@ -135,7 +135,8 @@ public final class Recognition {
         List<AssetTransaction> issues = store.unknown(network, first.sender()).stream()
                 .flatMap(each -> each instanceof AssetTransaction it ? Stream.of(it) : Stream.empty())
                 .filter(each -> each.operations().stream()
-                        .anyMatch(line -> line instanceof Issue && ShopMark.in(line).isEmpty()))
+                        .anyMatch(line ->
+                                line instanceof Issue && ShopMark.in(line).isEmpty()))
                 .toList();
         for (Transfer transfer : payout) {
             Set<PublicKey> recipients = Set.copyOf(Counterparties.of(transfer));

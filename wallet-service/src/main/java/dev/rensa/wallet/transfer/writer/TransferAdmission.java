@@ -154,7 +154,8 @@ final class TransferAdmission {
      */
     private void requireSameLines(List<Transfer> issues, AccountView view) {
         PublicKey sender = issues.getFirst().sender();
-        boolean isReconciled = leases.holds(sender) && journal.open().queue(sender).isReconciled();
+        boolean isReconciled =
+                leases.holds(sender) && journal.open().queue(sender).isReconciled();
         if (!isReconciled && recognition.isBehind(sender, view)) {
             throw TransferRefusedException.reconciling();
         }

@@ -97,7 +97,9 @@ class PayoutPreviewTest {
             assertThat(preview.lines())
                     .map(line -> List.of(
                             line.recipient(),
-                            new BigDecimal(line.quantity()).movePointRight(Amount.COIN_DECIMALS).toPlainString(),
+                            new BigDecimal(line.quantity())
+                                    .movePointRight(Amount.COIN_DECIMALS)
+                                    .toPlainString(),
                             Objects.requireNonNullElse(line.memo(), "")))
                     .isEqualTo(table.lines());
         }
@@ -155,7 +157,10 @@ class PayoutPreviewTest {
                 .allSatisfy(line -> assertThat(line.problem()).doesNotContain("coin", "or 1.3"))
                 .map(line -> line.line() + " " + String.valueOf(line.problem()).split("`", -1)[1])
                 .containsExactly("2 Points", "3 Points", "4 Points", "5 氏名", "7 備考", "8 小計", "9 Member");
-        assertThat(preview("member,points,note\n7,1,300", customers(Map.of())).lines().getFirst().problem())
+        assertThat(preview("member,points,note\n7,1,300", customers(Map.of()))
+                        .lines()
+                        .getFirst()
+                        .problem())
                 .contains("one number or two cells");
         assertThatThrownBy(() -> TablePreview.of(new byte[] {-119}, null, form)).hasMessageContaining("--charset");
     }
