@@ -56,14 +56,18 @@ public record PackedPayment(PaymentKind kind, PackedRow row, List<PackedRow> eve
         return List.of(List.of(row), events, operations);
     }
 
-    /** The index has room for one asset, one counterparty and one memo. */
+    /** The index has room for one asset, one counterparty and one memo. All operations must share them. */
     boolean fitsIndex() {
         if (row.optionalText("operations") == null) {
             return isId(id()) && operations.isEmpty();
         }
         String memo = row.text("memo");
+        long kinds = operations.stream()
+                .map(operation -> operation.valuesOf(List.of("asset", "counterparty", "memo")))
+                .distinct()
+                .count();
         return isId(id())
-                && operations.size() == 1
+                && kinds == 1
                 && (memo.isEmpty() || memo.equals(operations.getFirst().text("memo")));
     }
 

@@ -24,10 +24,10 @@ final class PackingPass {
     private static final String UNREFERENCED = " AND former_key IS NULL"
             + " AND (SELECT 1 FROM payout_line WHERE transfer_id = transfer.id LIMIT 1) IS NULL"
             + " AND (SELECT 1 FROM former_transaction WHERE transfer_id = transfer.id LIMIT 1) IS NULL"
-            + " AND (SELECT 1 FROM transfer_operation WHERE transfer_id = transfer.id LIMIT 1 OFFSET 1) IS NULL";
+            + alike("transfer_operation WHERE transfer_id = transfer.id");
 
-    private static final String SINGLE = " AND (SELECT 1 FROM received_operation AS op"
-            + " WHERE op.network = received_payment.network AND payment_id = received_payment.id LIMIT 1 OFFSET 1) IS NULL";
+    private static final String ALIKE = alike(
+            "received_operation AS op WHERE op.network = received_payment.network AND payment_id = received_payment.id");
 
     private final Database database;
     private final PaymentKind kind;
@@ -45,7 +45,12 @@ final class PackingPass {
         this.kind = kind;
         this.order = isSent ? List.of("id") : List.of("chain", "height", "position", "id");
         this.dueColumn = "CASE WHEN state = 'final' AND chain = 0 AND updated_at < " + beforeMillis
-                + (isSent ? UNREFERENCED : SINGLE) + " THEN 1 ELSE 0 END AS due";
+                + (isSent ? UNREFERENCED : ALIKE) + " THEN 1 ELSE 0 END AS due";
+    }
+
+    /** The condition that these operations, if there are any, fit into one row of the index. */
+    private static String alike(String operations) {
+        return " AND (SELECT COUNT(DISTINCT asset || counterparty || memo) FROM " + operations + ") <= 1";
     }
 
     boolean isOver() {

@@ -91,7 +91,7 @@ class PackedHistoryTest {
         Packing.finish(database);
 
         assertThat(count("transfer"))
-                .as("two lines of a payout, and two operations")
+                .as("two lines of a payout, and operations with two memos")
                 .isEqualTo(3);
         assertThat(count("received_payment")).isEqualTo(1);
         assertThat(answers()).containsExactlyInAnyOrderEntriesOf(answers);
@@ -217,6 +217,7 @@ class PackedHistoryTest {
         AssetClient client = new AssetClient(wallet, customer);
         client.request("one", redeem("tea"));
         client.request("two", redeem("cake"), redeem("tea"));
+        client.request("alike", redeem("tea"), redeem("tea"));
         Order line = Order.of(shop.key(), Amount.ofMon(1));
         WriterReplies.await(wallet.payAll(customer, List.of(line, line), "bonus"));
         Transfer undone = wallet.pay(customer, shop.key(), 1, null).join().transfer();
