@@ -1,69 +1,82 @@
-// The one large answer to a sale or a refund. It is green only for what the wallet has called final.
+// The one large answer to a request. It is green only for the present sale, after the wallet has called that final.
 import { explain, explainReason, post } from "../wallet/api.js";
-import { copy, say, setOptional, setText } from "../wallet/dom.js";
+import { copy, say, setOptional, setText, timeText } from "../wallet/dom.js";
 import { exact, sentence, show } from "../wallet/money.js";
-import { timeOfDay } from "../card/texts.js";
-import { forget, stepsOf } from "./requests.js";
+import { plainCode, timeOfDay } from "../card/texts.js";
+import { cancelRequest, hasEnded, isOlder } from "./requests.js";
+import { forget } from "./storage.js";
 import { ignoreSecondTap } from "./taps.js";
 
+/** Longer than a sale's deadline. After that, an answer on the screen is taken for an earlier customer's. */
+const PRESENT_MILLIS = 180_000;
+
+/** An ordinary sale is answered sooner, and shows no button meanwhile. */
+const SLOW_MILLIS = 2000;
+
 /**
- * Follows a request to its end.
+ * Shows the steps of a request, which it gets by `update(step)`.
  *
- * @param inDoubt whether the request may have been sent before
+ * @param resumed whether the request is from before a reload, or was out of sight
  */
-export function answerView(request, inDoubt, counter) {
+export function answerView(request, resumed, counter) {
   const parts = copy("till-answer");
-  const view = { root: parts.root, holds: true, card: request.sale?.card };
+  const { card } = request.sale ?? request.cancel ?? {};
+  const view = { root: parts.root, request };
+  let step;
+  const isOld = () => isOlder(request.sentAt, PRESENT_MILLIS);
+  view.update = (next = step) => {
+    step = next;
+    view.holds = !hasEnded(step) && !["cancelling", "absent"].includes(step.state);
+    showStep(parts, request, step, resumed || isOld());
+  };
+  view.age = () => isOld() && parts.earlier.hidden && view.update();
   view.enter = () => parts.title.focus({ preventScroll: true });
-  view.leave = () => view.holds || forget(request);
-  const dismiss = () => {
-    forget(request);
-    counter.next();
-  };
-  parts.next.addEventListener("click", dismiss);
-  parts.again.addEventListener("click", () => counter.send(request, true));
-  parts.change.addEventListener("click", () => counter.lookUp(request.sale.card));
-  setText(parts.order, say("tillOrder", request.order));
-  showStep(parts, request, { state: "sending" });
-  view.run = async () => {
-    for await (const step of stepsOf(request, inDoubt, () => parts.root.isConnected)) {
-      if (!parts.root.isConnected) {
-        return;
-      }
-      if (step.state === "refused") {
-        forget(request);
-      }
-      if (step.failure?.status === 401) {
-        counter.signedOut(step.failure);
-        return;
-      }
-      view.holds = !["final", "failed", "refused"].includes(step.state);
-      showStep(parts, request, step);
-      counter.changed();
+  view.leave = () => hasEnded(step) && forget(request);
+  // A scanner on a stand reads a card for as long as it lies there, which must not hide the answer to its sale.
+  const isStillThere = (cards) => !isOld() && cards.includes(plainCode(card ?? ""));
+  const mustBeRead = () => Boolean(request.cancel) && ["refused", "failed"].includes(step.state);
+  view.ignores = (cards) => view.holds || mustBeRead() || isStillThere(cards);
+  parts.next.addEventListener("click", () => {
+    if (!request.cancel) {
+      forget(request);
     }
-  };
+    counter.next();
+  });
+  parts.cancel.addEventListener("click", () => counter.send(cancelRequest(request.asset, request.sale)));
+  parts.again.addEventListener("click", () => counter.send(request, true));
+  parts.change.addEventListener("click", () => counter.lookUp([card]));
+  view.update({ state: "sending" });
+  setTimeout(() => step.state === "sending" && view.update({ ...step, isSlow: true }), SLOW_MILLIS);
   return view;
 }
 
-function showStep(parts, request, step) {
+function showStep(parts, request, step, isEarlier) {
   const { state } = step;
   const [title, help] = wordsOf(request, step);
   if (parts.root.dataset.state !== state) {
     parts.root.dataset.state = state;
     ignoreSecondTap(parts.buttons);
   }
-  setText(parts.title, say(title));
+  setText(parts.title, isEarlier ? say("tillEarlier", say(title)) : say(title));
+  setOptional(parts.earlier, isEarlier && say("tillEarlierHelp", timeText(request.sentAt)));
   setOptional(parts.help, help && say(help));
-  parts.next.hidden = state === "sending" || state === "unknown";
-  parts.again.hidden = state !== "missing";
-  parts.change.hidden = !request.sale || !["refused", "failed"].includes(state);
+  parts.root.classList.toggle("earlier", isEarlier);
   parts.root.classList.toggle("refund", Boolean(request.refund || step.sale?.undone));
-  setText(parts.next, say({ pending: "tillSetAside", missing: "tillDiscard" }[state] ?? "tillNext"));
+  showButtons(parts, request, step, isEarlier);
   showAmount(parts, request, step);
   showCause(parts, step);
+  showOrder(parts, request, step);
   if (state === "final") {
     showDetails(parts, request, step);
   }
+}
+
+function showButtons(parts, { sale }, { state, isSlow }, isEarlier) {
+  parts.cancel.hidden = !sale || !(isSlow || ["unknown", "missing", "pending"].includes(state));
+  parts.next.hidden = state === "sending" || state === "unknown" || (state === "missing" && Boolean(sale));
+  parts.again.hidden = state !== "missing";
+  parts.change.hidden = !sale || isEarlier || !["refused", "failed"].includes(state);
+  setText(parts.next, say({ pending: "tillSetAside", missing: "tillDiscard" }[state] ?? "tillNext"));
 }
 
 /** The keys of the title and of the advice. */
@@ -72,13 +85,18 @@ function wordsOf(request, { state, sale }) {
     case "sending":
       return ["tillSending"];
     case "pending":
-      return ["tillPending", "tillPendingHelp"];
+      return ["tillPending", request.sale ? "tillSaleOpenHelp" : "tillPendingHelp"];
     case "unknown":
-      return ["tillUnknown", "tillUnknownHelp"];
+      return ["tillUnknown", request.sale ? "tillSaleOpenHelp" : "tillUnknownHelp"];
+    case "cancelling":
+      return ["tillCancelling", "tillCancellingHelp"];
+    case "absent":
+    case "cancelled":
+      return ["tillCancelled", "tillCancelledHelp"];
     case "final":
       return [request.refund ? "tillUndone" : finalTitle(sale)];
     default:
-      return [failureTitle(request), state === "missing" && "tillMissingHelp"];
+      return [failureTitle(request), request.cancel ? "tillNotCancelledHelp" : state === "missing" && "tillMissingHelp"];
   }
 }
 
@@ -97,7 +115,7 @@ function finalTitle(sale) {
   return exact(sale.spent.quantity) > 0n ? "tillPaid" : "tillGiven";
 }
 
-function showAmount(parts, { sale, refund, asset }, step) {
+function showAmount(parts, { cancel, sale = cancel, refund, asset }, step) {
   const quantity = sale ? (sale.quantity ?? sale.earnQuantity) : (step.refund?.refunded.quantity ?? refund.quantity);
   parts.sum.hidden = exact(quantity ?? 0) === 0n;
   show(parts.sum, exact(quantity ?? 0), asset.symbol, sale && !sale.quantity ? "+" : "");
@@ -108,22 +126,45 @@ function showCause(parts, { state, failure, sale, refund }) {
   if (state === "failed") {
     const { reasonCode, reason } = refund ?? sale;
     explainReason(parts.cause, reasonCode ?? "failed", reason);
-  } else if (failure?.code) {
+  } else if (state === "pending" && sale.reasonCode === "standstill") {
+    setOptional(parts.cause, say("tillStandstill"));
+  } else if (failure?.code && state !== "cancelling") {
     explain(parts.cause, failure);
   }
 }
 
+function showOrder(parts, request, { state, sale, refund }) {
+  const { card } = request.sale ?? request.cancel ?? {};
+  const facts = [
+    state === "final" && timeOfDay((refund ?? sale).atMillis),
+    card && say("tillCardEnds", plainCode(card).slice(-4)),
+    say("tillOrder", request.order),
+  ];
+  setText(parts.order, facts.filter(Boolean).join(" · "));
+}
+
 function showDetails(parts, request, { sale, refund }) {
-  const line = (key, { quantity }) => exact(quantity) > 0n && say(key, sentence(exact(quantity), request.asset.symbol));
-  const earning = { final: "tillEarned", failed: "tillEarnFailed" }[sale.earnState] ?? "tillEarnPending";
-  const earned = request.sale?.quantity && line(earning, sale.earned);
-  setOptional(parts.help, refund ? line("tillTookBack", refund.takenBack) : sale.earnState !== "failed" && earned);
-  setOptional(parts.warning, refund ? line("tillKept", refund.kept) : sale.earnState === "failed" && earned);
-  setText(parts.order, `${timeOfDay((refund ?? sale).atMillis)} · ${say("tillOrder", sale.order)}`);
-  if (request.sale) {
-    // The balance is a courtesy. The answer stands without it.
-    showBalance(parts, request).catch(() => {});
+  const line = (key, amount) => amount > 0n && say(key, sentence(amount, request.asset.symbol));
+  // A replica of release 0.4 lacks some of these figures.
+  const figure = (name) => exact((refund ?? sale)[name]?.quantity ?? 0);
+  if (refund) {
+    const warnings = [
+      line("tillOwed", figure("owed")),
+      line("tillKept", figure("kept") - figure("owed")),
+      line("tillSettled", figure("settled")),
+      line("tillExpired", figure("expired")),
+      refund.recipient && say("tillOtherAccount"),
+    ];
+    setOptional(parts.help, line("tillTookBack", figure("takenBack")));
+    setOptional(parts.warning, warnings.filter(Boolean).join(" "));
+    return;
   }
+  const later = sale.earnReasonCode ? "tillEarnLater" : "tillEarnPending";
+  const earning = { final: "tillEarned", failed: "tillEarnFailed" }[sale.earnState] ?? later;
+  const earned = request.sale.quantity && line(earning, figure("earned"));
+  setOptional(sale.earnState === "failed" ? parts.warning : parts.help, earned);
+  // The balance is a courtesy. The answer stands without it.
+  showBalance(parts, request).catch(() => {});
 }
 
 async function showBalance(parts, { sale, asset }) {

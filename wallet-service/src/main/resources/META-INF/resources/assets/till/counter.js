@@ -1,12 +1,14 @@
 // Shows one view at a time: a card is awaited, amounts are entered, or a request is answered. A view is
-// { root, enter(), leave?(), holds?, card? }. While it `holds` the counter, no other sale or refund can begin.
-import { plainCode } from "../card/texts.js";
-import { announce, copy, say, setText } from "../wallet/dom.js";
+// { root, enter(), leave?(), holds?, ignores?(cards, text) }. While it `holds` the counter, no other sale or refund can
+// begin. A scan replaces it, unless it `ignores` that scan.
+import { announce, ask, copy, say, setOptional, setText } from "../wallet/dom.js";
+import { exact } from "../wallet/money.js";
 import { answerView } from "./answer.js";
 import { dayOf } from "./day.js";
 import { refundView, saleView } from "./entry.js";
-import { begin, unfinished } from "./requests.js";
-import { listenToScanner } from "./scanner.js";
+import { begin, cancelRequest, hasEnded, stepsOf } from "./requests.js";
+import { Scanner } from "./scanner.js";
+import { forget } from "./storage.js";
 import { waitingView } from "./waiting.js";
 
 const REFRESH_MILLIS = 15_000;
@@ -17,17 +19,30 @@ export class Counter {
   #view = null;
   #waiting;
   #refreshDay;
+  #signal;
+
+  /** Requests whose answers the cashier must see before the next sale. */
+  #earlier = [];
+
+  /** The ids of cancellations that the wallet has not confirmed. */
+  #undelivered = new Set();
 
   /** It works until the signal ends that. */
   constructor(till, signedOut, signal) {
     this.#till = till;
+    this.#signal = signal;
     this.root = this.#parts.root;
     this.signedOut = signedOut;
     this.#waiting = waitingView((card, balances) => this.#serve(card, balances), signal);
     this.#refreshDay = dayOf(this.#parts, this);
     this.#offerAssets();
-    listenToScanner((card) => this.#scanned(card), signal);
-    const refresh = () => document.visibilityState === "visible" && this.#refreshDay();
+    this.scanner = new Scanner((scan) => this.#scanned(scan), signal);
+    const refresh = () => {
+      if (document.visibilityState === "visible") {
+        this.#view.age?.();
+        this.#refreshDay();
+      }
+    };
     const timer = setInterval(refresh, REFRESH_MILLIS);
     signal.addEventListener("abort", () => clearInterval(timer));
     document.addEventListener("visibilitychange", refresh, { signal });
@@ -37,47 +52,103 @@ export class Counter {
     return this.#till.assets[this.#parts.asset.selectedIndex];
   }
 
-  /** Turns to the next customer, unless a request from before a reload needs an answer first. */
-  next = () => {
-    const request = this.#view === null || this.#view.resumed ? unfinished(this.#till) : undefined;
-    if (request) {
-      this.#follow(request, true).resumed = true;
-    } else {
-      this.#show(this.#waiting);
-    }
-  };
-
-  send(request, inDoubt = false) {
-    try {
-      begin(this.#till, request);
-    } catch {
-      announce(say("tillNoStorage"));
-      return;
-    }
-    this.#follow(request, inDoubt);
-  }
-
-  lookUp(card) {
-    this.#show(this.#waiting);
-    this.#waiting.scan(card);
-  }
-
-  undo(sale) {
-    if (!this.#view.holds) {
-      this.#show(refundView(this.#till.assets.find(({ asset }) => asset === sale.asset), sale, this));
-    }
-  }
-
-  changed() {
-    this.#lock();
+  /** Begins with the requests from before a reload. Cancellations go on out of sight. */
+  open(requests) {
+    this.#earlier = requests.filter(({ cancel }) => !cancel);
+    this.next();
+    requests.filter(({ cancel }) => cancel).forEach((request) => this.#follow(answerView(request, true, this), true));
     this.#refreshDay();
   }
 
-  #follow(request, inDoubt) {
-    const view = answerView(request, inDoubt, this);
+  /** Turns to the next customer, unless an earlier request needs an answer first. */
+  next = () => {
+    const request = this.#earlier.shift();
+    this.#show(request ? answerView(request, true, this) : this.#waiting);
+    if (request) {
+      this.#follow(this.#view, true);
+    }
+  };
+
+  /** Replaces the view at once, but sends the request only after it is on the disk. */
+  async send(request, inDoubt = false) {
+    const before = this.#view;
+    const stored = begin(this.#till, request);
+    const view = answerView(request, false, this);
     this.#show(view);
-    view.run();
-    return view;
+    try {
+      await stored;
+    } catch {
+      announce(say("tillNoStorage"));
+      this.#show(before);
+      if (before.request) {
+        this.#follow(before, true);
+      }
+      return;
+    }
+    if (request.cancel) {
+      view.update({ state: "cancelling" });
+    }
+    this.#follow(view, inDoubt);
+  }
+
+  /** Serves the first of these codes that is a card's. */
+  lookUp(cards) {
+    this.#show(this.#waiting);
+    this.#waiting.scan(...cards);
+  }
+
+  async undo(sale) {
+    const asset = this.#till.assets.find((each) => each.asset === sale.asset);
+    if (this.#view.holds) {
+      return;
+    }
+    if (sale.state === "final") {
+      this.#show(refundView(asset, sale, this));
+    } else if (await ask(say("tillCancelAsk", sale.order), say("tillCancelledHelp"), say("tillCancel"))) {
+      const quantity = exact(sale.spent.quantity) > 0n ? sale.spent.quantity : undefined;
+      this.send(cancelRequest(asset, { order: sale.order, quantity, earnQuantity: sale.earned.quantity }));
+    }
+  }
+
+  /** Follows a request while its view is shown, and a cancellation to its end. */
+  async #follow(view, inDoubt) {
+    const { request } = view;
+    const isWanted = () => !this.#signal.aborted && (view === this.#view || Boolean(request.cancel));
+    for await (const step of stepsOf(request, inDoubt, isWanted)) {
+      if (step.state === "cancelled" || (step.state === "refused" && !request.cancel)) {
+        forget(request);
+      } else if (hasEnded(step) && view !== this.#view) {
+        this.#recall(request);
+      }
+      if (step.failure?.status === 401) {
+        this.signedOut(step.failure);
+        return;
+      }
+      view.update(step);
+      this.#countUndelivered(request, step);
+      this.#lock();
+      if (view === this.#view || hasEnded(step)) {
+        this.#refreshDay();
+      }
+    }
+  }
+
+  /** A cancellation has failed out of sight, so its customer may have paid twice. */
+  #recall(request) {
+    this.#earlier.push(request);
+    if (this.#view === this.#waiting) {
+      this.next();
+    }
+  }
+
+  #countUndelivered({ id }, { state }) {
+    if (state === "cancelling") {
+      this.#undelivered.add(id);
+    } else {
+      this.#undelivered.delete(id);
+    }
+    const { size } = this.#undelivered;
+    setOptional(this.#parts.undelivered, size > 0 && say("tillUndelivered", size));
   }
 
   #serve(card, balances) {
@@ -86,10 +157,14 @@ export class Counter {
     this.#show({ ...view, again: () => this.#serve(card, balances) });
   }
 
-  /** A scanner on a stand reads a card for as long as it lies there, which must not hide the answer to its sale. */
-  #scanned(card) {
-    if (!this.#view.holds && plainCode(card) !== plainCode(this.#view.card ?? "")) {
-      this.lookUp(card);
+  #scanned({ cards, text, isWhole }) {
+    if (this.#view.ignores?.(cards, text) || !isWhole) {
+      return;
+    }
+    if (this.#earlier.length > 0) {
+      this.next();
+    } else {
+      this.lookUp(cards.length > 0 ? cards : [text]);
     }
   }
 

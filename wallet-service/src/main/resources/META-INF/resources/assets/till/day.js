@@ -6,6 +6,10 @@ import { timeOfDay } from "../card/texts.js";
 
 const PAGE = 30;
 const TOTALS = ["spent", "refunded", "earned", "takenBack"];
+const DAY_BEGINS = "rensa.till-day-begins";
+
+/** Totals that are usually 0, with the keys of their texts. */
+const RARE_TOTALS = { kept: "tillTotalKept", owed: "tillTotalOwed", promised: "tillTotalPromised" };
 
 /** Returns `refresh()`. */
 export function dayOf(parts, counter) {
@@ -15,7 +19,7 @@ export function dayOf(parts, counter) {
   const refresh = async () => {
     const question = ++asked;
     try {
-      const day = await load(counter.asset(), chosenDay, pages);
+      const day = await load(counter.asset(), chosenDay, parts.hour.value, pages);
       if (question === asked) {
         parts.dayError.replaceChildren();
         showDay(parts, day, chosenDay, counter);
@@ -30,9 +34,17 @@ export function dayOf(parts, counter) {
       }
     }
   };
-  parts.day.addEventListener("change", () => {
+  parts.day.addEventListener("input", () => {
     // An empty choice follows the wallet's day over midnight.
     chosenDay = parts.day.value === parts.day.max ? "" : parts.day.value;
+    pages = 1;
+    refresh();
+  });
+  // Midnight is sent as no value, which a replica of release 0.4 understands too.
+  parts.hour.append(...Array.from({ length: 24 }, (_, hour) => new Option(say("tillFromHour", hour), hour || "")));
+  parts.hour.value = localStorage.getItem(DAY_BEGINS) ?? "";
+  parts.hour.addEventListener("change", () => {
+    localStorage.setItem(DAY_BEGINS, parts.hour.value);
     pages = 1;
     refresh();
   });
@@ -43,10 +55,10 @@ export function dayOf(parts, counter) {
   return refresh;
 }
 
-async function load({ asset }, day, pages) {
-  const first = await get(`/sales${query({ asset, day, limit: PAGE })}`);
+async function load({ asset }, day, dayBegins, pages) {
+  const first = await get(`/sales${query({ asset, day, dayBegins, limit: PAGE })}`);
   for (let page = 1; page < pages && first.next; page++) {
-    const { sales, next } = await get(`/sales${query({ asset, day: first.day, limit: PAGE, before: first.next })}`);
+    const { sales, next } = await get(`/sales${query({ asset, day: first.day, dayBegins, limit: PAGE, before: first.next })}`);
     Object.assign(first, { sales: [...first.sales, ...sales], next });
   }
   return first;
@@ -64,6 +76,10 @@ function showDay(parts, { day, symbol, totals, sales, next }, chosenDay, counter
   setText(parts.count, say("tillSales", totals.sales));
   setOptional(parts.pending, totals.pending > 0 ? say("tillSalesPending", totals.pending) : "");
   TOTALS.forEach((name) => setText(parts[name], grouped(exact(totals[name].quantity))));
+  for (const [name, text] of Object.entries(RARE_TOTALS)) {
+    const amount = exact(totals[name]?.quantity ?? 0);
+    setOptional(parts[name], amount > 0n && say(text, grouped(amount)));
+  }
   parts.empty.hidden = sales.length > 0;
   parts.more.hidden = !next;
   const make = () => {
@@ -84,18 +100,25 @@ function fillSale(item, sale) {
   setOptional(item.earned, earned > 0n && sale.earnState !== "failed" ? `+${grouped(earned)}` : "");
   setOptional(item.state, state);
   item.state.className = `chip ${tone ?? ""}`;
-  item.root.classList.toggle("void", sale.undone || sale.state === "failed");
-  item.undo.hidden = sale.state !== "final" || sale.undone || isOpen(sale);
+  const isVoid = Boolean(sale.undone || sale.cancelled || sale.state === "failed");
+  item.root.classList.toggle("void", isVoid);
+  item.undo.hidden = isVoid || isRefunding(sale);
   item.undo.setAttribute("aria-label", `${item.undo.textContent}: ${sale.order}`);
 }
 
 function stateOf(sale) {
   const refunded = exact(sale.refunded.quantity);
+  if (sale.cancelled) {
+    return sale.state === "pending" ? [say("saleCancelling"), "warn"] : [say("saleCancelled")];
+  }
   if (sale.state === "failed") {
     return [say("stateFailed"), "bad"];
   }
-  if (sale.state !== "final" || isOpen(sale)) {
+  if (sale.state !== "final" || isRefunding(sale)) {
     return [say("stateSubmitted"), "warn"];
+  }
+  if (exact(sale.owed?.quantity ?? 0) > 0n) {
+    return [say("saleOwes", grouped(exact(sale.owed.quantity))), "warn"];
   }
   if (sale.undone) {
     return [say("saleUndone")];
@@ -103,9 +126,12 @@ function stateOf(sale) {
   if (refunded > 0n) {
     return [say("saleReturned", grouped(refunded))];
   }
+  if (sale.earnState === "pending") {
+    return [say("saleEarnsLater"), "warn"];
+  }
   return sale.earnState === "failed" ? [say("saleNotEarned"), "bad"] : [""];
 }
 
-function isOpen(sale) {
-  return sale.earnState === "pending" || sale.refunds.some(({ state }) => state === "pending");
+function isRefunding(sale) {
+  return sale.refunds.some(({ state }) => state === "pending");
 }

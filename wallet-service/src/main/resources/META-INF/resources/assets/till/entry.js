@@ -18,7 +18,7 @@ export function saleView(asset, card, balance, counter) {
   setText(parts.spendLabel, say("tillSpend"));
   parts.spend.closest(".field").hidden = exact(asset.maxCharge) === 0n;
   parts.earn.closest(".field").hidden = exact(asset.maxEarn) === 0n;
-  parts.all.addEventListener("click", () => fill(parts.spend, typed(available)));
+  whenTapped(parts.all, counter, () => fill(parts.spend, typed(available)));
   const describe = () => {
     const [spent, earned] = [parts.spend, parts.earn].map((field) => parseQuantity(field.value, asset.decimals));
     const earnsOnly = earned && !spent;
@@ -36,7 +36,15 @@ export function saleView(asset, card, balance, counter) {
     }
     return saleRequest(asset, card, quantity, earnQuantity);
   });
-  return { root: parts.root, enter: () => firstField(parts).focus({ preventScroll: true }) };
+  const ignores = (cards, text) => {
+    const isOther = cards.length > 0 && !cards.includes(plainCode(card));
+    // The same card needs no notice, unless further keys were undone with it.
+    if (isOther || cards.length === 0 || plainCode(text).length > plainCode(card).length) {
+      setOptional(parts.ignored, say(isOther ? "tillOtherCard" : "tillScanIgnored"));
+    }
+    return !isOther || Boolean(parts.spend.value || parts.earn.value);
+  };
+  return { root: parts.root, enter: () => firstField(parts).focus({ preventScroll: true }), ignores };
 }
 
 export function refundView(asset, sale, counter) {
@@ -54,7 +62,7 @@ export function refundView(asset, sale, counter) {
   parts.earn.closest(".field").hidden = true;
   parts.spend.closest(".field").hidden = parts.keypad.hidden = left === 0n;
   parts.spend.value = typed(left);
-  parts.all.addEventListener("click", () => fill(parts.spend, typed(left)));
+  whenTapped(parts.all, counter, () => fill(parts.spend, typed(left)));
   whenValid(parts, counter, () => {
     const quantity = left > 0n ? readQuantity(parts.spend, asset) : undefined;
     if (quantity && exact(quantity) > left) {
@@ -66,20 +74,29 @@ export function refundView(asset, sale, counter) {
     (left > 0n ? parts.spend : parts.title).focus({ preventScroll: true });
     parts.spend.select();
   };
-  return { root: parts.root, enter };
+  const ignores = () => {
+    setOptional(parts.ignored, say("tillScanIgnored"));
+    return true;
+  };
+  return { root: parts.root, enter, ignores };
 }
 
 function entryOf(asset, counter) {
   const parts = copy("till-entry");
   parts.cancel.addEventListener("click", counter.next);
+  parts.ignored.addEventListener("click", () => (parts.ignored.hidden = true));
   forgiveEdits(parts.form);
-  offerKeypad(parts, asset);
+  offerKeypad(parts, asset, counter);
   return parts;
 }
 
+function whenTapped(element, counter, action) {
+  element.addEventListener("click", (event) => counter.scanner.afterKeys(() => action(event)));
+}
+
 function whenValid(parts, counter, read) {
-  parts.form.addEventListener("submit", (event) => {
-    event.preventDefault();
+  parts.form.addEventListener("submit", (event) => event.preventDefault());
+  whenTapped(parts.submit, counter, () => {
     [parts.spend, parts.earn].forEach((field) => judge(field, ""));
     const request = read();
     if (parts.form.querySelector("[aria-invalid=true]")) {
@@ -92,12 +109,12 @@ function whenValid(parts, counter, read) {
 }
 
 /** A tablet with a scanner shows no keyboard of its own. */
-function offerKeypad(parts, asset) {
+function offerKeypad(parts, asset, counter) {
   let field = parts.spend;
   parts.form.addEventListener("focusin", ({ target }) => (field = target.matches("input") ? target : field));
   parts.extra.value = parts.extra.textContent = asset.decimals > 0 ? "." : "00";
   parts.keypad.addEventListener("mousedown", (event) => event.preventDefault());
-  parts.keypad.addEventListener("click", ({ target }) => {
+  whenTapped(parts.keypad, counter, ({ target }) => {
     const key = target.closest("button");
     if (key) {
       const kept = field.selectionStart < field.selectionEnd ? "" : field.value;

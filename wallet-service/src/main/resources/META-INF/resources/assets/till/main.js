@@ -4,6 +4,7 @@ import { explain, get, takeKeyFrom } from "../wallet/api.js";
 import { ask, copy, say } from "../wallet/dom.js";
 import { submits } from "../wallet/forms.js";
 import { Counter } from "./counter.js";
+import { unfinished } from "./requests.js";
 
 const KEY = "rensa.till-key";
 const RETRY_MILLIS = 3000;
@@ -16,14 +17,16 @@ let shift = new AbortController();
 
 async function open() {
   const till = await get("/tills/current");
+  const requests = await unfinished(till).catch(() => {
+    throw new Error(say("tillStorageClosed"));
+  });
   localStorage.setItem(KEY, key);
   const { signal } = (shift = new AbortController());
   const counter = new Counter(till, (failure) => signal.aborted || askForKey(failure), signal);
   document.title = `${till.shopName} · ${till.name}`;
   signOut.hidden = false;
   content.replaceChildren(counter.root);
-  counter.next();
-  counter.changed();
+  counter.open(requests);
 }
 
 function askForKey(failure) {

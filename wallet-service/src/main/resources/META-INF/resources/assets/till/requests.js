@@ -1,10 +1,10 @@
-// Carries out a sale or a refund once, and finds out how it ended.
+// Carries out a sale, a refund or a cancellation once, and finds out how it ended.
 //
 // A request is stored in the browser before it is sent, and stays there until the cashier has seen its end. It has its
 // own order number or idempotency key, so sending it again never pays again.
 import { call, freshName, post } from "../wallet/api.js";
+import { keep, kept } from "./storage.js";
 
-const STORED = "rensa.till-request.";
 const WAIT = { Prefer: "handling=strict, wait=10" };
 const PAUSE_MILLIS = 1000;
 
@@ -13,6 +13,10 @@ const RESEND_MILLIS = 30_000;
 
 /** The wallet works on a request for up to 30 s before it stores it. Only after that can a request be missing. */
 const ARRIVAL_MILLIS = 45_000;
+
+/** A stalled wallet can accept a sale much later, so its cancellation is repeated for this long. */
+const STALL_MILLIS = 3_600_000;
+const STALL_PAUSE_MILLIS = 10_000;
 
 /** The wallet gives these refusals before it looks for an earlier attempt. */
 const SAYS_NOTHING = [401, 403, 423, 429];
@@ -30,50 +34,74 @@ export function refundRequest(asset, sale, quantity) {
   return { id: freshName(), order: sale.order, asset, refund: { quantity }, refundsBefore: sale.refunds.length };
 }
 
-/** Stores a request that the cashier sends now. It throws if the browser cannot store it. */
+/** Ends a sale whose result is not known. The sale then takes nothing, or returns what it took. */
+export function cancelRequest(asset, { order, card, quantity, earnQuantity }) {
+  return { id: `cancel ${order}`, order, asset, cancel: { card, quantity, earnQuantity } };
+}
+
+/** Stores a request that the cashier sends now. A cancellation replaces its sale. */
 export function begin(till, request) {
-  keep(Object.assign(request, { till: nameOf(till), sentAt: Date.now() }));
+  return keep(Object.assign(request, { till: nameOf(till), sentAt: Date.now() }), request.cancel && request.order);
 }
 
-export function forget(request) {
-  localStorage.removeItem(STORED + request.id);
-}
-
-/** The oldest request of this till whose end the cashier has not confirmed. */
-export function unfinished(till) {
-  return Object.keys(localStorage)
-    .filter((name) => name.startsWith(STORED))
-    .map((name) => JSON.parse(localStorage.getItem(name)))
-    .filter((request) => request.till === nameOf(till))
-    .sort((one, other) => one.sentAt - other.sentAt)[0];
+/** The requests of this till whose end the cashier has not confirmed, the oldest first. */
+export async function unfinished(till) {
+  return (await kept()).filter((request) => request.till === nameOf(till));
 }
 
 /**
- * Yields what is known of a request until it has ended. `state` is `unknown`, `missing` or `pending`, and at the end
- * `final`, `failed` or `refused`. A step has the `sale` and the `refund`, or a `failure`.
+ * Yields what is known of a request until it has ended. A step has the `sale` and the `refund`, or a `failure`.
+ *
+ * Its `state` is `unknown`, `missing` or `pending`, and at the end `final`, `cancelled`, `failed` or `refused`. An open
+ * cancellation is `cancelling`, or `absent` while the wallet does not have its sale.
  *
  * @param inDoubt whether the request may have been sent before
- * @param isShown whether anyone still waits for the next step
+ * @param isWanted whether anyone still waits for the next step
  */
-export async function* stepsOf(request, inDoubt, isShown) {
-  for (let doubt = inDoubt; ; doubt = true) {
-    const step = await ask(request, doubt);
+export async function* stepsOf(request, inDoubt, isWanted) {
+  for (let doubt = inDoubt; isWanted(); doubt = true) {
+    const step = await (request.cancel ? cancel(request) : ask(request, doubt, isWanted));
+    if (!isWanted()) {
+      return;
+    }
     yield step;
-    if (!["unknown", "missing", "pending"].includes(step.state)) {
+    if (hasEnded(step)) {
       return;
     }
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MILLIS));
-    if (!isShown()) {
-      return;
-    }
+    const isLate = step.state === "absent" && isOlder(request.sentAt, ARRIVAL_MILLIS);
+    await new Promise((resolve) => setTimeout(resolve, isLate ? STALL_PAUSE_MILLIS : PAUSE_MILLIS));
   }
 }
 
-async function ask(request, inDoubt) {
+export function hasEnded({ state }) {
+  return ["final", "cancelled", "failed", "refused"].includes(state);
+}
+
+async function ask(request, inDoubt, isWanted) {
   try {
-    return (inDoubt && (await lookUp(request))) || (await send(request, inDoubt));
+    // The cashier may cancel the sale during the look-up.
+    return (inDoubt && (await lookUp(request))) || (isWanted() && (await send(request, inDoubt)));
   } catch (failure) {
     return { state: "unknown", failure };
+  }
+}
+
+/** A sale that has become final meanwhile gets an ordinary refund. */
+async function cancel(request) {
+  try {
+    const { sale, refund } = await post(`/sales/${request.order}/refunds`, {});
+    const state = sale.cancelled ? "cancelled" : { final: "cancelled", failed: "failed" }[refund.state];
+    return { state: state ?? "cancelling", sale, refund };
+  } catch (failure) {
+    if (failure.code === "unknown-order") {
+      return { state: isOlder(request.sentAt, STALL_MILLIS) ? "cancelled" : "absent" };
+    }
+    if (failure.code === "sale-failed") {
+      return { state: "cancelled" };
+    }
+    // A replica of release 0.4 undoes a sale only after it is final.
+    const mayPass = failure.unsure !== false || SAYS_NOTHING.includes(failure.status) || failure.code === "sale-pending";
+    return { state: mayPass ? "cancelling" : "refused", failure };
   }
 }
 
@@ -89,20 +117,20 @@ async function lookUp(request) {
     return stepOf(sale, refund);
   }
   // Only a repetition tells whether a new refund of the sale is this one.
-  const mayHaveArrived = request.refund && sale?.refunds.length > request.refundsBefore;
+  const mayHaveArrived = request.refund && (sale?.cancelled || sale?.refunds.length > request.refundsBefore);
   if (mayHaveArrived || !isOlder(request.sentAt, RESEND_MILLIS)) {
     return undefined;
   }
   return { state: isOlder(request.resentAt ?? request.sentAt, ARRIVAL_MILLIS) ? "missing" : "unknown" };
 }
 
-function isOlder(time, millis) {
+export function isOlder(time, millis) {
   return Math.abs(Date.now() - time) > millis;
 }
 
 async function send(request, inDoubt) {
   if (inDoubt) {
-    keep(Object.assign(request, { resentAt: Date.now() }));
+    await keep(Object.assign(request, { resentAt: Date.now() }));
   }
   try {
     if (request.sale) {
@@ -110,10 +138,12 @@ async function send(request, inDoubt) {
     }
     const headers = { ...WAIT, "Idempotency-Key": request.id };
     const { sale, refund } = await post(`/sales/${request.order}/refunds`, request.refund, headers);
-    keep(Object.assign(request, { refundId: refund.id }));
+    await keep(Object.assign(request, { refundId: refund.id }));
     return stepOf(sale, refund);
   } catch (failure) {
-    if (failure.unsure !== false || (inDoubt && SAYS_NOTHING.includes(failure.status))) {
+    // The status of a standstill is 503, but the wallet has then accepted nothing.
+    const isRefusal = failure.unsure === false || failure.code === "standstill";
+    if (!isRefusal || (inDoubt && SAYS_NOTHING.includes(failure.status))) {
       throw failure;
     }
     return { state: "refused", failure };
@@ -122,13 +152,11 @@ async function send(request, inDoubt) {
 
 /** A state that this page does not know is never an end. */
 function stepOf(sale, refund) {
+  if (sale.cancelled && !refund) {
+    return { state: "cancelled", sale };
+  }
   const { state } = refund ?? sale;
   return { state: state === "final" || state === "failed" ? state : "pending", sale, refund };
-}
-
-/** Each request has its own entry, so that two tabs do not overwrite each other's. */
-function keep(request) {
-  localStorage.setItem(STORED + request.id, JSON.stringify(request));
 }
 
 /** A new key with the same shop and name is the same till. */

@@ -1,7 +1,9 @@
 // The counter between two customers: it waits for a card.
 import { explain, post } from "../wallet/api.js";
-import { copy } from "../wallet/dom.js";
+import { copy, say, setText } from "../wallet/dom.js";
+import { plainCode } from "../card/texts.js";
 import { offerCamera } from "./camera.js";
+import { isForeign } from "./codes.js";
 
 /** On a touch screen, the focus would open a keyboard over the page. */
 const hasMouse = matchMedia("(pointer: fine)");
@@ -14,7 +16,7 @@ export function waitingView(found, signal) {
   const parts = copy("till-waiting");
   let asked = null;
   const last = { card: null, seenAt: 0 };
-  const scan = async (card) => {
+  const scan = async (card, otherReading) => {
     const question = (asked = {});
     parts.error.replaceChildren();
     parts.code.value = "";
@@ -25,9 +27,14 @@ export function waitingView(found, signal) {
     }
     leave();
     last.seenAt = Date.now();
-    if (answer.failure) {
+    const code = answer.failure?.code;
+    if (code === "unknown-card" && otherReading) {
+      scan(otherReading);
+    } else if (["card-mistyped", "unknown-card", "malformed-request"].includes(code) && isForeign(plainCode(card))) {
+      setText(parts.error, say("tillForeignCode"));
+    } else if (answer.failure) {
       explain(parts.error, answer.failure);
-      parts.code.value = answer.failure.code === "card-mistyped" || answer.failure.unsure ? card : "";
+      parts.code.value = code === "card-mistyped" || answer.failure.unsure ? card : "";
     } else {
       found(card, answer.balances);
     }

@@ -26,6 +26,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,25 @@ class TillPageTest extends PageTestBase {
               navigator.mediaDevices.getUserMedia = async () => canvas.captureStream();
             }""";
 
+    /** Complains of a sale that is sent before it is on the disk. */
+    private static final String WATCH_STORAGE = """
+            const stored = new Set();
+            const put = IDBObjectStore.prototype.put;
+            IDBObjectStore.prototype.put = function (request) {
+              const { transaction } = this;
+              transaction.addEventListener("complete", () => transaction.durability === "strict" && stored.add(request.id));
+              const result = put.call(this, request);
+              if (window.diskFull) transaction.abort();
+              return result;
+            };
+            const send = fetch;
+            window.fetch = (address, options) => {
+              if (options?.method === "POST" && `${address}`.endsWith("/sales") && !stored.has(JSON.parse(options.body).order)) {
+                console.error("a sale was sent before it was stored");
+              }
+              return send(address, options);
+            };""";
+
     /** What happens to the till's calls. */
     private enum Line {
         OPEN,
@@ -62,7 +83,9 @@ class TillPageTest extends PageTestBase {
         /** The next order arrives, but its answer does not. The line is then down. */
         LOSES_ANSWER,
         /** The wallet answers at once, without waiting for finality. */
-        IMPATIENT
+        IMPATIENT,
+        /** The wallet refuses orders, because the network makes no blocks. */
+        STANDSTILL
     }
 
     private final String points = AssetSteps.freshSymbol();
@@ -75,7 +98,8 @@ class TillPageTest extends PageTestBase {
     private String hanako;
     private String link;
     private String qr;
-    private int scans;
+    private String key;
+    private int scans = 1;
 
     /** Two cards of one wallet. A scan of the other one ends an answer without a wait for its button. */
     private final List<String> cards = new ArrayList<>();
@@ -100,7 +124,9 @@ class TillPageTest extends PageTestBase {
     void shouldChargeEachSaleOnceWhereverTheConnectionIsCut() {
         openTheShop();
         giveOutCards();
+        proposesExpiryAtAMonthsEnd();
         setUpTheTill();
+        letsNoScanTouchAnAmount();
         readsACardByCameraAndByHand();
         chargesOnceForADoubleTap();
         repeatsALostRequest();
@@ -108,9 +134,12 @@ class TillPageTest extends PageTestBase {
         showsNoSuccessBeforeFinality();
         doesNotChargeACustomerWhoHasLeft();
         namesTheCauseOfARefusal();
+        resumesARequestOfTheLastRelease();
         refundsAPartOnceAfterALostAnswer();
         closesTheDay();
         showsTheCardUntilItIsLost();
+        cancelsAWaitingSale();
+        cancelsASaleWithoutAConnection();
         movesThePointsOfALostKey();
         letsAnEnrollerReplaceALostCard();
         expectConsoleError("Failed to load resource");
@@ -152,6 +181,11 @@ class TillPageTest extends PageTestBase {
         cards.add(when().post("/wallets/" + hanako + "/cards").path("code"));
     }
 
+    private void proposesExpiryAtAMonthsEnd() {
+        office.navigate("/#/assets/new");
+        assertThat(office.locator("#validity-unit")).hasValue("monthEnd");
+    }
+
     private void setUpTheTill() {
         office.navigate("/#/keys");
         office.getByLabel("Key name").fill("till 1");
@@ -164,19 +198,32 @@ class TillPageTest extends PageTestBase {
         Chromium.requireAccessible(office);
         Chromium.shoot(office, "till-key-en");
         button(office, "Create key").click();
-        String key = office.locator("code.secret").innerText();
+        key = office.locator("code.secret").innerText();
         button(office, "I have saved it").click();
 
         till = open("en", ColorScheme.LIGHT, DESKTOP);
         till.route(Pattern.compile("/(sales|cards/balance)"), this::carry);
         // The page's clock stands still, so that a slow machine does not end its time for repetitions.
         till.addInitScript("Date.now = () => 1_800_000_000_000 + (window.later ?? 0)");
+        till.addInitScript(WATCH_STORAGE);
         till.navigate("/till/");
         enterKey(till, GuardedSettings.ADMIN_KEY);
         assertThat(till.getByRole(AriaRole.ALERT)).containsText("not a till's key");
         Assertions.assertThat(till.evaluate("localStorage.length")).isEqualTo(0);
         enterKey(till, key);
         assertThat(heading(till)).hasText(points + " bakery till 1");
+    }
+
+    private void letsNoScanTouchAnAmount() {
+        try (Page page = open("en-GB", ColorScheme.LIGHT, DESKTOP)) {
+            page.navigate("/till");
+            enterKey(page, key);
+            TillScans scanners = new TillScans(page, cards.getFirst(), cards.getLast());
+            scanners.saysThatAnOldCardMustBeReplaced();
+            scanners.readsACardUnderEachLayout();
+            scanners.keepsTheAmountWhateverIsScanned();
+            scanners.confirmsOnlyWithAnEnterThatComesAlone();
+        }
     }
 
     private void readsACardByCameraAndByHand() {
@@ -195,15 +242,14 @@ class TillPageTest extends PageTestBase {
     }
 
     private void chargesOnceForADoubleTap() {
-        // The scanner's Enter must not press the button that has the focus.
-        till.getByLabel("Spend").fill("999");
-        button(till, "Charge 999 " + points).focus();
         scan();
-        assertThat(till.getByLabel("Spend")).isEmpty();
-
         List.of("1", "2", "0").forEach(digit -> button(till, digit).click());
         till.getByLabel("Earn").fill("8");
         Chromium.requireAccessible(till);
+        till.evaluate("window.diskFull = true");
+        button(till, "Charge 120 " + points).click();
+        assertThat(till.locator("#said")).containsText("Nothing was sent");
+        till.locator("#said").evaluate("(toast) => { toast.click(); window.diskFull = false; }");
         button(till, "Charge 120 " + points).dblclick();
 
         assertThat(answer()).containsText("Paid 120 %1$s 8 %1$s earned Balance: 888 %1$s".formatted(points));
@@ -230,7 +276,8 @@ class TillPageTest extends PageTestBase {
 
         line = Line.OPEN;
 
-        assertThat(answer()).containsText("Paid 20 ");
+        assertThat(answer()).containsText("Earlier sale: Paid 20 ");
+        Chromium.shoot(till, "till-earlier-en");
         sales().body("sales", hasSize(3));
     }
 
@@ -262,7 +309,12 @@ class TillPageTest extends PageTestBase {
         till.evaluate("window.later = 60_000");
 
         assertThat(title()).hasText("Not charged");
-        button(till, "Discard").click();
+        button(till, "Cancel the sale").click();
+        assertThat(title()).hasText("Cancelled");
+        // An hour later the till stops watching for that sale.
+        till.evaluate("window.later = 4_000_000");
+        assertThat(answer()).hasAttribute("data-state", "cancelled");
+        assertThat(title()).hasText("Earlier sale: Cancelled");
         sales().body("sales", hasSize(4));
     }
 
@@ -273,6 +325,62 @@ class TillPageTest extends PageTestBase {
 
         assertThat(title()).hasText("No points given");
         assertThat(answer().locator(".cause")).containsText("50");
+
+        charge("5", Line.STANDSTILL);
+        assertThat(answer()).containsText("Not charged 5 " + points + " The network makes no blocks.");
+        line = Line.OPEN;
+    }
+
+    private void resumesARequestOfTheLastRelease() {
+        String request = """
+                {"id":"%1$s","order":"%1$s","till":"%2$s till 1","sentAt":1800000000000,"asset":{"symbol":"%3$s"},
+                 "sale":{"order":"%1$s","card":"%4$s","quantity":"30"}}""".formatted(
+                sales().extract().<String>path("sales[0].order"), WalletSteps.address(bakery), points, cards.getFirst());
+        till.evaluate("(request) => localStorage.setItem('rensa.till-request.1', request)", request);
+        till.reload();
+
+        assertThat(answer()).containsText("Earlier sale: Paid 30 ");
+    }
+
+    private void cancelsAWaitingSale() {
+        mining = false;
+        line = Line.IMPATIENT;
+        enter("50");
+        assertThat(title()).hasText("Not final yet");
+        Chromium.shoot(till, "till-pending-en");
+        button(till, "Check later in the list").click();
+
+        assertThat(newestSale()).containsText("50");
+        newestSale().getByRole(AriaRole.BUTTON).click();
+        button(till, "Cancel the sale").click();
+
+        assertThat(answer()).containsText("Cancelled 50 ");
+        assertThat(newestSale()).containsText("being cancelled");
+        Chromium.requireAccessible(till);
+        Chromium.shoot(till, "till-cancelled-en");
+        mining = true;
+        // On this chain a cancellation needs further blocks after the wallet has seen it.
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            chain.mine();
+            return "failed".equals(sales().extract().<String>path("sales[0].state"));
+        });
+    }
+
+    private void cancelsASaleWithoutAConnection() {
+        charge("60", Line.LOSES_ANSWER);
+        assertThat(title()).hasText("No answer yet");
+        button(till, "Cancel the sale").click();
+        assertThat(title()).hasText("Cancellation saved");
+        Chromium.shoot(till, "till-cancelling-en");
+        till.reload();
+        Locator undelivered = till.locator("[data-part=undelivered]");
+        assertThat(undelivered).containsText("1 cancellation");
+        assertThat(till.locator(".waiting")).isVisible();
+
+        line = Line.OPEN;
+
+        assertThat(undelivered).isHidden();
+        sales().body("sales.find { it.spent.amount == 60 }.refunded.amount", equalTo(60));
     }
 
     private void refundsAPartOnceAfterALostAnswer() {
@@ -291,6 +399,12 @@ class TillPageTest extends PageTestBase {
     private void closesTheDay() {
         assertThat(till.locator(".day .net .sum")).hasText("150 " + points);
         assertThat(till.locator(".totals dd")).hasText(new String[] {"180", "30", "8", "2"});
+        Locator hour = till.getByLabel("Hour at which the day begins");
+        hour.selectOption("from 5:00");
+        Assertions.assertThat(till.waitForResponse(Pattern.compile("dayBegins=5"), till::reload).status())
+                .isEqualTo(200);
+        assertThat(hour).hasValue("5");
+        hour.selectOption("from 0:00");
         narrow(till);
         Chromium.requireAccessible(till);
     }
@@ -317,7 +431,8 @@ class TillPageTest extends PageTestBase {
 
         link(phone, "English").click();
         assertThat(phone.getByRole(AriaRole.ALERT)).containsText("no longer valid");
-        till.keyboard().type(fresh + "\n");
+        cards.replaceAll(_ -> fresh);
+        scan();
         assertThat(till.locator(".entry .sum")).hasText("856 " + points);
     }
 
@@ -361,15 +476,19 @@ class TillPageTest extends PageTestBase {
 
     private void charge(String quantity, Line then) {
         scan();
-        till.getByLabel("Spend").fill(quantity);
         line = then;
-        till.keyboard().press("Enter");
+        enter(quantity);
+    }
+
+    private void enter(String quantity) {
+        till.getByLabel("Spend").fill(quantity);
+        button(till, "Charge " + quantity + " " + points).click();
     }
 
     private void scan() {
         String card = cards.get(scans++ % 2);
-        till.waitForResponse("**/cards/balance", () -> till.keyboard().type(card + "\n"));
-        assertThat(till.locator(".entry")).isVisible();
+        till.keyboard().type(card + "\n");
+        assertThat(till.locator(".entry .hint")).containsText(card.substring(card.length() - 4));
     }
 
     private void carry(Route route) {
@@ -381,6 +500,10 @@ class TillPageTest extends PageTestBase {
             Assertions.assertThat(route.fetch().status()).isEqualTo(202);
             line = Line.DOWN;
             route.abort();
+        } else if (line == Line.STANDSTILL && orders) {
+            route.fulfill(new Route.FulfillOptions()
+                    .setStatus(503)
+                    .setBody("{\"code\":\"standstill\",\"detail\":\"the network makes no blocks\"}"));
         } else if (line == Line.IMPATIENT) {
             Map<String, String> headers = new HashMap<>(route.request().headers());
             headers.put("prefer", "handling=strict");
@@ -397,6 +520,10 @@ class TillPageTest extends PageTestBase {
 
     private ValidatableResponse sales() {
         return when().get("/sales?shop=" + bakery + "&asset=" + points).then();
+    }
+
+    private Locator newestSale() {
+        return till.locator(".sales li").first();
     }
 
     private Locator answer() {
