@@ -23,20 +23,24 @@ final class CustomerColumns {
             Columns.NAME, "--name-column",
             Columns.MEMO, "--memo-column");
 
-    private static final Pattern CUSTOMER = Pattern.compile(
-            "recipient|customer|member|(customer|member|membership|会員|顧客|お客様)(id|no|number|code|番号|コード)");
+    private static final Pattern CUSTOMER = Pattern.compile("recipient|(customer|member)(id)?|(会員|顧客)番号");
+
+    /** These count only if a table has none of the above. A repeated move-in must find the same wallets. */
+    private static final Pattern OTHER_CUSTOMER = Pattern.compile(
+            "(customer|member|membership|会員|顧客|お客様)(id|no|number|code|番号|コード)|宛先|送金先|振込先|支払先|受取人");
 
     private static final Pattern BALANCE = Pattern.compile("(points?|loyalty|loyaltypoints?|rewards?)balance"
             + "|(current|available|remaining)points?|ポイント残(高|数)?|(保有|所持|保持|残|現在の?|利用可能)ポイント数?");
 
     /** These can also be money, or all that was ever earned. They count only if no other column is a rival. */
-    private static final Pattern VAGUE_BALANCE = Pattern.compile("balance|quantity|(loyalty)?points?|残高|ポイント数?");
+    private static final Pattern VAGUE_BALANCE = Pattern.compile("balance|quantity|(loyalty)?points?|残高|数量|ポイント数?");
 
     private static final Pattern RIVAL = Pattern.compile("(?<!ap)point|pts|balance|remaining|available|ポイント|残");
     private static final Pattern NO_RIVAL = Pattern.compile("(date|expiry|number|日時?|期限|番号)$");
 
     private static final Pattern LAST_DAY = Pattern.compile(
-            "(points?)?(expir(y|ation|e[sd]?)(date|at|on)?|valid(until|through|to))|ポイントの?(有効)?期限日?|有効期限日");
+            "(points?)?(expir(y|ation|es?)(date|at|on)?|expired(date|at|on)|valid(until|through|to))"
+                    + "|ポイントの?(有効)?期限日?|有効期限日");
 
     /** The first of these that a table has gives the name. */
     private static final List<Pattern> NAMES = Stream.of(
@@ -69,7 +73,7 @@ final class CustomerColumns {
         String word = Columns.joined(heading.column());
         return !isChosen(cell)
                 && switch (column) {
-                    case Columns.RECIPIENT -> CUSTOMER.matcher(word).matches();
+                    case Columns.RECIPIENT -> isCustomer(cell) || OTHER_CUSTOMER.matcher(word).matches();
                     case Columns.COINS ->
                         (BALANCE.matcher(word).matches()
                                         || VAGUE_BALANCE.matcher(word).matches())
@@ -110,6 +114,9 @@ final class CustomerColumns {
         if (column.equals(Columns.NAME)) {
             return form.chosen().containsKey(column) ? found : usualName(cells);
         }
+        if (column.equals(Columns.RECIPIENT) && found.stream().anyMatch(CustomerColumns::isCustomer)) {
+            found = found.stream().filter(CustomerColumns::isCustomer).toList();
+        }
         if (found.size() > 1) {
             throw several(column, found, line);
         }
@@ -119,6 +126,10 @@ final class CustomerColumns {
                     + Columns.quoted(cells));
         }
         return found;
+    }
+
+    private static boolean isCustomer(String cell) {
+        return CUSTOMER.matcher(Columns.joined(Heading.asWritten(cell).column())).matches();
     }
 
     private List<String> usualName(List<String> cells) {

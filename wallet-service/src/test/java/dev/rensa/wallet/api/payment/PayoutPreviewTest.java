@@ -112,6 +112,9 @@ class PayoutPreviewTest {
             顧客コード,累計ポイント,金額,保有ポイント,ポイント有効期限 | 7,9,9,1300pt,2027/3/31 | | 2027-03-31
             customer_id,point,expired_at,Memo | 7,1300,2027-03-31,secret | | 2027-03-31
             Member No.,loyalty_balance,visits | 7,1300,12 | |
+            宛先,数量 | 7,1300 | |
+            会員ID,会員番号,ポイント残高 | 9,7,1300 | |
+            customer_id,member_code,balance,expired | 7,A,1300,no | |
             """)
     void shouldKnowTheUsualHeadingsAndReadNoNotes(String headings, String row, String name, String lastDay) {
         assertThat(preview(headings + "\n" + row, customers(Map.of())).lines())
