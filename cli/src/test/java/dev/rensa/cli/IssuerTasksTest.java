@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,6 +40,7 @@ class IssuerTasksTest {
     private static final String PREVIEW = "POST /wallets/c/previews/payouts";
     private static final String TRIAL = "POST /wallets/c/trials/payouts";
     private static final String PAYOUTS = "POST /wallets/c/payouts";
+    private static final String REUSED = "{'code':'idempotency-key-reused'}";
 
     @TempDir
     Path folder;
@@ -116,8 +118,43 @@ class IssuerTasksTest {
         assertThat(Files.readString(cards).replace("\"", "").lines().skip(1))
                 .containsExactly(
                         "1,'=Hanako,ONE,https://cafe.example/card#s", "2,Taro,TWO,https://cafe.example/card#s");
-        wallet.on(PAYOUTS, 422, "{'code':'idempotency-key-reused'}");
+        wallet.on(PAYOUTS, 422, REUSED);
         assertThat(run(command)).contains("Added 0 cards", "No balance was issued now");
+    }
+
+    @Test
+    void shouldRepeatAMoveAfterALastDayHasPassed() {
+        String command = "move-in pom.xml --asset POINT --yes";
+        long accepted = Instant.parse("2026-12-25T12:00:00Z").toEpochMilli();
+        wallet.on(PREVIEW, """
+                        {'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'1','quantity':'5'},
+                        {'line':3,'recipient':'1','quantity':'9','lastDay':'2026-12-25'},
+                        {'line':4,'recipient':'1','quantity':'7','lastDay':'2026-12-24'}]}""")
+                .on("POST /wallets", CUSTOMER.formatted("1", "Hanako"))
+                .on("GET /wallets/c/payouts", """
+                        {'payouts':[{'idempotencyKey':'bonus','createdAtMillis':0},
+                        {'idempotencyKey':'move-in-POINT','createdAtMillis':%s}]}""".formatted(accepted))
+                .after(TRIAL, body -> {
+                    boolean isSame = new String(body, StandardCharsets.UTF_8).contains("2026-12-25");
+                    wallet.on(TRIAL, isSame ? 200 : 422, isSame ? "{'repeated':true}" : REUSED);
+                });
+
+        assertThat(run(command)).contains("not issued again", "has passed: 4.", "Final: cafe issues 14 POINT");
+
+        wallet.after(TRIAL, _ -> {}).on(TRIAL, 422, REUSED).sent.clear();
+        assertThat(run(command)).contains("No balance was issued now", "--memo-column");
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).doesNotContain(PAYOUTS);
+    }
+
+    @Test
+    void shouldFindACustomerWhoseReferenceIsWrittenLikeAnAmount() {
+        String customer = CUSTOMER.formatted("71.0", "Aiko");
+        wallet.on(PREVIEW, """
+                        {'columns':[{'heading':'Stars','readAs':'balance'}],'lines':[{'line':2,'recipient':'71.0','quantity':'5'}]}""")
+                .on("GET /wallets?reference=71.0", "{'wallets':[" + customer + "]}")
+                .on("POST /wallets", customer);
+
+        assertThat(run("move-in pom.xml --asset POINT --preview")).contains("wallet already: 71.0 (Aiko)");
     }
 
     @Test

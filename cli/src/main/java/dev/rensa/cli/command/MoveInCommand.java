@@ -29,6 +29,7 @@ import dev.rensa.client.view.CustomerCard;
 import dev.rensa.client.view.PayoutSummary;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,14 +142,12 @@ public final class MoveInCommand {
                     findCustomer(line, session);
                 },
                 terminal);
-        List<Line> balances = table.lines().stream()
-                .filter(line -> !line.isZero() && !line.hasExpired(asset.today()))
-                .toList();
+        session.intends(new Intent.Payout(issuer, asset.symbol(), true));
+        Trial trial = tryIssuing(table, asset.today(), asset, issuer, lastDay, sending);
+        List<Line> balances = trial.balances();
         String issues = NameBook.of(issuer) + " issues " + Display.number(PayoutTable.sum(balances)) + " "
                 + asset.symbol() + " in " + Display.count(balances.size(), "line");
-        session.intends(new Intent.Payout(issuer, asset.symbol(), true));
-        JsonObject trial = tryIssuing(balances, asset, issuer, lastDay, sending);
-        if (!confirm(table, balances, remarks(table, balances, asset, trial), issues, terminal)) {
+        if (!confirm(table, balances, remarks(table, trial), issues, terminal)) {
             return;
         }
 
@@ -174,7 +173,8 @@ public final class MoveInCommand {
             throw CommandFailure.usage(
                     "A spreadsheet has shortened the number " + reference + ". Export the column as text.");
         }
-        if (FORMATTED.matcher(reference).matches()) {
+        if (FORMATTED.matcher(reference).matches()
+                && session.rensa().wallets().find(reference).isEmpty()) {
             throw CommandFailure.usage(
                     "The customer " + reference + " is written like an amount. Export the column as text.");
         }
@@ -216,9 +216,15 @@ public final class MoveInCommand {
         }
     }
 
+    /** The lines that are issued if last days are compared with this day, and the wallet service's answer to them. */
+    private record Trial(LocalDate day, List<Line> balances, JsonObject answer) {}
+
     /** Lets the wallet service check the payout while nothing is created yet. */
-    private static JsonObject tryIssuing(
-            List<Line> balances, Asset asset, RensaWallet issuer, LastDayOption lastDay, Sending sending) {
+    private static Trial tryIssuing(
+            PayoutTable table, LocalDate day, Asset asset, RensaWallet issuer, LastDayOption lastDay, Sending sending) {
+        List<Line> balances = table.lines().stream()
+                .filter(line -> !line.isZero() && !line.hasExpired(day))
+                .toList();
         List<JsonObject> lines = balances.stream()
                 .map(line -> line.entry(line.recipient(), asset).json())
                 .toList();
@@ -230,21 +236,31 @@ public final class MoveInCommand {
                         .with("lastDay", lastDay.forApi())
                         .with("lines", lines));
         try {
-            return sending.session().rensa().connection().json(call);
+            return new Trial(day, balances, sending.session().rensa().connection().json(call));
         } catch (UnknownOutcomeException e) {
             // The call is a POST, but changes nothing.
             throw new WalletUnavailableException("it did not check the table", "", e);
         } catch (RefusalException e) {
-            throw e.reason() == RefusalReason.IDEMPOTENCY_KEY_REUSED
-                    ? otherTable(e, sending)
-                    : PayoutTable.inLine(e, balances, sending.session());
+            if (e.reason() != RefusalReason.IDEMPOTENCY_KEY_REUSED) {
+                throw PayoutTable.inLine(e, balances, sending.session());
+            }
+            // The first run has also issued the lines whose last day has passed since then.
+            LocalDate firstRun = issuer.payouts()
+                    .all()
+                    .filter(payout -> payout.idempotencyKey().equals(sending.key()))
+                    .findFirst()
+                    .map(payout -> LocalDate.ofInstant(payout.createdAt(), asset.offset()))
+                    .filter(day::isAfter)
+                    .orElseThrow(() -> otherTable(e, sending));
+            return tryIssuing(table, firstRun, asset, issuer, lastDay, sending);
         }
     }
 
-    private List<String> remarks(PayoutTable table, List<Line> balances, Asset asset, JsonObject trial) {
+    private List<String> remarks(PayoutTable table, Trial trial) {
+        List<Line> balances = trial.balances();
         List<String> remarks = new ArrayList<>(table.remarks(balances, Line::recipient));
         List<Line> expired = table.lines().stream()
-                .filter(line -> !line.isZero() && line.hasExpired(asset.today()))
+                .filter(line -> !line.isZero() && line.hasExpired(trial.day()))
                 .toList();
         PayoutTable.remark("Skipped lines, whose last day has passed", PayoutTable.numbers(expired))
                 .ifPresent(remarks::add);
@@ -252,16 +268,17 @@ public final class MoveInCommand {
                 .map(each -> each.getKey() + " (" + each.getValue().label() + ")")
                 .toList();
         PayoutTable.remark("Customers that have a wallet already", known).ifPresent(remarks::add);
-        Set<String> frozen = Set.copyOf(trial.texts("frozen"));
+        Set<String> frozen = Set.copyOf(trial.answer().texts("frozen"));
         List<Line> unpaid = balances.stream()
                 .filter(line -> frozen.contains(line.recipient()))
                 .toList();
         PayoutTable.remark("Lines that will end unpaid, because the customer is frozen", PayoutTable.numbers(unpaid))
                 .ifPresent(remarks::add);
-        trial.findText("defaultLastDay")
+        trial.answer()
+                .findText("defaultLastDay")
                 .map(day -> day.equals("never") ? "never expire." : "are valid until " + day + ".")
                 .ifPresent(end -> remarks.add("Balances without a last day of their own " + end));
-        if (trial.flag("repeated")) {
+        if (trial.answer().flag("repeated")) {
             remarks.add("These balances were moved in before, and are not issued again.");
         }
         if (balances.stream().anyMatch(line -> !line.memo().isEmpty())) {
@@ -364,7 +381,8 @@ public final class MoveInCommand {
                 ExitStatus.REFUSED,
                 refusal.code(),
                 "No balance was issued now, because other lines were moved in with the key " + sending.key()
-                        + ". Put only the balances that are still missing into a table, and give it a new --idempotency-key.");
+                        + ". If that was this table, read the same columns with --memo-column and --last-day-column."
+                        + " A new --idempotency-key issues every line, so use it only for balances that are still missing.");
     }
 
     private String addressOf(Line line) {
