@@ -123,7 +123,8 @@ final class TillScans {
     }
 
     private void type(String text, int millisPerKey) {
-        for (char key : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            char key = text.charAt(i);
             pass(millisPerKey);
             till.keyboard().press(key == '\t' ? "Tab" : String.valueOf(key));
         }
@@ -131,7 +132,8 @@ final class TillScans {
 
     /** Presses the keys of a US keyboard. The layout says which character the computer makes of each. */
     private void scanCard(UnaryOperator<String> layout) {
-        for (char place : card.toCharArray()) {
+        for (int i = 0; i < card.length(); i++) {
+            char place = card.charAt(i);
             String key = layout.apply(String.valueOf(place));
             JsonObject event = new JsonObject();
             event.addProperty("type", "keyDown");
