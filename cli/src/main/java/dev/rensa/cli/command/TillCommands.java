@@ -44,7 +44,7 @@ public final class TillCommands {
     @Command(
             name = "charge",
             description = {"Take points from a presented card.", "Each order number is charged only once."},
-            footer = "charge 120 POINT --card \"$CARD\" --order 4712 --earn 5")
+            footer = "charge 120 POINT --card \"$CARD\" --order 20270331-till1-4712 --earn 5")
     static void charge(
             @Parameters(index = "0", paramLabel = "AMOUNT", description = "such as 120") BigDecimal amount,
             @Parameters(index = "1", paramLabel = "ASSET", description = ASSET) String symbol,
@@ -61,7 +61,7 @@ public final class TillCommands {
     @Command(
             name = "earn",
             description = "Give points to a presented card, for a sale that is paid in another way.",
-            footer = "earn 5 POINT --card \"$CARD\" --order 4713")
+            footer = "earn 5 POINT --card \"$CARD\" --order 20270331-till1-4713")
     static void earn(
             @Parameters(index = "0", paramLabel = "AMOUNT", description = "such as 5") BigDecimal amount,
             @Parameters(index = "1", paramLabel = "ASSET", description = ASSET) String symbol,
@@ -78,7 +78,10 @@ public final class TillCommands {
                 "Undo a sale of a till, or a part of it.",
                 "The spent points return with their last days, and the earned ones are taken back."
             },
-            footer = {"refund --order 4712", "refund 30 POINT --order 4712 --idempotency-key return-17"})
+            footer = {
+                "refund --order 20270331-till1-4712",
+                "refund 30 POINT --order 20270331-till1-4712 --idempotency-key r17"
+            })
     static void refund(
             @Parameters(index = "0", arity = "0..1", paramLabel = "AMOUNT", description = "default: all that is left")
                     @Nullable
@@ -183,7 +186,7 @@ public final class TillCommands {
             throw new CommandFailure(
                             ExitStatus.REFUSED,
                             "order-of-earlier-day",
-                            "Nothing was charged or given now: order " + sale.order() + " was completed on "
+                            "No new sale was made: order " + sale.order() + " was completed on "
                                     + sale.json().text("day") + ". A new purchase needs a new --order, for example"
                                     + " with the date and the till.")
                     .with("sale", sale.json());

@@ -141,11 +141,6 @@ final class Till implements Runnable {
             order.memo(visit.key()).idempotencyKey(visit.key()).sendAndWait();
             return Outcome.PAID;
         } catch (RuntimeException e) {
-            if (visit.isUndone()
-                    && e instanceof RefusalException undone
-                    && undone.code().equals("order-undone")) {
-                return Outcome.PAID;
-            }
             // Of the refusals, only 422 is about the order itself.
             boolean ends = e instanceof PaymentFailedException
                     || e instanceof SaleFailedException
@@ -153,7 +148,9 @@ final class Till implements Runnable {
             String what = e instanceof RefusalException refusal
                     ? refusal.code()
                     : e.getClass().getSimpleName();
-            troubles.add(new Trouble(Instant.now(), what, ends));
+            // An outage may outlast the short deadline of a card's sale.
+            boolean isLate = e instanceof SaleFailedException failed && failed.code().equals("expired");
+            troubles.add(new Trouble(Instant.now(), what, ends && !isLate));
             folder.append("troubles.log", Instant.now() + " " + visit.key() + " " + e);
             return ends ? Outcome.UNPAID : Outcome.OPEN;
         }
@@ -161,12 +158,19 @@ final class Till implements Runnable {
 
     private Outcome charge(Visit visit) {
         TillOrder order = reader.desk().sale(visit.key(), reader.card()).earn(points(visit.earned()));
-        ShopSale sale = (visit.spent() == 0 ? order : order.spend(points(visit.spent()))).sendAndWait();
-        if (sale.isEarning()) {
-            return Outcome.OPEN;
-        }
-        if (!sale.isEarned()) {
-            throw new SaleFailedException("the earning of " + visit.key(), sale.json());
+        try {
+            ShopSale sale = (visit.spent() == 0 ? order : order.spend(points(visit.spent()))).sendAndWait();
+            if (sale.isEarning()) {
+                return Outcome.OPEN;
+            }
+            if (!sale.isEarned()) {
+                throw new SaleFailedException("the earning of " + visit.key(), sale.json());
+            }
+        } catch (RefusalException e) {
+            // An earlier attempt has begun the refund, which may still be open.
+            if (!visit.isUndone() || !e.code().equals("order-undone")) {
+                throw e;
+            }
         }
         if (visit.isUndone()) {
             reader.desk().refund(visit.key()).sendAndWait();

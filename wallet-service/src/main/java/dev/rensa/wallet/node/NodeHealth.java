@@ -1,6 +1,7 @@
 package dev.rensa.wallet.node;
 
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.math.BigInteger;
@@ -76,6 +77,21 @@ public record NodeHealth(
         return witnesses.stream().allMatch(it -> it.standstill().isPresent())
                 ? witnesses.stream().flatMap(it -> it.standstill().stream()).min(StandstillView.CAUSES_FIRST)
                 : Optional.empty();
+    }
+
+    /**
+     * Whether a standstill is certain enough to refuse requests. The first usable node must report it too, because any
+     * other may lie about its height and role. A validator whose own clock is wrong reports that while blocks go on.
+     */
+    public static boolean isStandstillConfirmed(List<NodeHealth> nodes) {
+        List<NodeHealth> usable = nodes.stream().filter(NodeHealth::usable).toList();
+        long reports = usable.stream().filter(it -> it.standstill().isPresent()).count();
+        return standstillOf(nodes).isPresent()
+                && usable.stream()
+                        .findFirst()
+                        .flatMap(NodeHealth::standstill)
+                        .filter(own -> reports > 1 || !own.hasCode(StandstillCode.CLOCKS_DISAGREE))
+                        .isPresent();
     }
 
     private boolean isReporting() {

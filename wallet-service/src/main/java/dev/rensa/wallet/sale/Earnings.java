@@ -19,6 +19,7 @@ import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.Transition;
@@ -27,6 +28,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
 
 /** Gives the points that sales earn. Thread-safe. */
@@ -46,7 +48,11 @@ public final class Earnings {
     /** Sales of one round that are ordered at the same time, so that they share commits. */
     private static final int MAX_AT_ONCE = 32;
 
+    private static final Transfer.Reason UNDONE =
+            new Transfer.Reason(WalletProblem.ORDER_UNDONE.code(), "the sale was undone before its points were given");
+
     private final SaleStore store;
+    private final LedgerRefunds ledger;
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
     private final SpendingRules rules;
@@ -56,6 +62,7 @@ public final class Earnings {
 
     public Earnings(
             SaleStore store,
+            LedgerRefunds ledger,
             AssetOrders orders,
             IssuerAccounts issuers,
             SpendingRules rules,
@@ -63,6 +70,7 @@ public final class Earnings {
             Nodes nodes,
             Clock clock) {
         this.store = store;
+        this.ledger = ledger;
         this.orders = orders;
         this.issuers = issuers;
         this.rules = rules;
@@ -117,14 +125,13 @@ public final class Earnings {
         if (!sale.owesPoints()) {
             return sale;
         }
-        LaterOrders.refusal("the points of sale " + id, () -> give(sale.terms()))
-                .ifPresent(refusal -> {
-                    if (refusal.code().equals(WalletProblem.OTHER_NETWORK.code())) {
-                        store.giveUpEarning(id, refusal);
-                    } else {
-                        store.postponeEarning(id, refusal, nextAttemptMillis(sale, clock.millis()));
-                    }
-                });
+        LaterOrders.refusal("the points of sale " + id, () -> give(sale)).ifPresent(refusal -> {
+            if (refusal.code().equals(WalletProblem.OTHER_NETWORK.code())) {
+                store.giveUpEarning(id, refusal);
+            } else {
+                store.postponeEarning(id, refusal, nextAttemptMillis(sale, clock.millis()));
+            }
+        });
         return store.find(id).orElseThrow();
     }
 
@@ -132,21 +139,33 @@ public final class Earnings {
         return now + Math.clamp((now - refused.terms().atMillis()) / AGE_PER_PAUSE, RETRY_MILLIS, MAX_PAUSE_MILLIS);
     }
 
-    /** Passes over the attempts that the ledger has refused. Their nonces are used, so they are never paid. */
-    private void give(Sale.Terms terms) {
+    /** The database may have forgotten that the sale was undone. It then gets only an issue that the ledger has. */
+    private void give(Sale sale) {
+        Sale.Terms terms = sale.terms();
         CurrentNetwork.require(nodes, "the sale", terms.network());
+        if (!ledger.isRefunded(sale)) {
+            give(terms, orders::order);
+        } else if (LaterOrders.refusal("the points of sale " + terms.id(), () -> give(terms, orders::recognise))
+                .isPresent()) {
+            var _ = ledger.complete(sale, false);
+            store.giveUpEarning(terms.id(), UNDONE);
+        }
+    }
+
+    /** Passes over the attempts that the ledger has refused. Their nonces are used, so they are never paid. */
+    private void give(Sale.Terms terms, BiFunction<PreparedTransfer, Companion, Acceptance> order) {
         int attempt = 1;
-        while (!tryToGive(terms, attempt)) {
+        while (!tryToGive(terms, attempt, order)) {
             attempt++;
         }
     }
 
     /** False if this attempt was made before, and has ended unpaid. */
-    private boolean tryToGive(Sale.Terms terms, int attempt) {
+    private boolean tryToGive(Sale.Terms terms, int attempt, BiFunction<PreparedTransfer, Companion, Acceptance> order) {
         String actor = terms.till().isEmpty() ? Transition.WALLET : "key:" + terms.till();
         Acceptance acceptance;
         try {
-            acceptance = orders.order(
+            acceptance = order.apply(
                     prepare(terms, attempt, actor).withoutDeadline(), issue -> store.earn(terms.id(), issue.id()));
         } catch (TransferRefusedException e) {
             if (e.problem() != WalletProblem.IDEMPOTENCY_KEY_REUSED) {

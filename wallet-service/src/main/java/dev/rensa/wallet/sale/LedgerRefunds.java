@@ -105,6 +105,15 @@ public final class LedgerRefunds {
         return sale;
     }
 
+    /** Whether blocks have refunded all that a sale has spent, also if its record lacks that. */
+    boolean isRefunded(Sale sale) {
+        Sale.Terms terms = sale.terms();
+        SaleTransfers own = SaleTransfers.of(sale, transfers);
+        own.spendings().forEach(each -> preparer.noteKnown(terms.asset(), SaleTransfers.idOf(each)));
+        List<ReversalView> mined = reconciliation.reversalsOf(terms.network(), terms.asset(), own.ids());
+        return mined.stream().mapToLong(ReversalView::refunded).sum() >= terms.spent();
+    }
+
     /** Release 0.4 stored what it found without the transaction. Those amounts stand for the oldest ones. */
     private List<ReversalView> missing(Sale sale, List<ReversalView> mined) {
         Set<TransactionId> ordered = new HashSet<>();

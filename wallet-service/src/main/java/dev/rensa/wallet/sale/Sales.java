@@ -46,6 +46,9 @@ public final class Sales {
     /** How long a sale may wait for its block. The clocks of validators may differ by a minute. */
     private static final Duration VALID_FOR = Duration.ofMinutes(2);
 
+    /** The same where blocks are slow. Miners need longer for about one block in 22,000. */
+    private static final int VALID_SPACINGS = 10;
+
     /** How long after its day a repetition still counts as the same purchase, whose answer was lost. */
     private static final Duration AFTER_MIDNIGHT = Duration.ofHours(1);
 
@@ -158,8 +161,9 @@ public final class Sales {
 
     /** Why no sale becomes final now, by the last health checks of the nodes. */
     public Optional<Transfer.Reason> standstill() {
-        return NodeHealth.standstillOf(nodes.health())
-                .map(_ -> new Transfer.Reason(WalletProblem.STANDSTILL.code(), "the network makes no blocks now"));
+        return NodeHealth.isStandstillConfirmed(nodes.health())
+                ? Optional.of(new Transfer.Reason(WalletProblem.STANDSTILL.code(), "the network makes no blocks now"))
+                : Optional.empty();
     }
 
     private Charged accept(BlockHash network, String id, Charge charge) {
@@ -186,7 +190,7 @@ public final class Sales {
         Rows rows = new Rows(terms, due, limits);
         Acceptance acceptance = terms.spent() > 0
                 ? spend(spending.orElseGet(() -> prepareSpending(holder, id, charge)), rows)
-                : orders.order(earnings.prepare(terms, 1, seller.actor()).validAtMost(VALID_FOR), rows);
+                : orders.order(earnings.prepare(terms, 1, seller.actor()).validAtMost(validFor()), rows);
         TransferId first = acceptance.transfer().id();
         if (acceptance.replayed()) {
             // The backup of an earlier version has the transfer without its sale.
@@ -202,10 +206,15 @@ public final class Sales {
                 false);
     }
 
+    private Duration validFor() {
+        long spacingMillis = nodes.requireNetwork().spacingMillis();
+        return Duration.ofMillis(Math.max(VALID_FOR.toMillis(), VALID_SPACINGS * spacingMillis));
+    }
+
     /** Divides only what fits no single transaction, and only if the wallet could return a part. */
     private Acceptance spend(PreparedTransfer prepared, Rows rows) {
         PreparedTransfer spending =
-                prepared.validAtMost(VALID_FOR).withDeadline(millis -> TillTag.on(millis, rows.terms.till()));
+                prepared.validAtMost(validFor()).withDeadline(millis -> TillTag.on(millis, rows.terms.till()));
         try {
             return orders.order(spending.forSale(PlanningInput.Division.FOUND), rows);
         } catch (TransferRefusedException e) {

@@ -9,10 +9,13 @@ import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
+import dev.rensa.wallet.node.Nodes;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.tls.TlsConfigurationRegistry;
@@ -45,6 +48,10 @@ class TillApiTest {
     private static final String ADMIN = GuardedSettings.ADMIN_KEY;
 
     FakeChain chain;
+    FakeNetwork network;
+
+    @Inject
+    Nodes nodes;
 
     @Inject
     TlsConfigurationRegistry certificates;
@@ -256,9 +263,18 @@ class TillApiTest {
         String sale = sale("'quantity':'7','earnQuantity':'1'").replace("4712", "cash");
         post(till, "/sales", sale).body("state", equalTo("pending"), "cancelled", equalTo(false));
 
-        post(till, "/sales/cash/refunds", "{}")
-                .statusCode(202)
-                .body("refund.state", equalTo("pending"), "sale.cancelled", equalTo(true));
+        network.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "One is missing."));
+        try {
+            nodes.refresh();
+            post(till, "/sales", sale).body("state", equalTo("pending"), "reasonCode", equalTo("standstill"));
+            refused(post(till, "/sales", sale.replace("cash", "next")), 503, "standstill");
+            post(till, "/sales/cash/refunds", "{}")
+                    .statusCode(202)
+                    .body("refund.state", equalTo("pending"), "sale.cancelled", equalTo(true));
+        } finally {
+            network.setStandstill(null);
+            nodes.refresh();
+        }
 
         // A cancellation gets its confirmations only from blocks that the wallet sees after it.
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {

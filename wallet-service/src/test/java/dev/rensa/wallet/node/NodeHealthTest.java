@@ -34,6 +34,30 @@ class NodeHealthTest {
                 .isEmpty();
     }
 
+    @Test
+    void shouldConfirmNoStandstillThatOnlyAnotherNodeClaims() {
+        NodeHealth own = node("follower", 9, null);
+
+        assertThat(isConfirmed(own, emptied)).isFalse();
+        assertThat(isConfirmed(node("validator", 9, null), node("validator", 10, "votes-lost")))
+                .isFalse();
+        assertThat(isConfirmed(emptied, node("validator", 10, null))).isFalse();
+        assertThat(isConfirmed(own.left(NodeState.UNREACHABLE, "it does not answer"), emptied))
+                .isTrue();
+    }
+
+    @Test
+    void shouldConfirmNoStandstillForOneWrongClock() {
+        NodeHealth own = node("validator", 9, "clocks-disagree");
+
+        assertThat(isConfirmed(own)).isFalse();
+        assertThat(isConfirmed(own, healthy)).isTrue();
+    }
+
+    private static boolean isConfirmed(NodeHealth... nodes) {
+        return NodeHealth.isStandstillConfirmed(List.of(nodes));
+    }
+
     private static NodeHealth node(String role, long height, @Nullable String code) {
         Map<String, Object> fields = new HashMap<>(Map.of("role", role, "height", height));
         if (code != null) {

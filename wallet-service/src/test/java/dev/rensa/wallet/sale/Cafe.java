@@ -29,7 +29,7 @@ final class Cafe implements AutoCloseable {
 
     static final PublicKey BAKERY = PublicKey.fromHex("11".repeat(32));
 
-    final FakeChain chain = FakeChain.development();
+    final FakeChain chain;
     final TestDatabase database;
     final Account issuer;
     final Account hanako;
@@ -44,6 +44,11 @@ final class Cafe implements AutoCloseable {
     private final Path directory;
 
     Cafe(TestDatabase database, Path directory) {
+        this(database, directory, FakeChain.development());
+    }
+
+    Cafe(TestDatabase database, Path directory, FakeChain chain) {
+        this.chain = chain;
         this.database = database;
         this.directory = directory;
         shop = replica(database);

@@ -18,6 +18,7 @@ import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
@@ -40,6 +41,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sale is carried out wholly or not at all, and its answer says which. */
 class SaleCompletionTest {
@@ -158,6 +161,40 @@ class SaleCompletionTest {
         assertThat(cafe.charge("1", 120, 5).sale().result().isFailed()).isTrue();
         assertThat(cafe.lots()).isEqualTo(before);
         assertThat(cafe.shop.store.claimChecks(Long.MAX_VALUE, 0)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldGiveNoPointsForASaleWhoseUndoingTheDatabaseForgot(boolean hadEarned) {
+        Map<Day, Long> before = cafe.lots();
+        cafe.charge("1", 120, 5);
+        cafe.shop.wallet.runUntil(() -> cafe.sale("1").spending().isFinal());
+        TestDatabase snapshot = cafe.snapshot();
+        if (hadEarned) {
+            cafe.settled("1");
+            cafe.undo("1", null, null, null);
+        } else {
+            assertThat(cancel("1")).isPresent();
+            ended("1");
+        }
+
+        cafe.putBack(snapshot);
+        cafe.shop.wallet.round();
+        cafe.shop.runUntil(() -> !cafe.sale("1").isPending() && cafe.sale("1").spentLeft() == 0);
+
+        assertThat(cafe.lots()).isEqualTo(before);
+        assertThat(cafe.sale("1").earning().isFinal()).isEqualTo(hadEarned);
+    }
+
+    @Test
+    void shouldLetASaleWaitLongerWhereBlocksAreSlow(@TempDir Path other) {
+        cafe.close();
+        cafe = new Cafe(TestDatabase.sqlite(other), other, FakeChain.quorum(60_000));
+
+        Transfer spending = transfer(cafe.charge("1", 5, 0).sale().spending());
+
+        assertThat(Duration.ofMillis(spending.validUntilMillis() - cafe.chain.timeMillis()))
+                .isBetween(Duration.ofMinutes(5), Duration.ofMinutes(11));
     }
 
     @Test
