@@ -35,6 +35,9 @@ public final class RefundOrders {
     /** Transactions of one request that may fail before the request does. */
     private static final int MAX_FAILURES = 5;
 
+    /** The pause after a refused settlement. The issuer's daily limit may have room again without a further credit. */
+    private static final long AFTER_REFUSAL_MILLIS = 600_000;
+
     private static final Logger LOG = Logger.getLogger(RefundOrders.class);
 
     private final SaleStore sales;
@@ -170,7 +173,7 @@ public final class RefundOrders {
         return attempt(
                 "the debt of sale " + debtor.get().terms().id(),
                 () -> settle(turn(debtor.get(), holding, false), height),
-                _ -> store.rest(holding, wakes.get(), true));
+                _ -> store.postpone(holding, wakes.get(), clock.millis() + AFTER_REFUSAL_MILLIS));
     }
 
     private Optional<TransferId> settle(Turn turn, long height) {

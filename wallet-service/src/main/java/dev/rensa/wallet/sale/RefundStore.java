@@ -56,6 +56,9 @@ public interface RefundStore {
     /** Ends the looks, unless it was made due again. A credit makes it due if it owes something. */
     void rest(Holding holding, long wakes, boolean owes);
 
+    /** Pauses the looks until a time, unless it was made due again. */
+    void postpone(Holding holding, long wakes, long untilMillis);
+
     /** Empty without a recovery, and if recoveries name different accounts. */
     Optional<Successor> successor(Holding holding);
 

@@ -145,6 +145,11 @@ public final class JdbcRefundStore implements RefundStore {
     }
 
     @Override
+    public void postpone(Holding holding, long wakes, long untilMillis) {
+        database.update("UPDATE card_due SET due_at = ? WHERE id = ? AND wakes = ?", untilMillis, id(holding), wakes);
+    }
+
+    @Override
     public Optional<Successor> successor(Holding holding) {
         List<Successor> found = database.query(
                 "SELECT recipient, COUNT(due_at) FROM recovery WHERE network = ? AND asset = ? AND holder = ?"
