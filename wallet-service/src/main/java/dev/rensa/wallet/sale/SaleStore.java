@@ -3,6 +3,7 @@ package dev.rensa.wallet.sale;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -69,6 +70,9 @@ public interface SaleStore {
     }
 
     Presence presence(String id);
+
+    /** Whether an unknown transaction is still to be examined for its sale. */
+    boolean mayReturn(TransactionId unknown);
 
     /** Gives earned points to a sale that has returned without any. Only then it runs more, in the same transaction. */
     void addEarned(String id, long units, Runnable more);

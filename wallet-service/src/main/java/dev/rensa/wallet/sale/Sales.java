@@ -10,6 +10,8 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
@@ -35,8 +37,10 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts and finds sales. Thread-safe. */
@@ -240,6 +244,22 @@ public final class Sales {
             this.terms = terms;
             this.dueAtMillis = dueAtMillis;
             this.limits = limits;
+        }
+
+        /**
+         * A forgotten sale whose deadline has passed must return from the ledger first. This request would otherwise
+         * report it as a new sale, although it may be undone or of an earlier day.
+         */
+        @Override
+        public void checkForgotten(Supplier<Collection<Transaction>> paid) {
+            long now = nodes.ledger().map(StatusView.LedgerView::timeMillis).orElseGet(clock::millis);
+            for (Transaction each : paid.get()) {
+                if (each instanceof AssetTransaction it
+                        && it.body().validUntilMillis() < now
+                        && store.mayReturn(it.id())) {
+                    throw TransferRefusedException.reconciling();
+                }
+            }
         }
 
         @Override

@@ -1,6 +1,9 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.protocol.transaction.Transaction;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Rows that are stored in the transaction that accepts a transfer. Both are committed, or neither. */
 @FunctionalInterface
@@ -14,6 +17,14 @@ public interface Companion {
      *     refusals before the request too
      */
     void write(Transfer accepted);
+
+    /**
+     * Runs on the writer thread before the request is accepted.
+     *
+     * @param paid searches the transactions that paid the request before the database went back
+     * @throws TransferRefusedException to refuse the request
+     */
+    default void checkForgotten(Supplier<Collection<Transaction>> paid) {}
 
     /** Runs instead of {@link #write} for a request that became parts. Only a sale permits that. */
     default void writeParts(List<Transfer> parts) {

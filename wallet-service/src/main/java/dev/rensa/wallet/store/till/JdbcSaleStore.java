@@ -1,6 +1,7 @@
 package dev.rensa.wallet.store.till;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
@@ -139,6 +140,11 @@ public final class JdbcSaleStore implements SaleStore {
                         row -> row.getObject(1) == null ? Presence.RETURNED : Presence.RETURNING,
                         id)
                 .orElse(Presence.KEPT);
+    }
+
+    @Override
+    public boolean mayReturn(TransactionId unknown) {
+        return database.number("SELECT COUNT(due_at) FROM unknown_transaction WHERE id = ?", unknown.toHex()) > 0;
     }
 
     @Override

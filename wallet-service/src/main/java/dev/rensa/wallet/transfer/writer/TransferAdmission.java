@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.PlanningInput;
@@ -25,6 +26,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -81,7 +83,9 @@ final class TransferAdmission {
         List<Transfer> offered = (parts.isEmpty() ? Stream.of(request) : parts.stream())
                 .map(each -> Transfer.requested(journal.nextId(), each, kindOf(each.order()), journal.now()))
                 .toList();
-        List<Transfer> admitted = admit(offered, view, request.planning(), foreign);
+        List<Transfer> planned = plan(offered, view, request.planning(), foreign);
+        Optional.ofNullable(request.companion()).ifPresent(it -> it.checkForgotten(() -> forgotten(offered)));
+        List<Transfer> admitted = add(planned);
         if (parts.isEmpty()) {
             return List.of(Transition.accepted(admitted.getFirst(), request));
         }
@@ -195,12 +199,12 @@ final class TransferAdmission {
         };
     }
 
-    private List<Transfer> admit(
-            List<Transfer> offered,
-            AccountView view,
-            @Nullable PlanningInput planning,
-            ForeignSpending.Stored foreign) {
-        return add(plan(offered, view, planning, foreign));
+    private Collection<Transaction> forgotten(List<Transfer> offered) {
+        PublicKey sender = offered.getFirst().sender();
+        if (leases.holds(sender) && !journal.open().queue(sender).isReconciled()) {
+            recognition.refresh();
+        }
+        return recognition.search(offered).found().values();
     }
 
     private List<Transfer> plan(
