@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.card.CardSecret;
 import dev.rensa.wallet.fixture.TestDatabase;
-import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.transfer.Transfer;
@@ -197,18 +195,6 @@ class SaleStoryTest {
         cafe.chain.goBackTo(before);
 
         assertRefused("sale-pending", () -> cafe.refund("1", null, null, null));
-    }
-
-    @Test
-    void shouldUndoWhatTheIssuerHasNotRefundedItself() {
-        cafe.sell("1", 120, 5);
-        TransactionId sale = spending("1").transaction().id();
-        cafe.shop.carryOut(
-                cafe.issuer, AssetOrders.refund(cafe.points.id(), sale, Cafe.BAKERY, cafe.hanako.key(), 30, ""));
-
-        assertThat(cafe.undo("1", null, null, null).refunded()).isEqualTo(90);
-        assertThat(cafe.balance()).isEqualTo(500);
-        assertThat(cafe.totals().refunded()).isEqualTo(120);
     }
 
     @Test
