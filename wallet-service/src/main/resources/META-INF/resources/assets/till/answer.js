@@ -126,7 +126,7 @@ function showCause(parts, { state, failure, sale, refund }) {
   if (state === "failed") {
     const { reasonCode, reason } = refund ?? sale;
     explainReason(parts.cause, reasonCode ?? "failed", reason);
-  } else if (state === "pending" && sale.reasonCode === "standstill") {
+  } else if (!hasEnded({ state }) && (failure?.code ?? sale?.reasonCode) === "standstill") {
     setOptional(parts.cause, say("tillStandstill"));
   } else if (failure?.code && state !== "cancelling") {
     explain(parts.cause, failure);

@@ -141,8 +141,8 @@ async function send(request, inDoubt) {
     await keep(Object.assign(request, { refundId: refund.id }));
     return stepOf(sale, refund);
   } catch (failure) {
-    // The status of a standstill is 503, but the wallet has then accepted nothing.
-    const isRefusal = failure.unsure === false || failure.code === "standstill";
+    // The status of a standstill is 503, but it refuses this attempt. An earlier attempt may still be on its way.
+    const isRefusal = failure.unsure === false || (failure.code === "standstill" && !inDoubt);
     if (!isRefusal || (inDoubt && SAYS_NOTHING.includes(failure.status))) {
       throw failure;
     }

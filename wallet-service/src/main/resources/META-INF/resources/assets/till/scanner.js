@@ -12,6 +12,9 @@ const QUIET_MILLIS = 300;
 /** More than a card's code with its dashes and a prefix. */
 const REMEMBERED_KEYS = 40;
 
+/** The `keyCode` of a key that an input method has used. Safari does not set `isComposing` for the last one. */
+const INPUT_METHOD_KEY = 229;
+
 const ENDS = { Enter: "\n", NumpadEnter: "\n", Tab: "\t" };
 
 export class Scanner {
@@ -77,7 +80,8 @@ export class Scanner {
     if (!text || (isShortcut && text.trim())) {
       return;
     }
-    const button = buttonOf(target, text);
+    // An input method uses Enter to accept the typed digits.
+    const button = event.keyCode === INPUT_METHOD_KEY ? null : buttonOf(target, text);
     // Outside a field, characters would choose another asset or start the browser's search.
     if (button || (text.trim() && !target.matches("input"))) {
       event.preventDefault();
@@ -118,6 +122,8 @@ export class Scanner {
   }
 
   #add({ timeStamp: at, target }, text, place) {
+    // Keys from a former view could form a valid code together with the digits of an amount.
+    this.#older = this.#older.filter((key) => key.target.isConnected);
     if (place && at - this.#lastAt <= longestGap(this.#lines)) {
       this.#run.unshift(...this.#lines);
     }

@@ -221,6 +221,7 @@ class TillPageTest extends PageTestBase {
             TillScans scanners = new TillScans(page, cards.getFirst(), cards.getLast());
             scanners.saysThatAnOldCardMustBeReplaced();
             scanners.readsACardUnderEachLayout();
+            scanners.keepsADigitAfterACorrectedCode();
             scanners.keepsTheAmountWhateverIsScanned();
             scanners.confirmsOnlyWithAnEnterThatComesAlone();
         }
@@ -261,6 +262,10 @@ class TillPageTest extends PageTestBase {
         charge("10", Line.DOWN);
         assertThat(title()).hasText("No answer yet");
         assertThat(button(till, "Next customer")).isHidden();
+        // The first attempt could still arrive, so the refusal of another one does not end the sale.
+        line = Line.STANDSTILL;
+        assertThat(answer()).containsText("confirms no payments");
+        assertThat(title()).hasText("No answer yet");
 
         line = Line.OPEN;
 

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import dev.rensa.wallet.fixture.Chromium;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** Scanners at a till. The page's clock moves only between keys, so the speed of the machine does not matter. */
@@ -61,6 +62,21 @@ final class TillScans {
         }
     }
 
+    void keepsADigitAfterACorrectedCode() {
+        pass(PAUSE);
+        // These keys and a 7 are a valid code.
+        type("ABCDEFGHJKMNPQY", BY_HAND);
+        pass(PAUSE);
+        till.getByLabel("Card code").evaluate("(field, code) => (field.value = code)", card);
+        button(till, "Continue").click();
+        assertThat(spend).isFocused();
+
+        type("7", BY_HAND);
+
+        requireAmount("7");
+        button(till, "Back").click();
+    }
+
     void keepsTheAmountWhateverIsScanned() {
         pass(PAUSE);
         type(card + "\n", FAST);
@@ -96,6 +112,10 @@ final class TillScans {
 
     /** A very slow scanner with a short code looks like a cashier, so this Enter only selects the button. */
     void confirmsOnlyWithAnEnterThatComesAlone() {
+        // With this Enter, an input method accepts the typed digits.
+        spend.dispatchEvent("keydown", Map.of("key", "Process", "code", "Enter", "keyCode", 229));
+        requireAmount("125");
+
         type("00\n", BY_HAND);
         pass(PAUSE);
         assertThat(spend).hasValue("12500");
