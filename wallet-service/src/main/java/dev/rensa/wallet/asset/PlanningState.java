@@ -33,7 +33,8 @@ import java.util.NavigableMap;
  * @param lots of the sender, and of the holders from whom it reclaims or revokes
  * @param standings of the accounts that were asked for. Other accounts count as members that are not frozen
  * @param totals of the days to certify that are over
- * @param expired lots that can be cleared: those of the sender, and of the recipient of a single issue
+ * @param expired lots that can be cleared: those of the sender, of the recipient of a single issue, and of the account
+ *     of zero bytes if it receives something
  */
 public record PlanningState(
         PublicKey sender,

@@ -199,7 +199,8 @@ final class PlanningStateReader {
                 .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, key -> Map.entry(key, lots(key.account(), key.asset()))))
                 .forEach(answer -> {
                     add(answer.getKey(), answer.getValue());
-                    if (clears) {
+                    // The account of zero bytes gets the expired points of refunds, and can never send.
+                    if (clears || answer.getKey().account().equals(PublicKey.ZERO)) {
                         addExpired(answer.getKey(), answer.getValue());
                     }
                 });

@@ -2,6 +2,7 @@ package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -106,7 +107,15 @@ public final class AssetOrders {
         }
         AssetDefinition asset = assets.definition(plan.getFirst().asset());
         AssetDraft draft = new AssetDraft(requested, Map.of(asset.id(), asset), Map.of(), memo, null, null);
-        return preparer.transfer(from, draft, key, actor, list -> list.withPlan(plan));
+        // A refund that outlasted one of its lots would be signed again with a later last day.
+        long lastMillis = plan.stream()
+                .mapToLong(each -> each instanceof Refund it && !it.lastDay().isNever()
+                        ? asset.startMillis(new Day(it.lastDay().number() + 1)) - 1
+                        : Long.MAX_VALUE)
+                .min()
+                .orElseThrow();
+        return preparer.transfer(from, draft, key, actor, list -> list.withPlan(plan))
+                .withDeadline(deadline -> Math.min(deadline, lastMillis));
     }
 
     /** Whether this service can refund redemptions of an asset. */

@@ -35,6 +35,7 @@ public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending
     public static Spending of(
             List<AssetOperation> operations, Function<AssetId, AssetDefinition> definitions, Amount fee) {
         List<PublicKey> recipients = operations.stream()
+                .filter(each -> !paysNobody(each))
                 .flatMap(each -> OperationView.recipientOf(each).stream())
                 .toList();
         Stream<AssetSpending> assets = operations.stream()
@@ -44,6 +45,11 @@ public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending
                         each instanceof AssetOperation.Movement it ? it.amount() : 0,
                         each instanceof AssetOperation.HandOver || each instanceof AssetOperation.Appoint));
         return new Spending(recipients, fee.mon(), byAsset(assets));
+    }
+
+    /** No key exists for the account of zero bytes. Like a revocation, a reclaim to it only takes points away. */
+    private static boolean paysNobody(AssetOperation operation) {
+        return operation instanceof AssetOperation.Reclaim it && it.recipient().equals(PublicKey.ZERO);
     }
 
     /**

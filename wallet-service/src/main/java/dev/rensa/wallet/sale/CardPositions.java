@@ -88,6 +88,13 @@ public final class CardPositions {
                     .findFirst();
         }
 
+        /** Compares days, because only those come from one clock. */
+        List<LotSums> shiftsSince(Day day) {
+            return all().filter(each -> each.step().isFinal() && !each.day().isBefore(day))
+                    .map(each -> each.effect().shift())
+                    .toList();
+        }
+
         List<String> owing() {
             return salesWith(rows -> Effect.sum(rows.stream()).owed() > 0).toList();
         }
@@ -180,7 +187,8 @@ public final class CardPositions {
                         SaleTransfers.of(each, transfers).earningId()))
                 .toList();
         LotSums held = new LotSums(Assets.unexpired(view, asset.id()));
-        var position = new RefundPlanner.Position(asset, holding.account(), today, held, sums.shift());
+        LotSums shift = RefundLots.shiftFor(sums.shift(), card.shiftsSince(sale.terms().day()));
+        var position = new RefundPlanner.Position(asset, holding.account(), today, held, shift);
         return new RefundPlanner(position, wish, others)
                 .plan(nodes.requireNetwork().maxTransactionBytes(), maxUnits);
     }

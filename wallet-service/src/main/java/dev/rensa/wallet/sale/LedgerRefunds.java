@@ -34,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -91,8 +92,9 @@ public final class LedgerRefunds {
         // A till's refund is stored before it is sent. So the sale, which is read last, has each one of those blocks.
         Sale sale = sales.find(terms.id()).orElseThrow();
         for (ReversalView missing : missing(sale, mined)) {
-            if (sale.refunds().stream().anyMatch(each -> each.step().isPending())) {
-                // That transfer may come from a backup, and be this very transaction.
+            if (known.awaited().isPresent()
+                    || sale.refunds().stream().anyMatch(each -> each.step().isPending())) {
+                // That transfer may come from a backup, and be this very transaction or one that it undoes.
                 throw TransferRefusedException.reconciling();
             }
             Holding holding = Holding.of(terms);
@@ -117,16 +119,12 @@ public final class LedgerRefunds {
     /** Release 0.4 stored what it found without the transaction. Those amounts stand for the oldest ones. */
     private List<ReversalView> missing(Sale sale, List<ReversalView> mined) {
         Set<TransactionId> ordered = new HashSet<>();
-        Set<TransactionId> found = new HashSet<>();
         Rest unnamed = Rest.NONE;
         for (SaleRefund refund : sale.refunds()) {
             TransferId transfer = refund.step().transfer();
-            TransactionId foundIn = refund.origin().foundIn();
             if (transfer != null) {
                 transfers.find(transfer).ifPresent(it -> it.transactions().forEach(each -> ordered.add(each.id())));
-            } else if (foundIn != null) {
-                found.add(foundIn);
-            } else {
+            } else if (refund.origin().foundIn() == null) {
                 unnamed = new Rest(unnamed.spent() + refund.refunded(), unnamed.earned() + refund.takenBack());
             }
         }
@@ -136,12 +134,20 @@ public final class LedgerRefunds {
             if (!ordered.contains(id)) {
                 Rest more = new Rest(each.refunded(), each.revoked()).minus(unnamed.spent(), unnamed.earned());
                 unnamed = unnamed.minus(each.refunded(), each.revoked());
-                if (!more.isEmpty() && !found.contains(id)) {
-                    missing.add(new ReversalView(each.transaction(), each.height(), more.spent(), more.earned()));
+                // After a restore, the spending and the earning of a sale return one after the other.
+                long refunded = hasFound(sale, id, SaleRefund::refunded) ? 0 : more.spent();
+                long revoked = hasFound(sale, id, SaleRefund::takenBack) ? 0 : more.earned();
+                if (refunded > 0 || revoked > 0) {
+                    missing.add(new ReversalView(each.transaction(), each.height(), refunded, revoked));
                 }
             }
         }
         return missing;
+    }
+
+    private static boolean hasFound(Sale sale, TransactionId id, ToLongFunction<SaleRefund> amount) {
+        return sale.refunds().stream()
+                .anyMatch(each -> id.equals(each.origin().foundIn()) && amount.applyAsLong(each) > 0);
     }
 
     /** Without its block, a transaction has only its sums, and counts today. */

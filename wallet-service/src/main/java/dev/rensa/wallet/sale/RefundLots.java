@@ -2,6 +2,9 @@ package dev.rensa.wallet.sale;
 
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.wallet.asset.LotSums;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * The lots that one transaction returns to a card and takes from it.
@@ -36,6 +39,17 @@ record RefundLots(LotSums returned, LotSums fromHeld, LotSums fromReturned) {
         LotSums free = returned.minus(fromReturned);
         LotSums others = free.minus(free.before(today)).earliest(wanted - fromHeld.total() - fromReturned.total());
         return new RefundLots(returned, fromHeld, fromReturned.plus(others));
+    }
+
+    /**
+     * The part of a card's shift that concerns one sale. A sale cannot have spent points that were missing before it.
+     *
+     * @param since how each refund since that sale has changed the shift
+     */
+    static LotSums shiftFor(LotSums shift, List<LotSums> since) {
+        NavigableMap<Day, Long> lots = new TreeMap<>(shift.amounts());
+        lots.keySet().removeIf(day -> shift.get(day) > 0 && since.stream().noneMatch(each -> each.get(day) > 0));
+        return new LotSums(lots);
     }
 
     /** Replaces points by those that have paid for them. Expired points get the earliest of these. */

@@ -28,7 +28,7 @@ import java.util.Map;
 /** Plans the next transaction that returns points to a card, or takes earned points from it. It reads nothing itself. */
 final class RefundPlanner {
 
-    /** Gets returned points whose last day has passed. Nobody has its key, so they expire there. */
+    /** Gets returned points whose last day has passed. It is no point of the curve, so nobody can sign for it. */
     private static final PublicKey NOBODY = PublicKey.ZERO;
 
     /**

@@ -159,7 +159,10 @@ public final class TillRefunds {
         AssetDefinition asset = assets.definition(sale.terms().asset());
         Rest asked = asked(sale, part, asset);
         long toTake = asset.is(AssetFlag.CONTROLLABLE) ? asked.earned() : 0;
-        requireNoApproval(turn, asset, asked.spent() + toTake);
+        // The customer has paid an abandoned sale in another way, so its points must return.
+        if (!sale.isAbandoned()) {
+            requireNoApproval(turn, asset, asked.spent() + toTake);
+        }
         DailyLimits limits =
                 new DailyLimits(store, seller, asset, turn.today()).ofRefund(sale.terms(), asked.spent(), toTake);
         String id = key == null ? SaleRefund.unusedId(sale) : SaleRefund.id(sale, key);

@@ -13,7 +13,7 @@ class RefundLotsTest {
 
     private static final Day TODAY = new Day(100);
 
-    private record Purchase(LotSums spent, LotSums earned) {}
+    private record Purchase(LotSums spent, LotSums earned, int step) {}
 
     @Test
     void shouldLeaveACardAsItWasInWhateverOrderItsSalesAreUndone() {
@@ -22,21 +22,24 @@ class RefundLotsTest {
             LotSums before = lot(random).plus(lot(random));
             LotSums held = before;
             LotSums shift = LotSums.NONE;
+            List<LotSums> shifts = new ArrayList<>();
             List<Purchase> open = new ArrayList<>();
             for (int step = 0; step < 20 || !open.isEmpty(); step++) {
-                Purchase undone = new Purchase(LotSums.NONE, LotSums.NONE);
+                Purchase undone = new Purchase(LotSums.NONE, LotSums.NONE, 0);
                 if (step < 20 && (open.isEmpty() || random.nextInt(3) > 0)) {
-                    Purchase next = new Purchase(held.earliest(random.nextInt(20)), lot(random));
+                    Purchase next = new Purchase(held.earliest(random.nextInt(20)), lot(random), step);
                     held = held.minus(next.spent()).plus(next.earned());
                     open.add(next);
                 } else {
                     undone = open.remove(random.nextInt(open.size()));
                 }
                 long wanted = shift.plus(undone.earned()).total();
-                RefundLots lots = RefundLots.choose(held, shift, undone.earned(), undone.spent(), wanted, TODAY);
+                LotSums own = RefundLots.shiftFor(shift, shifts.subList(undone.step(), step));
+                RefundLots lots = RefundLots.choose(held, own, undone.earned(), undone.spent(), wanted, TODAY);
                 LotSums change = lots.returned().minus(lots.taken());
                 held = held.plus(change);
-                shift = shift.plus(change).plus(undone.earned()).minus(undone.spent());
+                shifts.add(change.plus(undone.earned()).minus(undone.spent()));
+                shift = shift.plus(shifts.getLast());
 
                 assertThat(held.amounts().values()).as("seed %d", seed).allMatch(units -> units > 0);
                 assertThat(Math.min(held.total(), shift.total()))

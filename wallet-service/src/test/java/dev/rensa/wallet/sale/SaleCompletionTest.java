@@ -184,6 +184,7 @@ class SaleCompletionTest {
 
         assertThat(cafe.lots()).isEqualTo(before);
         assertThat(cafe.sale("1").earning().isFinal()).isEqualTo(hadEarned);
+        assertThat(cafe.refund("1", null, null, null).repeated()).isTrue();
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
@@ -85,6 +86,21 @@ class UndoStoryTest {
     }
 
     @Test
+    void shouldExchangeLotsOnlyForTheSalesBeforeAReturn() {
+        cafe.sell("first", 100, 100);
+        cafe.sell("second", 500, 0);
+        undo("first");
+        cafe.passDays(2);
+        cafe.sell("coffee", 0, 80);
+        cafe.sell("typo", 80, 0);
+
+        undo("typo");
+        assertThat(cafe.balance()).isEqualTo(80);
+
+        assertThat(undo("second").expired()).isEqualTo(100);
+    }
+
+    @Test
     void shouldFindDebtsAndLastDaysAgainAfterTheDatabaseWentBack() {
         assumeFalse(cafe.shop.wallet.database().isShared(), "only SQLite is copied");
         cafe.sell("first", 30, 50);
@@ -115,6 +131,22 @@ class UndoStoryTest {
 
         assertThat(cafe.settled("shoes").refunds()).extracting(SaleRefund::day).containsExactly(sold);
         assertThat(cafe.balance()).isEqualTo(500);
+    }
+
+    @Test
+    void shouldCountTheRevocationOfAFoundRefundWhenTheEarningReturnsLater() {
+        Sale sale = cafe.sell("shoes", 300, 30);
+        Revoke revoke = new Revoke(cafe.points.id(), cafe.hanako.key(), idOf(sale.earning()), Day.NEVER, 30, "");
+        cafe.shop.carryOut(cafe.issuer, refund(sale, cafe.hanako.key(), 300), revoke);
+        cafe.database.execute("UPDATE sale SET earned = 0, earn_transfer = NULL");
+        assertThat(cafe.shop.refunds.reconcile(sale.terms().id())).isTrue();
+        String earning = sale.earning().transfer().value();
+        cafe.database.execute("UPDATE sale SET earned = 30, earn_transfer = '" + earning + "'");
+
+        undo("shoes");
+
+        assertThat(cafe.balance()).isEqualTo(500);
+        assertThat(cafe.sale("shoes").undone(SaleRefund::refunded)).isEqualTo(300);
     }
 
     @Test
@@ -190,6 +222,31 @@ class UndoStoryTest {
     }
 
     @Test
+    void shouldNotProlongALotThatExpiresWhileItsRefundWaits() {
+        cafe.sell("1", 120, 0);
+        long midnight = cafe.points.startMillis(new Day(cafe.soon.number() + 1));
+        cafe.chain.moveClockTo(Instant.ofEpochMilli(midnight - 600_000));
+        cafe.refund("1", null, null, null);
+        cafe.shop.wallet.lookUntil(() -> cafe.chain.mempoolSize() == 1);
+        cafe.chain.loseMempool();
+        cafe.passDays(1);
+
+        assertThat(cafe.settled("1").isUndone()).isTrue();
+        assertThat(cafe.lots()).isEqualTo(Map.of(Day.NEVER, 400L));
+    }
+
+    @Test
+    void shouldClearTheExpiredPointsOfEarlierRefunds() {
+        cafe.sell("1", 100, 0);
+        cafe.passDays(2);
+        cafe.undo("1", 40L, null, "part");
+        Clear clear = new Clear(cafe.points.id(), PublicKey.ZERO, cafe.today(), "");
+        cafe.passDays(1);
+
+        assertThat(transfer(undo("1").step()).paidOperations()).contains(clear);
+    }
+
+    @Test
     void shouldReturnNoPointsThatHaveExpired() {
         Sale sale = cafe.sell("1", 120, 0);
         cafe.passDays(400);
@@ -246,6 +303,30 @@ class UndoStoryTest {
     }
 
     @Test
+    void shouldReturnACancelledSaleWithoutAnApproval() {
+        requireApprovalAbove(100);
+        Sale waiting = cafe.charge("1", 120, 0).sale();
+        cafe.settled("1");
+
+        cafe.shop.cancellations.cancel(cafe.till, waiting);
+
+        cafe.shop.runUntil(() -> cafe.sale("1").result().isFailed());
+        assertThat(cafe.balance()).isEqualTo(500);
+    }
+
+    @Test
+    void shouldKeepADebtWhoseCreditIsSpentBeforeItsSettlement() {
+        owe(50);
+        cafe.shop.carryOut(cafe.issuer, issue(Day.NEVER, 20));
+        assertThat(cafe.sell("quick", 20, 5).result().isFinal()).isTrue();
+
+        cafe.shop.runUntil(() -> cafe.sale("coat").owed() == 45);
+
+        assertThat(undo("quick").owed()).isZero();
+        assertThat(cafe.sale("coat").owed()).isEqualTo(30);
+    }
+
+    @Test
     void shouldFollowARecoveryWithRefundsAndDebts() {
         owe(50);
         String id = cafe.shop
@@ -292,7 +373,9 @@ class UndoStoryTest {
     }
 
     private void requireApprovalAbove(long units) {
-        Policy policy = Policy.NONE.withAssets(List.of(new AssetLimits(cafe.points, null, null, units)));
+        Policy policy = Policy.NONE
+                .withRecipients(Set.of(cafe.hanako.key()))
+                .withAssets(List.of(new AssetLimits(cafe.points, null, null, units)));
         new JdbcPolicyStore(cafe.shop.wallet.database())
                 .save(cafe.issuer.wallet().value(), policy);
     }
