@@ -19,7 +19,7 @@ final class ReleasedAnswers {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Fields of a whole answer that say when it was read. */
-    private static final Set<String> OF_THE_MOMENT = Set.of("/height", "/timeMillis", "/confirmations");
+    private static final Set<String> OF_THE_MOMENT = Set.of("/height", "/timeMillis");
 
     private final SoftAssertions softly = new SoftAssertions();
     private final ReleasedData released;
@@ -61,9 +61,13 @@ final class ReleasedAnswers {
             for (int i = 0; i < was.size(); i++) {
                 assertKept(call, place + "/" + i, was.get(i), is.path(newer + i));
             }
-        } else if (!OF_THE_MOMENT.contains(place)) {
+        } else if (isLasting(place)) {
             softly.assertThat(is).as("%s %s", call, place).isEqualTo(was);
         }
+    }
+
+    private static boolean isLasting(String place) {
+        return !OF_THE_MOMENT.contains(place) && !place.endsWith("/confirmations");
     }
 
     String get(String service, String path) throws IOException {
