@@ -4,6 +4,7 @@ import static dev.rensa.wallet.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -89,6 +90,23 @@ class RestoreStoryTest {
         assertRefused("accepted", () -> cafe.shop.sales.charge(cafe.request(newer, "newer-till", 3, 0)));
         List.of("both", "spends", "earns", "newer-till").forEach(order -> cafe.undo(order, null, null, null));
         assertThat(cafe.balance()).isEqualTo(500 - 7 - 1);
+    }
+
+    @Test
+    void shouldMakeAReturnedSaleFinalWithoutANewBlock() {
+        cafe.sell("1", 30, 0);
+        cafe.putBack(snapshot);
+        cafe.shop.wallet.round();
+        cafe.shop.returning.round();
+        // The check for stalled transfers finds the block first, as it does if the sale returns during a round.
+        cafe.shop.runUntil(() -> cafe.shop.wallet.engine().writer().call(cafe.sale("1").terms().network(), state -> {
+                state.open().all().stream().filter(each -> each.state().isUnderWay()).forEach(state.unchecked()::remove);
+                return state.open().all().stream().anyMatch(each -> each.state() == TransferState.MINED);
+        }));
+
+        cafe.shop.wallet.round();
+
+        assertThat(cafe.sale("1").spending().isFinal()).isTrue();
     }
 
     @Test

@@ -269,7 +269,10 @@ final class StalledTransferCheck {
         }
         if (place.isPresent()) {
             Node.BlockPosition found = place.get().position();
-            BlockApplier.mined(state.journal(), transfer, place.get().transaction(), found.height(), found.hash());
+            Transfer mined = BlockApplier.mined(
+                    state.journal(), transfer, place.get().transaction(), found.height(), found.hash());
+            // The next round then makes it final. An idle network would bring the next block only much later.
+            state.unchecked().add(mined);
         } else if (transfer.order() instanceof Order.Assets assets
                 && transfer.isBeingCancelled()
                 && !transfer.signing().obstacles().isEmpty()) {
