@@ -201,6 +201,36 @@ class IssuerTasksTest {
     }
 
     @Test
+    void shouldCreateNobodyIfEnrollersMayNotServeAnExistingWallet() {
+        withAKnownAndANewCustomer().on("POST /wallets/w1/enrollers", 409, "{'code':'not-a-customer'}");
+
+        assertThat(run("move-in pom.xml --asset POINT --enrollers --yes")).doesNotContain("Created");
+        assertThat(wallet.sent).extracting(ScriptedWallet.Sent::target).endsWith(TRIAL, "POST /wallets/w1/enrollers");
+    }
+
+    @Test
+    void shouldAdmitOnlyNewCustomersWhenAMoveIsRepeated() {
+        withAKnownAndANewCustomer()
+                .on("GET /assets/POINT", POINT.replace("'decimals'", "'membersOnly':true,'decimals'"))
+                .on("POST /wallets/c/operations", "{'id':'p1','state':'final'}");
+
+        run("move-in pom.xml --asset POINT --yes");
+        wallet.on(TRIAL, "{'repeated':true}");
+        run("move-in pom.xml --asset POINT --yes");
+
+        assertThat(wallet.sent)
+                .filteredOn(sent -> sent.target().endsWith("/operations"))
+                .map(sent -> sent.body().toJson().contains("rns1p1"))
+                .containsExactly(true, false);
+    }
+
+    private ScriptedWallet withAKnownAndANewCustomer() {
+        return wallet.on("POST /wallets", CUSTOMER.formatted("2", "Taro")).on(PREVIEW, """
+                {'columns':[{'heading':'Stars','readAs':'balance'}],
+                'lines':[{'line':2,'recipient':'1','quantity':'5'},{'line':3,'recipient':'2','quantity':'0'}]}""");
+    }
+
+    @Test
     void shouldMoveNoBalanceIntoAWalletThatAnEnrollerHasCreated() {
         wallet.on(
                         PREVIEW,

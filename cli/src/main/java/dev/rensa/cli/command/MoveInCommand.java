@@ -1,6 +1,7 @@
 package dev.rensa.cli.command;
 
 import dev.rensa.cli.command.PayoutTable.Line;
+import dev.rensa.cli.command.shop.CustomerReferences;
 import dev.rensa.cli.session.Explainer;
 import dev.rensa.cli.session.Intent;
 import dev.rensa.cli.session.NameBook;
@@ -21,7 +22,6 @@ import dev.rensa.client.error.UnknownOutcomeException;
 import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
-import dev.rensa.client.request.NewWallet;
 import dev.rensa.client.request.Operation;
 import dev.rensa.client.request.PayoutEntry;
 import dev.rensa.client.view.Asset;
@@ -31,13 +31,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,12 +54,6 @@ public final class MoveInCommand {
 
     /** The most operations of one request. */
     private static final int ADMITTED_AT_ONCE = 100;
-
-    /** What a spreadsheet makes of a long number. Many customers then have the same one. */
-    private static final Pattern SHORTENED = Pattern.compile("[0-9]([.,][0-9]+)?[eE]\\+[0-9]+");
-
-    /** A number with a decimal or with groups. Nobody would find the customer by it. */
-    private static final Pattern FORMATTED = Pattern.compile("[0-9]+\\.00?|[0-9]{1,3}([,\u00a0\u202f][0-9]{3})+");
 
     @Parameters(
             paramLabel = "FILE",
@@ -151,9 +145,10 @@ public final class MoveInCommand {
             return;
         }
 
+        List<String> newcomers = newcomers(trial);
         JsonObject result = enrol(cards, session);
         if (asset.isMembersOnly()) {
-            admit(issuer, asset, sending);
+            admit(newcomers, issuer, asset, sending);
         }
         if (!balances.isEmpty()) {
             List<PayoutEntry> entries = balances.stream()
@@ -169,50 +164,16 @@ public final class MoveInCommand {
     /** Only a reference names a customer. A label may be another customer's. */
     private void findCustomer(Line line, WalletSession session) {
         String reference = line.recipient();
-        if (SHORTENED.matcher(reference).matches()) {
-            throw CommandFailure.usage(
-                    "A spreadsheet has shortened the number " + reference + ". Export the column as text.");
-        }
-        if (FORMATTED.matcher(reference).matches()
-                && session.rensa().wallets().find(reference).isEmpty()) {
-            throw CommandFailure.usage(
-                    "The customer " + reference + " is written like an amount. Export the column as text.");
-        }
-        if (NameBook.isAddress(reference)) {
-            throw CommandFailure.usage("A customer needs a number or a name. "
-                    + session.terminal().command("payout") + " pays addresses.");
-        }
+        CustomerReferences.requireUsable(reference, session);
         Line first = customers.putIfAbsent(reference, line);
         if (first == null) {
             session.rensa().wallets().find(reference).ifPresent(wallet -> {
-                requireNotEnrolled(wallet, reference, session);
+                CustomerReferences.requireNotEnrolled(wallet, reference, session);
                 wallets.put(reference, wallet);
             });
         } else if (line.json().has("name") && !nameOf(line).equals(nameOf(first))) {
             throw CommandFailure.usage(
                     "Line " + first.number() + " has another name for the customer " + reference + ".");
-        }
-    }
-
-    /**
-     * An enroller can have a card for a wallet that it has created, and could spend the balance. The service tells such
-     * a wallet by refusing to repeat its creation. That request changes nothing.
-     */
-    private static void requireNotEnrolled(RensaWallet wallet, String reference, WalletSession session) {
-        if (wallet.isWatchOnly()) {
-            return;
-        }
-        try {
-            var _ = session.rensa()
-                    .wallets()
-                    .create(NewWallet.labelled(wallet.label()).reference(reference));
-        } catch (RefusalException e) {
-            if (!e.code().equals("reference-taken")) {
-                throw e;
-            }
-            throw CommandFailure.usage("An enroller has created the wallet " + reference + " (" + wallet.label()
-                    + "), and may have a card for it. Remove the line. If it is the right customer, use "
-                    + session.terminal().command("payout --issue") + ".");
         }
     }
 
@@ -268,6 +229,9 @@ public final class MoveInCommand {
                 .map(each -> each.getKey() + " (" + each.getValue().label() + ")")
                 .toList();
         PayoutTable.remark("Customers that have a wallet already", known).ifPresent(remarks::add);
+        if (permitsEnrollers && !known.isEmpty()) {
+            remarks.add("Enrollers can then create cards that spend from these wallets too.");
+        }
         Set<String> frozen = Set.copyOf(trial.answer().texts("frozen"));
         List<Line> unpaid = balances.stream()
                 .filter(line -> frozen.contains(line.recipient()))
@@ -320,12 +284,13 @@ public final class MoveInCommand {
     }
 
     private JsonObject enrol(Optional<CardFile> cards, WalletSession session) {
+        // The service refuses a wallet that is no customer's. Nothing is created then.
+        wallets.values().forEach(wallet -> permitEnrollers(wallet, session));
         int created = createWallets(session);
         session.terminal()
                 .say("Created " + Display.count(created, "wallet") + " for "
                         + Display.count(customers.size(), "customer") + ".");
         if (permitsEnrollers) {
-            wallets.values().forEach(wallet -> session.rensa().cards().permitEnrollers(wallet.id()));
             session.terminal().say("Enrollers may serve these customers.");
         }
         int given = cards.map(each -> each.giveTo(wallets.values(), session)).orElse(0);
@@ -333,6 +298,12 @@ public final class MoveInCommand {
                 .with("customers", customers.size())
                 .with("wallets", created)
                 .with("cards", given);
+    }
+
+    private void permitEnrollers(RensaWallet wallet, WalletSession session) {
+        if (permitsEnrollers) {
+            session.rensa().cards().permitEnrollers(wallet.id());
+        }
     }
 
     private int createWallets(WalletSession session) {
@@ -344,7 +315,9 @@ public final class MoveInCommand {
                 progress.show("Creating wallet " + (wallets.size() + 1) + " of " + customers.size());
                 try {
                     String reference = line.recipient();
-                    wallets.put(reference, session.rensa().wallets().createCustomer(nameOf(line), reference));
+                    RensaWallet wallet = session.rensa().wallets().createCustomer(nameOf(line), reference);
+                    wallets.put(reference, wallet);
+                    permitEnrollers(wallet, session);
                 } catch (RefusalException e) {
                     throw new Explainer(session)
                             .explain(e)
@@ -356,10 +329,23 @@ public final class MoveInCommand {
         return missing.size();
     }
 
-    /** An admission can be repeated without harm, so it needs no fixed key. */
-    private void admit(RensaWallet issuer, Asset asset, Sending sending) {
+    /** The first run has admitted its customers before its payout. The issuer may have removed some since then. */
+    private List<String> newcomers(Trial trial) {
+        Set<String> admitted = new HashSet<>();
+        if (trial.answer().flag("repeated")) {
+            admitted.addAll(wallets.keySet());
+            trial.balances().forEach(line -> admitted.add(line.recipient()));
+        }
+        return customers.keySet().stream()
+                .filter(each -> !admitted.contains(each))
+                .toList();
+    }
+
+    /** Admitting a member changes nothing, so it needs no fixed key. */
+    private void admit(List<String> references, RensaWallet issuer, Asset asset, Sending sending) {
         try (var _ = sending.session().terminal().progress("Admitting the members")) {
-            wallets.values().stream()
+            references.stream()
+                    .map(reference -> Objects.requireNonNull(wallets.get(reference)))
                     .map(wallet -> Operation.admit(asset.symbol(), wallet.address()))
                     .gather(Gatherers.windowFixed(ADMITTED_AT_ONCE))
                     .forEach(some ->

@@ -124,6 +124,7 @@ class TillApiTest {
                         .path("id");
         refused(post(enroller, "/wallets", request), 409, "reference-taken");
 
+        refused(as(ADMIN).post("/wallets/faucet/enrollers").then(), 409, "not-a-customer");
         as(ADMIN).post(wallet + "/enrollers").then().statusCode(204);
         post(enroller, "/wallets", request).statusCode(200);
         post(ADMIN, "/wallets", request).statusCode(200);

@@ -7,9 +7,15 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.card.CardSecret;
+import dev.rensa.wallet.customer.BusinessWallets;
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.store.JdbcApiKeyStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
+import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
@@ -39,6 +45,20 @@ class SaleStoryTest {
     @AfterEach
     void close() {
         cafe.close();
+    }
+
+    @Test
+    void shouldTellShopsAndIssuersFromCustomers() {
+        WalletBench bench = cafe.shop.wallet;
+        Account shop = bench.wallets().create("kiosk").wallet().accounts().getFirst();
+        cafe.shop.register(cafe.till(shop.key(), "kiosk", 1, 1));
+        var businesses =
+                new BusinessWallets(new JdbcApiKeyStore(bench.database()), new Assets(bench.nodes()), bench.nodes());
+        JdbcWalletStore wallets = new JdbcWalletStore(bench.database());
+
+        assertThat(List.of(shop, cafe.issuer, cafe.hanako))
+                .map(each -> businesses.contains(wallets.find(each.wallet()).orElseThrow()))
+                .containsExactly(true, true, false);
     }
 
     @Test

@@ -1,10 +1,14 @@
 package dev.rensa.wallet.api.till;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.card.CardStore;
+import dev.rensa.wallet.customer.BusinessWallets;
+import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.DELETE;
@@ -25,12 +29,14 @@ public class EnrollerResource {
 
     private final CardStore cards;
     private final WalletLookup lookup;
+    private final BusinessWallets businesses;
     private final AuditLog audit;
     private final Caller caller;
 
-    EnrollerResource(CardStore cards, WalletLookup lookup, AuditLog audit, Caller caller) {
+    EnrollerResource(CardStore cards, WalletLookup lookup, BusinessWallets businesses, AuditLog audit, Caller caller) {
         this.cards = cards;
         this.lookup = lookup;
+        this.businesses = businesses;
         this.audit = audit;
         this.caller = caller;
     }
@@ -39,7 +45,14 @@ public class EnrollerResource {
     @Operation(summary = "Permits enrollers to create and revoke the cards of a wallet. A card spends its assets")
     @APIResponse(responseCode = "204", description = "Enrollers are permitted")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @APIResponse(responseCode = "409", description = "not-a-customer")
     public Response permitEnrollers(@PathParam("id") String id) {
+        Wallet wallet = lookup.wallet(id);
+        if (businesses.contains(wallet)) {
+            throw new ProblemException(
+                    WalletProblem.NOT_A_CUSTOMER,
+                    "enrollers may not serve the wallet " + wallet.label() + ", because it is a shop's or an issuer's");
+        }
         return set(id, "enrollers-permitted", true);
     }
 
