@@ -131,6 +131,9 @@ public final class CustomerHistory {
         try {
             return chain.block(height);
         } catch (UnknownHistoryException e) {
+            if (!chain.everyNodeAnswered()) {
+                throw new NodeUnavailableException("a node that may have this customer's sales does not answer", e);
+            }
             return Optional.empty();
         }
     }

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Orders operations on assets for other parts of the wallet, such as a sale. They take the same path as the request of
@@ -34,6 +35,7 @@ public final class AssetOrders {
     private final WalletStore wallets;
     private final AssetPreparer preparer;
     private final TransferSubmitter submitter;
+    private final Map<AssetId, Boolean> refundable = new ConcurrentHashMap<>();
 
     AssetOrders(Assets assets, WalletStore wallets, AssetPreparer preparer, TransferSubmitter submitter) {
         this.assets = assets;
@@ -121,7 +123,14 @@ public final class AssetOrders {
     /** Whether this service can refund redemptions of an asset. */
     public boolean canRefund(AssetId asset) {
         int needed = RulesVersion.of(OperationKind.REFUND);
-        return assets.rules(needed) >= needed && issuer(asset).isPresent();
+        boolean can = assets.rules(needed) >= needed && issuer(asset).isPresent();
+        refundable.put(asset, can);
+        return can;
+    }
+
+    /** The last answer of {@link #canRefund}. Only the first call for an asset needs a node. */
+    public boolean couldRefund(AssetId asset) {
+        return Optional.ofNullable(refundable.get(asset)).orElseGet(() -> canRefund(asset));
     }
 
     /** The account of an asset's present issuer, if this service has its key. */

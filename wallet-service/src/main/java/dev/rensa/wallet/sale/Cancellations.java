@@ -1,5 +1,11 @@
 package dev.rensa.wallet.sale;
 
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.LaterOrders;
 import dev.rensa.wallet.payment.TransferEditor;
 import dev.rensa.wallet.transfer.Transfer;
@@ -18,30 +24,73 @@ public final class Cancellations {
     private final TransferStore transfers;
     private final TransferEditor editor;
     private final TillRefunds refunds;
+    private final AssetOrders orders;
+    private final Assets assets;
     private final Clock clock;
 
     public Cancellations(
-            SaleStore store, TransferStore transfers, TransferEditor editor, TillRefunds refunds, Clock clock) {
+            SaleStore store,
+            TransferStore transfers,
+            TransferEditor editor,
+            TillRefunds refunds,
+            AssetOrders orders,
+            Assets assets,
+            Clock clock) {
         this.store = store;
         this.transfers = transfers;
         this.editor = editor;
         this.refunds = refunds;
+        this.orders = orders;
+        this.assets = assets;
         this.clock = clock;
     }
 
     /**
-     * Cancels a sale. This needs only the database, so it works without nodes and with a locked vault.
+     * Cancels a sale. This also works without nodes and with a locked vault.
      *
-     * @return empty if the sale does not wait, so that only a refund undoes it
+     * @return empty if the sale does not wait, or if this service could not return what it takes
      */
     public Optional<Sale> cancel(Seller seller, Sale sale) {
         if (!sale.isAbandoned() && !sale.isWaiting()) {
             return Optional.empty();
         }
+        if (!sale.cancelled() && !canReturn(sale.terms().asset())) {
+            if (sale.outcome().isPending()) {
+                stopTransfers(sale, seller.actor());
+            }
+            return Optional.empty();
+        }
+        if (sale.result().isFinal()) {
+            countAsRefund(seller, sale);
+        }
         store.cancel(sale.terms().id(), clock.millis());
         Sale cancelled = store.find(sale.terms().id()).orElseThrow();
         stopTransfers(cancelled, seller.actor());
         return Optional.of(cancelled);
+    }
+
+    private boolean canReturn(AssetId asset) {
+        try {
+            return orders.canRefund(asset);
+        } catch (NodeUnavailableException e) {
+            return orders.couldRefund(asset);
+        }
+    }
+
+    /** A paid sale can wait for its points for days. The wallet returns it later, and has no limits itself. */
+    private void countAsRefund(Seller seller, Sale paid) {
+        AssetDefinition asset = assets.definition(paid.terms().asset());
+        new DailyLimits(store, seller, asset, today(asset))
+                .ofRefund(paid.terms(), paid.spentLeft(), 0)
+                .count();
+    }
+
+    private Day today(AssetDefinition asset) {
+        try {
+            return assets.today(asset.id());
+        } catch (NodeUnavailableException e) {
+            return asset.dayAt(clock.millis());
+        }
     }
 
     /** Takes the next step for an abandoned sale. Returns why its refund is refused, if it is. */

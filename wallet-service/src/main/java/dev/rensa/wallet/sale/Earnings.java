@@ -42,6 +42,9 @@ public final class Earnings {
 
     private static final long MAX_PAUSE_MILLIS = 600_000;
 
+    /** No backup brings back a sale of this age while the process runs, so the nodes are not asked for its refunds. */
+    private static final long NEW_FOR_MILLIS = 30_000;
+
     /** A refused order waits for this fraction of its sale's age, so that lasting refusals cost little. */
     private static final long AGE_PER_PAUSE = 10;
 
@@ -59,6 +62,7 @@ public final class Earnings {
     private final Assets assets;
     private final Nodes nodes;
     private final Clock clock;
+    private final long startedMillis;
 
     public Earnings(
             SaleStore store,
@@ -77,6 +81,7 @@ public final class Earnings {
         this.assets = assets;
         this.nodes = nodes;
         this.clock = clock;
+        this.startedMillis = clock.millis();
     }
 
     /** Refuses a sale before anything is spent, if it is known that the issuer cannot give its points. */
@@ -143,7 +148,8 @@ public final class Earnings {
     private void give(Sale sale) {
         Sale.Terms terms = sale.terms();
         CurrentNetwork.require(nodes, "the sale", terms.network());
-        if (!ledger.isRefunded(sale)) {
+        boolean isNew = terms.atMillis() >= Math.max(startedMillis, clock.millis() - NEW_FOR_MILLIS);
+        if (!ledger.isRefunded(sale, !isNew)) {
             give(terms, orders::order);
         } else if (LaterOrders.refusal("the points of sale " + terms.id(), () -> give(terms, orders::recognise))
                 .isPresent()) {

@@ -107,11 +107,17 @@ public final class LedgerRefunds {
         return sale;
     }
 
-    /** Whether blocks have refunded all that a sale has spent, also if its record lacks that. */
-    boolean isRefunded(Sale sale) {
+    /**
+     * Whether blocks have refunded all that a sale has spent, also if its record lacks that.
+     *
+     * @param asksNodes false if the blocks that the wallet has read are enough
+     */
+    boolean isRefunded(Sale sale, boolean asksNodes) {
         Sale.Terms terms = sale.terms();
         SaleTransfers own = SaleTransfers.of(sale, transfers);
-        own.spendings().forEach(each -> preparer.noteKnown(terms.asset(), SaleTransfers.idOf(each)));
+        if (asksNodes) {
+            own.spendings().forEach(each -> preparer.noteKnown(terms.asset(), SaleTransfers.idOf(each)));
+        }
         List<ReversalView> mined = reconciliation.reversalsOf(terms.network(), terms.asset(), own.ids());
         return mined.stream().mapToLong(ReversalView::refunded).sum() >= terms.spent();
     }

@@ -190,7 +190,9 @@ public final class RefundOrders {
                 .filter(SaleRefund::isUnfinished)
                 .findFirst()
                 .orElse(null);
-        if (request == null || sale.isWaiting()) {
+        if (request == null
+                || (sale.isWaiting()
+                        && !(sale.isPostponed() && request.origin().rest().earned() == 0))) {
             return sale.awaited();
         }
         Consumer<Transfer.Reason> end = reason -> {

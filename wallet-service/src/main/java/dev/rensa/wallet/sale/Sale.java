@@ -153,6 +153,11 @@ public record Sale(
         return spending.isPending() || earning.isPending();
     }
 
+    /** Whether it is paid, and waits only for points that were refused. */
+    boolean isPostponed() {
+        return owesPoints() && earning.reason() != null;
+    }
+
     /** Whether the points are to be ordered. A version that gives up refused points may have undone the sale since. */
     boolean owesPoints() {
         return spending.isFinal()
@@ -175,7 +180,10 @@ public record Sale(
 
     /** The transfer that the sale or its last refund waits for. */
     public Optional<TransferId> awaited() {
-        return steps().filter(SaleStep::isPending).findFirst().map(SaleStep::transfer);
+        return steps().filter(SaleStep::isPending)
+                .filter(step -> !(isPostponed() && step.equals(earning)))
+                .findFirst()
+                .map(SaleStep::transfer);
     }
 
     boolean isPending() {

@@ -1,8 +1,12 @@
 package dev.rensa.wallet.sale;
 
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.LaterOrders;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /** Brings accepted sales to their end: they get their points, or they are returned. Thread-safe. */
@@ -14,13 +18,21 @@ public final class SaleProgress {
     private final SaleStore store;
     private final Earnings earnings;
     private final Cancellations cancellations;
+    private final TillRefunds refunds;
     private final Nodes nodes;
     private final Clock clock;
 
-    public SaleProgress(SaleStore store, Earnings earnings, Cancellations cancellations, Nodes nodes, Clock clock) {
+    public SaleProgress(
+            SaleStore store,
+            Earnings earnings,
+            Cancellations cancellations,
+            TillRefunds refunds,
+            Nodes nodes,
+            Clock clock) {
         this.store = store;
         this.earnings = earnings;
         this.cancellations = cancellations;
+        this.refunds = refunds;
         this.nodes = nodes;
         this.clock = clock;
     }
@@ -54,14 +66,29 @@ public final class SaleProgress {
                 .filter(it -> !it.hash().equals(sale.terms().network()))
                 .isPresent()) {
             store.checkAgain(id, claim, null);
-        } else if (isReturning(sale)) {
-            cancellations.advance(sale).ifPresent(refusal -> {
+        } else if (isReturning(sale) || (sale.earning().transfer() != null && TillRefunds.lacksShare(sale))) {
+            undo(sale).ifPresent(refusal -> {
                 LOG.warnf("order %s cannot be returned yet: %s", sale.terms().order(), refusal.detail());
                 store.checkAgain(id, claim, Earnings.nextAttemptMillis(sale, clock.millis()));
             });
         } else if (!sale.spending().isPending() && !sale.owesPoints()) {
             store.checkAgain(id, claim, null);
         }
+    }
+
+    /** Returns an abandoned sale, or takes back late points for a part that was refunded before them. */
+    private Optional<Transfer.Reason> undo(Sale sale) {
+        if (sale.isAbandoned()) {
+            return cancellations.advance(sale);
+        }
+        if (sale.isPending()) {
+            return Optional.empty();
+        }
+        String id = sale.terms().id();
+        Seller wallet = Seller.administrator(sale.terms().shop(), Transition.WALLET);
+        return LaterOrders.refusal(
+                "the late points of sale " + id,
+                () -> refunds.refund(wallet, id, new TillRefunds.Part(0L, null), null));
     }
 
     private static boolean isReturning(Sale sale) {

@@ -64,7 +64,7 @@ public interface SaleStore {
     /** Whether the database has had a sale all the time, or has it from the ledger. */
     enum Presence {
         KEPT,
-        /** Its refunds are not read yet. */
+        /** Its refunds are not read yet, or its earned points may still return. */
         RETURNING,
         RETURNED
     }

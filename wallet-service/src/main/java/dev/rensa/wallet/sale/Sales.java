@@ -177,6 +177,8 @@ public final class Sales {
         });
         Seller seller = charge.seller();
         Account holder = account(cards.presented(charge.card(), seller.guesser()));
+        // A cancellation needs this answer, also when no node can be asked.
+        var _ = orders.couldRefund(charge.asset().id());
         // The lots come with the day. A sale that earns has other calls to make first, and its lots would age
         // meanwhile.
         Optional<PreparedTransfer> spending =

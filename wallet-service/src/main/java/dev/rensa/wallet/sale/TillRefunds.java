@@ -82,6 +82,10 @@ public final class TillRefunds {
         String text() {
             return spent + " " + earned;
         }
+
+        static boolean isProportional(String text) {
+            return text.endsWith(" null");
+        }
     }
 
     /** The refund with an id in a sale, and whether an earlier request made it. */
@@ -90,7 +94,7 @@ public final class TillRefunds {
     /**
      * Accepts a refund of a sale that the seller may see.
      *
-     * @param key identifies the request; null only for all that is left
+     * @param key identifies the request; null only if a repetition finds nothing left to undo
      */
     public Refunded refund(Seller seller, String saleId, Part part, @Nullable String key) {
         return locked(Holding.of(store.find(saleId).orElseThrow().terms()), () -> {
@@ -147,7 +151,7 @@ public final class TillRefunds {
     private Refunded accept(Seller seller, String saleId, Part part, @Nullable String key) {
         Sale known = store.find(saleId).orElseThrow();
         return earlier(known, part, key).orElseGet(() -> {
-            requireSettled(known);
+            requireSettled(known, part);
             RefundOrders.Turn turn = orders.turn(known, Holding.of(known.terms()), true);
             return earlier(turn.sale(), part, key).orElseGet(() -> begin(seller, turn, part, key));
         });
@@ -155,7 +159,10 @@ public final class TillRefunds {
 
     private Refunded begin(Seller seller, RefundOrders.Turn turn, Part part, @Nullable String key) {
         Sale sale = turn.sale();
-        requireSettled(sale);
+        requireSettled(sale, part);
+        if (store.presence(sale.terms().id()) == SaleStore.Presence.RETURNING) {
+            throw TransferRefusedException.reconciling();
+        }
         AssetDefinition asset = assets.definition(sale.terms().asset());
         Rest asked = asked(sale, part, asset);
         long toTake = asset.is(AssetFlag.CONTROLLABLE) ? asked.earned() : 0;
@@ -173,7 +180,8 @@ public final class TillRefunds {
     private static Rest asked(Sale sale, Part part, AssetDefinition asset) {
         long spentLeft = sale.spentLeft();
         long spent = part.isWhole() ? spentLeft : Objects.requireNonNullElse(part.spent(), 0L);
-        Rest asked = new Rest(spent, part.earned() != null ? part.earned() : share(sale, spentLeft - spent));
+        long share = sale.isPostponed() ? 0 : share(sale, spentLeft - spent);
+        Rest asked = new Rest(spent, Objects.requireNonNullElse(part.earned(), share));
         if (spent > spentLeft || asked.earned() > sale.earnedLeft() || asked.isEmpty()) {
             throw new ProblemException(
                     WalletProblem.REFUND_ABOVE_SALE,
@@ -181,6 +189,17 @@ public final class TillRefunds {
                             + " left to return, and " + asset.format(sale.earnedLeft()) + " to take back");
         }
         return asked;
+    }
+
+    /** Whether the last refund has not taken its share of the points, because they were postponed then. */
+    static boolean lacksShare(Sale sale) {
+        return share(sale, sale.spentLeft()) > 0
+                && sale.requests().reversed().stream()
+                        .filter(each -> each.refunded() > 0 && !each.step().isFailed())
+                        .findFirst()
+                        .map(SaleRefund::request)
+                        .filter(Part::isProportional)
+                        .isPresent();
     }
 
     /** What the card has earned above the share of the spending that stays. That share is rounded up. */
@@ -204,7 +223,7 @@ public final class TillRefunds {
         rules.policy(wallet).ifPresent(policy -> rules.requireAllowedAtOnce(wallet, policy, all));
     }
 
-    private static void requireSettled(Sale sale) {
+    private static void requireSettled(Sale sale, Part part) {
         String order = "order " + sale.terms().order();
         // A failed sale can have paid parts. If the chain has lost its spending, it can have earned points.
         if (sale.outcome().isFailed() && sale.spentLeft() == 0 && sale.earnedLeft() == 0) {
@@ -212,7 +231,9 @@ public final class TillRefunds {
         }
         List<SaleRefund> requests =
                 sale.requests().stream().filter(SaleRefund::isFirst).toList();
-        if (sale.isWaiting() || requests.stream().anyMatch(each -> each.step().isPending())) {
+        boolean needsPoints = part.isWhole() || Objects.requireNonNullElse(part.earned(), 0L) > 0;
+        boolean mustWait = sale.isPostponed() ? needsPoints : sale.isWaiting();
+        if (mustWait || requests.stream().anyMatch(each -> each.step().isPending())) {
             throw new TransferRefusedException(
                     WalletProblem.SALE_PENDING, order + " or its last refund is not final yet: wait, and try again");
         }

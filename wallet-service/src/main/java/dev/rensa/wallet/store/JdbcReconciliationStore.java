@@ -250,7 +250,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
 
     @Override
     public List<Transaction> claimDue(BlockHash network, long nowMillis, long untilMillis) {
-        List<String> ids = DueRows.claim(database, "unknown_transaction", nowMillis, untilMillis);
+        List<String> ids = DueRows.claim(database, "unknown_transaction", network, nowMillis, untilMillis);
         return database
                 .textsAmong(
                         "SELECT raw FROM unknown_transaction WHERE network = ? AND id IN ",

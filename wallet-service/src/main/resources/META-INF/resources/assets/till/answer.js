@@ -80,7 +80,7 @@ function showButtons(parts, { sale }, { state, isSlow }, isEarlier) {
 }
 
 /** The keys of the title and of the advice. */
-function wordsOf(request, { state, sale }) {
+function wordsOf(request, { state, sale, failure }) {
   switch (state) {
     case "sending":
       return ["tillSending"];
@@ -89,7 +89,7 @@ function wordsOf(request, { state, sale }) {
     case "unknown":
       return ["tillUnknown", request.sale ? "tillSaleOpenHelp" : "tillUnknownHelp"];
     case "cancelling":
-      return ["tillCancelling", "tillCancellingHelp"];
+      return ["tillCancelling", failure?.code === "sale-pending" ? "tillStoppingHelp" : "tillCancellingHelp"];
     case "absent":
     case "cancelled":
       return ["tillCancelled", "tillCancelledHelp"];

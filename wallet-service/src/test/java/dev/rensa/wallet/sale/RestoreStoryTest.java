@@ -6,22 +6,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.customer.Customers;
 import dev.rensa.wallet.customer.Customers.Origin;
 import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.ShopBench;
+import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
+import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.store.till.JdbcCardStore;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.TransferState;
@@ -184,6 +191,54 @@ class RestoreStoryTest {
         assertRefused("idempotency-key-reused", () -> moveIn(lines.subList(1, 2)));
         moveIn(lines);
         assertThat(cafe.shop.lots(second, cafe.points.id())).isEqualTo(Map.of(Day.NEVER, 70L));
+    }
+
+    @Test
+    void shouldUndoASaleOnlyAfterItsPointsHaveReturned() {
+        cafe.sell("1", 120, 5);
+        cafe.putBack(snapshot);
+        cafe.shop.wallet.round();
+        // The spending is examined first, while the issue is not read yet.
+        String issue = " WHERE recipient = '" + cafe.hanako.key().toHex() + "'";
+        snapshot.execute("UPDATE unknown_transaction SET network = 'x' || network, due_at = NULL" + issue);
+        awaitReturn();
+        snapshot.execute("UPDATE unknown_transaction SET network = substr(network, 2), due_at = 0" + issue);
+
+        assertRefused("busy", () -> cafe.refund("1", null, null, null));
+        awaitReturn();
+        cafe.undo("1", null, null, null);
+
+        assertThat(cafe.balance()).isEqualTo(500);
+    }
+
+    @Test
+    void shouldClaimNoTransactionOfAnotherNetwork() {
+        cafe.sell("1", 120, 0);
+        cafe.putBack(snapshot);
+        cafe.shop.wallet.round();
+        JdbcReconciliationStore unknown = new JdbcReconciliationStore(cafe.shop.wallet.database());
+
+        assertThat(unknown.claimDue(BlockHash.fromHex("22".repeat(32)), 1, 2)).isEmpty();
+        assertThat(unknown.claimDue(cafe.chain.network(), 1, 2)).hasSize(1);
+    }
+
+    @Test
+    void shouldWaitForTheNodeThatHasACustomersSales() {
+        CardCode lost = cardOf(enrol("1001", Origin.ENROLLER));
+        sell("welcome", lost, 0, 90);
+        sell("bread", lost, 20, 0);
+        restore();
+        cafe.close();
+        FakeNode pruned = new FakeNode("a", cafe.chain);
+        FakeNode full = new FakeNode("b", cafe.chain);
+        cafe.shop = new ShopBench(
+                pruned, new WalletBench(snapshot, directory, cafe.chain, List.of(pruned, full)), new TestClock());
+        pruned.joinFromSnapshot();
+
+        full.setDown(true);
+        assertThatThrownBy(() -> enrol("1001", Origin.ENROLLER)).isInstanceOf(NodeUnavailableException.class);
+        full.setDown(false);
+        assertThat(enrol("1001", Origin.ENROLLER).returned()).isTrue();
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +53,19 @@ class SaleCallsTest {
                 .as("the shop's show whether it is frozen")
                 .isEqualTo(2);
         assertThat(node.assetReads() - assets).isZero();
+    }
+
+    @Test
+    void shouldAskForRefundsBeforeTheEarningOnlyIfTheSaleIsOld() {
+        for (int minutes = 0; minutes <= 1; minutes++) {
+            String order = "after-" + minutes;
+            String id = cafe.charge(order, 5, 1).sale().terms().id();
+            cafe.shop.wallet.runUntil(() -> cafe.sale(order).spending().isFinal());
+            cafe.shop.pass(Duration.ofMinutes(minutes));
+
+            assertThat(cafe.shop.progress.advance(id).earning().transfer()).isNotNull();
+            assertThat(cafe.shop.node.reversalReads()).isEqualTo(minutes);
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.rensa.wallet.sale;
 
 import static dev.rensa.wallet.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.standstill.StandstillCode;
@@ -92,7 +93,9 @@ class SaleCompletionTest {
         cafe.putBack(snapshot);
         cafe.shop.wallet.round();
 
-        cafe.charge("1", 750, 5);
+        // The sale's deadline has passed, so it must return from the ledger first.
+        cafe.shop.runUntil(() ->
+                !Cafe.codeOf(catchThrowable(() -> cafe.charge("1", 750, 5))).equals("busy"));
 
         assertThat(ended("1").result().isFailed()).isTrue();
         assertThat(cafe.lots()).isEqualTo(before);
@@ -235,6 +238,53 @@ class SaleCompletionTest {
 
         assertThat(cafe.settled("1").earning().isFinal()).isTrue();
         assertThat(cafe.balance()).isEqualTo(500 - 120 + 5 + 8);
+    }
+
+    @Test
+    void shouldPromiseNoReturnWithoutTheIssuersKey() {
+        cafe.shop.carryOut(cafe.issuer, new HandOver(cafe.points.id(), Cafe.BAKERY, ""));
+        Sale sale = cafe.charge("1", 120, 0).sale();
+
+        assertThat(cancel("1")).isEmpty();
+        assertThat(transfer(sale.spending()).isBeingCancelled()).isTrue();
+        cafe.shop.node.setDown(true);
+        assertThat(cancel("1")).isEmpty();
+        assertRefused("sale-pending", () -> cafe.refund("1", null, null, null));
+    }
+
+    @Test
+    void shouldLimitTheCancellationOfAnEarlierDaysPaidSale() {
+        sellWithPostponedPoints();
+        cafe.passDays(1);
+        Seller limited = cafe.till(Cafe.BAKERY, cafe.till.till(), 119, 100);
+
+        assertRefused("till-limit", () -> cafe.shop.cancellations.cancel(limited, cafe.sale("1")));
+        assertThat(cancel("1")).isPresent();
+        assertThat(cancel("1")).isPresent();
+        assertThat(cafe.shop.store.used(
+                        new SaleStore.Tally(cafe.till, cafe.points.id(), cafe.today(), LimitKind.REFUND)))
+                .isEqualTo(120);
+    }
+
+    @Test
+    void shouldRefundAPartBeforePostponedPointsAndTakeItsShareLater() {
+        sellWithPostponedPoints();
+
+        assertRefused("sale-pending", () -> cafe.refund("1", 12L, 1L, "named"));
+        assertThat(cafe.refund("1", 12L, null, "tenth").sale().awaited()).isPresent();
+        cafe.shop.runUntil(() -> cafe.balance() == 500 - 108 + 10);
+        limitIssuer(1_000);
+        cafe.shop.runUntil(() -> cafe.shop.wallet.database().number("SELECT COUNT(check_at) FROM sale") == 0);
+
+        assertThat(cafe.settled("1").undone(SaleRefund::takenBack)).isEqualTo(5);
+        assertThat(cafe.balance()).isEqualTo(500 - 108 + 10 + 45);
+    }
+
+    private void sellWithPostponedPoints() {
+        limitIssuer(50);
+        cafe.charge("1", 120, 50);
+        cafe.charge("gift", 0, 10);
+        awaitPostponed("day-limit");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store.till;
 
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Database;
 import java.util.List;
 
@@ -18,7 +19,20 @@ public final class DueRows {
 
     /** The same by another column. */
     static List<String> claim(Database database, String table, String column, long nowMillis, long untilMillis) {
-        String due = "SELECT id FROM " + table + " WHERE " + column + " <= ? ORDER BY " + column + " LIMIT ?";
+        return claimAmong(database, table, column, "", nowMillis, untilMillis);
+    }
+
+    /** The same for the rows of one network. */
+    public static List<String> claim(
+            Database database, String table, BlockHash network, long nowMillis, long untilMillis) {
+        // The concatenation keeps the database from using an index that begins with the network.
+        String own = "network || '' = '" + network.toHex() + "' AND ";
+        return claimAmong(database, table, "due_at", own, nowMillis, untilMillis);
+    }
+
+    private static List<String> claimAmong(
+            Database database, String table, String column, String among, long nowMillis, long untilMillis) {
+        String due = "SELECT id FROM " + table + " WHERE " + among + column + " <= ? ORDER BY " + column + " LIMIT ?";
         if (database.first(due, row -> row.getString(1), nowMillis, 1).isEmpty()) {
             return List.of();
         }

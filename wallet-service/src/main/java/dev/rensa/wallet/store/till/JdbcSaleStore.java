@@ -135,8 +135,10 @@ public final class JdbcSaleStore implements SaleStore {
 
     @Override
     public Presence presence(String id) {
+        String unexamined = "SELECT MIN(u.due_at) FROM unknown_transaction AS u"
+                + " WHERE u.recipient = sale.holder AND u.network = sale.network AND sale.earned = 0";
         return database.first(
-                        "SELECT reconcile_at FROM sale" + BY_ID + " AND returned = 1",
+                        "SELECT COALESCE(reconcile_at, (" + unexamined + ")) FROM sale" + BY_ID + " AND returned = 1",
                         row -> row.getObject(1) == null ? Presence.RETURNED : Presence.RETURNING,
                         id)
                 .orElse(Presence.KEPT);
