@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one transaction has refunded and revoked of another one.
+ * What one transaction has refunded and revoked of another one. Both sums of an {@link EmptyReversal} are 0.
  *
  * @param account the first one whose lots it has changed
  */
@@ -42,6 +42,12 @@ public record MinedReversal(AssetId asset, TransactionId sale, PublicKey account
                         new MinedReversal(it.asset(), it.sale(), OperationList.counterparty(it, signed.sender()), sums),
                         MinedReversal::plus);
             }
+            EmptyReversal.in(operation).ifPresent(empty -> {
+                ReversalView nothing = new ReversalView(signed.id().toHex(), height, 0, 0);
+                found.putIfAbsent(
+                        empty.asset().toHex() + empty.sale().toHex(),
+                        new MinedReversal(empty.asset(), empty.sale(), empty.holder(), nothing));
+            });
         }
         return List.copyOf(found.values());
     }

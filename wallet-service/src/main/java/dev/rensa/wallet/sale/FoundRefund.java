@@ -8,6 +8,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Reversal;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
+import dev.rensa.wallet.asset.EmptyReversal;
 import dev.rensa.wallet.asset.LotSums;
 import dev.rensa.wallet.sale.SaleRefund.Effect;
 import dev.rensa.wallet.sale.SaleRefund.Origin;
@@ -35,8 +36,7 @@ record FoundRefund(
         List<Reversal> own = SaleTransfers.only(Reversal.class, operations).stream()
                 .filter(each -> each.asset().equals(sale.terms().asset()) && ids.contains(each.sale()))
                 .toList();
-        RefundMemo memo =
-                own.isEmpty() ? null : RefundMemo.in(own.getFirst(), sale).orElse(null);
+        RefundMemo memo = memo(sale, ids).orElse(null);
         List<Refund> refunds = SaleTransfers.only(Refund.class, own);
         LotSums taken = LotSums.of(SaleTransfers.only(Revoke.class, own).stream()
                 .filter(each -> accounts.contains(each.holder()))
@@ -58,6 +58,21 @@ record FoundRefund(
                 .findFirst()
                 .orElse(null);
         return blank(sale, memo, stranger).moving(refunded, takenBack, kept, effect);
+    }
+
+    /** The memo of the first operation that names one of a sale's transactions. */
+    Optional<RefundMemo> memo(Sale sale, Set<TransactionId> ids) {
+        return operations.stream()
+                .filter(each -> each.asset().equals(sale.terms().asset()))
+                .filter(each -> undoneBy(each).filter(ids::contains).isPresent())
+                .findFirst()
+                .flatMap(first -> RefundMemo.in(first, sale));
+    }
+
+    private static Optional<TransactionId> undoneBy(AssetOperation operation) {
+        return operation instanceof Reversal it
+                ? Optional.of(it.sale())
+                : EmptyReversal.in(operation).map(EmptyReversal::sale);
     }
 
     /** A revocation settles the debt first. A memo cannot make the card owe more than the sale has given. */

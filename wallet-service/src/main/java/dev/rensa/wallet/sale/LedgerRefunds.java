@@ -88,6 +88,7 @@ public final class LedgerRefunds {
                 preparer.noteKnown(asset.id(), SaleTransfers.idOf(transfer));
             }
         }
+        long followed = followedHeight(terms.network());
         List<ReversalView> mined = reconciliation.reversalsOf(terms.network(), asset.id(), own.ids());
         // A till's refund is stored before it is sent. So the sale, which is read last, has each one of those blocks.
         Sale sale = sales.find(terms.id()).orElseThrow();
@@ -98,8 +99,14 @@ public final class LedgerRefunds {
                 throw TransferRefusedException.reconciling();
             }
             Holding holding = Holding.of(terms);
-            SaleRefund refund = read(asset, missing).of(sale, own, accountsOf(holding));
-            if (refund.refunded() > 0 || refund.takenBack() > 0) {
+            FoundRefund found = read(asset, missing);
+            if (missing.height() > followed
+                    && found.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
+                // These sums may include an earlier empty reversal. Nodes do not list those, so only blocks show them.
+                throw TransferRefusedException.reconciling();
+            }
+            SaleRefund refund = found.of(sale, own, accountsOf(holding));
+            if (refund.refunded() > 0 || refund.takenBack() > 0 || refund.kept() > 0) {
                 store.add(holding, null, List.of(new Addition(sale, refund)));
                 sale = sale.with(refund);
             }
@@ -143,7 +150,8 @@ public final class LedgerRefunds {
                 // After a restore, the spending and the earning of a sale return one after the other.
                 long refunded = hasFound(sale, id, SaleRefund::refunded) ? 0 : more.spent();
                 long revoked = hasFound(sale, id, SaleRefund::takenBack) ? 0 : more.earned();
-                if (refunded > 0 || revoked > 0) {
+                boolean isEmpty = each.refunded() == 0 && each.revoked() == 0;
+                if (refunded > 0 || revoked > 0 || (isEmpty && !hasFound(sale, id, SaleRefund::kept))) {
                     missing.add(new ReversalView(each.transaction(), each.height(), refunded, revoked));
                 }
             }

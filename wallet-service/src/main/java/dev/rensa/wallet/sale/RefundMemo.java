@@ -25,26 +25,17 @@ record RefundMemo(String id, boolean settles, @Nullable Sums sums) {
 
     /** The memo for the next refund of a sale. */
     static String of(Sale sale, SaleRefund next) {
-        long kept = sale.undone(SaleRefund::kept);
-        return sale.terms().order()
-                + (next.isSettlement() ? " debt" : "")
-                + (kept == 0 && next.kept() == 0
-                        ? ""
-                        : " kept:" + Math.max(0, kept + next.kept()) + " owed:" + (sale.owed() + next.owed()))
-                + " " + idOf(sale, next);
+        return sale.terms().order() + " " + details(sale, next);
     }
 
-    /**
-     * A request that could move nothing has no transaction. The settlement of its debt names it, so that a repetition
-     * after a restore does not add the debt again.
-     */
-    private static String idOf(Sale sale, SaleRefund next) {
-        return sale.refunds().reversed().stream()
-                .filter(each -> next.isSettlement() && each.owed() > 0)
-                .filter(each -> each.step().transfer() == null && each.origin().foundIn() == null)
-                .findFirst()
-                .orElse(next)
-                .requestId();
+    /** That memo without its first word. */
+    static String details(Sale sale, SaleRefund next) {
+        long kept = sale.undone(SaleRefund::kept);
+        return (next.isSettlement() ? "debt " : "")
+                + (kept == 0 && next.kept() == 0
+                        ? ""
+                        : "kept:" + Math.max(0, kept + next.kept()) + " owed:" + (sale.owed() + next.owed()) + " ")
+                + next.requestId();
     }
 
     /** Empty unless a till has ordered the operation for this sale. */

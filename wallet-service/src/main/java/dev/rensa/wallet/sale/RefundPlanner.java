@@ -16,6 +16,7 @@ import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.asset.EmptyReversal;
 import dev.rensa.wallet.asset.LotSums;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.sale.RefundStore.Addition;
@@ -170,6 +171,10 @@ final class RefundPlanner {
             }
             // A reclaim takes the earliest lot, which is today's.
             operations.add(new Reclaim(asset, card.account(), NOBODY, Placeholders.NO_LOT, own.expired(), memo));
+        }
+        if (own.kept() > 0 && own.refunded() == 0 && own.takenBack() == 0) {
+            EmptyReversal empty = new EmptyReversal(asset, card.account(), wish.claim().earning());
+            operations.add(empty.operation(RefundMemo.details(wish.claim().sale(), own)));
         }
         return operations;
     }

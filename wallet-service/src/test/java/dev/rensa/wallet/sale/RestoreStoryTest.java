@@ -117,6 +117,36 @@ class RestoreStoryTest {
     }
 
     @Test
+    void shouldBringBackADebtWhoseUndoMovedNoPoints() {
+        cafe.sell("1", 0, 80);
+        cafe.sell("2", 580, 0);
+        cafe.undo("1", null, null, null);
+        DayTotals totals = cafe.totals();
+
+        restore();
+
+        assertThat(cafe.totals()).isEqualTo(totals);
+        cafe.undo("2", null, null, null);
+        assertThat(cafe.lots()).isEqualTo(Map.of(cafe.soon, 100L, Day.NEVER, 400L));
+    }
+
+    @Test
+    void shouldReadADebtBeforeItsSettlement() {
+        String id = cafe.sell("1", 0, 80).terms().id();
+        cafe.sell("2", 580, 0);
+        TestDatabase withSales = cafe.database.copyTo(directory.resolve("with-sales"));
+        cafe.undo("1", null, 30L, "part");
+        cafe.undo("2", 10L, null, "settles");
+        cafe.putBack(withSales);
+
+        var _ = cafe.shop.refunds.reconcile(id);
+        cafe.shop.runUntil(() -> cafe.sale("1").refunds().size() == 2);
+
+        assertThat(cafe.refund("1", null, 30L, "part").repeated()).isTrue();
+        assertThat(cafe.sale("1").owed()).isEqualTo(20);
+    }
+
+    @Test
     void shouldBringBackADividedSale() {
         for (int batch = 0; batch < 2; batch++) {
             int first = cafe.today().number() + 2 + 60 * batch;

@@ -183,10 +183,7 @@ final class Cashiers {
             return refusal.isEmpty();
         };
         sentRefunds.add(() -> {
-            // The ledger may lack a part that returned nothing, and undoing the rest has left nothing for it.
-            if (part.earned() == null || !purchase.isUndone) {
-                var _ = request.getAsBoolean();
-            }
+            var _ = request.getAsBoolean();
         });
         return request.getAsBoolean();
     }

@@ -113,10 +113,12 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
         }
         boolean areBack = town.runUntil(() -> forgotten.stream().allMatch(this::isKnown) && areRefundsKnown(since));
         town.require(BusinessRule.RESTORE_STRANDS_NOBODY, areBack, "the wallet lacks refunds or some of", forgotten);
-        // A return that has only left a debt is not in the ledger, so the tills send their returns again.
+        // A till that sends a return again must change nothing.
         for (Runnable refund : cashiers.sentRefunds) {
-            refund.run();
-            cashiers.await();
+            if (town.oneIn(2)) {
+                refund.run();
+                cashiers.await();
+            }
         }
         forgotten.forEach(cashiers::repeat);
         cashiers.settle();
