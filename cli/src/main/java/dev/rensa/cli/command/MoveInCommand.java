@@ -197,7 +197,8 @@ public final class MoveInCommand {
                         .with("lastDay", lastDay.forApi())
                         .with("lines", lines));
         try {
-            return new Trial(day, balances, sending.session().rensa().connection().json(call));
+            return new Trial(
+                    day, balances, sending.session().rensa().connection().json(call));
         } catch (UnknownOutcomeException e) {
             // The call is a POST, but changes nothing.
             throw new WalletUnavailableException("it did not check the table", "", e);

@@ -149,7 +149,8 @@ final class Till implements Runnable {
                     ? refusal.code()
                     : e.getClass().getSimpleName();
             // An outage may outlast the short deadline of a card's sale.
-            boolean isLate = e instanceof SaleFailedException failed && failed.code().equals("expired");
+            boolean isLate =
+                    e instanceof SaleFailedException failed && failed.code().equals("expired");
             troubles.add(new Trouble(Instant.now(), what, ends && !isLate));
             folder.append("troubles.log", Instant.now() + " " + visit.key() + " " + e);
             return ends ? Outcome.UNPAID : Outcome.OPEN;

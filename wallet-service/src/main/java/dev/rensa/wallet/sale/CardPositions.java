@@ -187,7 +187,8 @@ public final class CardPositions {
                         SaleTransfers.of(each, transfers).earningId()))
                 .toList();
         LotSums held = new LotSums(Assets.unexpired(view, asset.id()));
-        LotSums shift = RefundLots.shiftFor(sums.shift(), card.shiftsSince(sale.terms().day()));
+        LotSums shift =
+                RefundLots.shiftFor(sums.shift(), card.shiftsSince(sale.terms().day()));
         var position = new RefundPlanner.Position(asset, holding.account(), today, held, shift);
         return new RefundPlanner(position, wish, others)
                 .plan(nodes.requireNetwork().maxTransactionBytes(), maxUnits);

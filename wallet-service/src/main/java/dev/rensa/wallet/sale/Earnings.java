@@ -167,7 +167,8 @@ public final class Earnings {
     }
 
     /** False if this attempt was made before, and has ended unpaid. */
-    private boolean tryToGive(Sale.Terms terms, int attempt, BiFunction<PreparedTransfer, Companion, Acceptance> order) {
+    private boolean tryToGive(
+            Sale.Terms terms, int attempt, BiFunction<PreparedTransfer, Companion, Acceptance> order) {
         String actor = terms.till().isEmpty() ? Transition.WALLET : "key:" + terms.till();
         Acceptance acceptance;
         try {

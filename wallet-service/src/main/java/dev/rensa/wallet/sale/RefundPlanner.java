@@ -173,7 +173,8 @@ final class RefundPlanner {
             operations.add(new Reclaim(asset, card.account(), NOBODY, Placeholders.NO_LOT, own.expired(), memo));
         }
         if (own.kept() > 0 && own.refunded() == 0 && own.takenBack() == 0) {
-            EmptyReversal empty = new EmptyReversal(asset, card.account(), wish.claim().earning());
+            EmptyReversal empty =
+                    new EmptyReversal(asset, card.account(), wish.claim().earning());
             operations.add(empty.operation(RefundMemo.details(wish.claim().sale(), own)));
         }
         return operations;

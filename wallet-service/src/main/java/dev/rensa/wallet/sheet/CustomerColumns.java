@@ -26,8 +26,8 @@ final class CustomerColumns {
     private static final Pattern CUSTOMER = Pattern.compile("recipient|(customer|member)(id)?|(会員|顧客)番号");
 
     /** These count only if a table has none of the above. A repeated move-in must find the same wallets. */
-    private static final Pattern OTHER_CUSTOMER = Pattern.compile(
-            "(customer|member|membership|会員|顧客|お客様)(id|no|number|code|番号|コード)|宛先|送金先|振込先|支払先|受取人");
+    private static final Pattern OTHER_CUSTOMER =
+            Pattern.compile("(customer|member|membership|会員|顧客|お客様)(id|no|number|code|番号|コード)|宛先|送金先|振込先|支払先|受取人");
 
     private static final Pattern BALANCE = Pattern.compile("(points?|loyalty|loyaltypoints?|rewards?)balance"
             + "|(current|available|remaining)points?|ポイント残(高|数)?|(保有|所持|保持|残|現在の?|利用可能)ポイント数?");
@@ -38,8 +38,8 @@ final class CustomerColumns {
     private static final Pattern RIVAL = Pattern.compile("(?<!ap)point|pts|balance|remaining|available|ポイント|残");
     private static final Pattern NO_RIVAL = Pattern.compile("(date|expiry|number|日時?|期限|番号)$");
 
-    private static final Pattern LAST_DAY = Pattern.compile(
-            "(points?)?(expir(y|ation|es?)(date|at|on)?|expired(date|at|on)|valid(until|through|to))"
+    private static final Pattern LAST_DAY =
+            Pattern.compile("(points?)?(expir(y|ation|es?)(date|at|on)?|expired(date|at|on)|valid(until|through|to))"
                     + "|ポイントの?(有効)?期限日?|有効期限日");
 
     /** The first of these that a table has gives the name. */
@@ -73,7 +73,8 @@ final class CustomerColumns {
         String word = Columns.joined(heading.column());
         return !isChosen(cell)
                 && switch (column) {
-                    case Columns.RECIPIENT -> isCustomer(cell) || OTHER_CUSTOMER.matcher(word).matches();
+                    case Columns.RECIPIENT ->
+                        isCustomer(cell) || OTHER_CUSTOMER.matcher(word).matches();
                     case Columns.COINS ->
                         (BALANCE.matcher(word).matches()
                                         || VAGUE_BALANCE.matcher(word).matches())
@@ -129,7 +130,8 @@ final class CustomerColumns {
     }
 
     private static boolean isCustomer(String cell) {
-        return CUSTOMER.matcher(Columns.joined(Heading.asWritten(cell).column())).matches();
+        return CUSTOMER.matcher(Columns.joined(Heading.asWritten(cell).column()))
+                .matches();
     }
 
     private List<String> usualName(List<String> cells) {

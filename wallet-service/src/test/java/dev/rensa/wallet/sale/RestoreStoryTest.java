@@ -4,7 +4,6 @@ import static dev.rensa.wallet.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -106,10 +105,16 @@ class RestoreStoryTest {
         cafe.shop.wallet.round();
         cafe.shop.returning.round();
         // The check for stalled transfers finds the block first, as it does if the sale returns during a round.
-        cafe.shop.runUntil(() -> cafe.shop.wallet.engine().writer().call(cafe.sale("1").terms().network(), state -> {
-                state.open().all().stream().filter(each -> each.state().isUnderWay()).forEach(state.unchecked()::remove);
-                return state.open().all().stream().anyMatch(each -> each.state() == TransferState.MINED);
-        }));
+        cafe.shop.runUntil(() -> cafe.shop
+                .wallet
+                .engine()
+                .writer()
+                .call(cafe.sale("1").terms().network(), state -> {
+                    state.open().all().stream()
+                            .filter(each -> each.state().isUnderWay())
+                            .forEach(state.unchecked()::remove);
+                    return state.open().all().stream().anyMatch(each -> each.state() == TransferState.MINED);
+                }));
 
         cafe.shop.wallet.round();
 

@@ -340,7 +340,10 @@ class TillPageTest extends PageTestBase {
         String request = """
                 {"id":"%1$s","order":"%1$s","till":"%2$s till 1","sentAt":1800000000000,"asset":{"symbol":"%3$s"},
                  "sale":{"order":"%1$s","card":"%4$s","quantity":"30"}}""".formatted(
-                sales().extract().<String>path("sales[0].order"), WalletSteps.address(bakery), points, cards.getFirst());
+                        sales().extract().<String>path("sales[0].order"),
+                        WalletSteps.address(bakery),
+                        points,
+                        cards.getFirst());
         till.evaluate("(request) => localStorage.setItem('rensa.till-request.1', request)", request);
         till.reload();
 
@@ -406,7 +409,8 @@ class TillPageTest extends PageTestBase {
         assertThat(till.locator(".totals dd")).hasText(new String[] {"180", "30", "8", "2"});
         Locator hour = till.getByLabel("Hour at which the day begins");
         hour.selectOption("from 5:00");
-        Assertions.assertThat(till.waitForResponse(Pattern.compile("dayBegins=5"), till::reload).status())
+        Assertions.assertThat(till.waitForResponse(Pattern.compile("dayBegins=5"), till::reload)
+                        .status())
                 .isEqualTo(200);
         assertThat(hour).hasValue("5");
         hour.selectOption("from 0:00");

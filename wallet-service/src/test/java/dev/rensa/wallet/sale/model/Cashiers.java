@@ -41,7 +41,15 @@ final class Cashiers {
 
     Cashiers(Town town) {
         this.town = town;
-        PublicKey own = town.service.shop.wallet.wallets().create("bakery").wallet().accounts().getFirst().key();
+        PublicKey own = town.service
+                .shop
+                .wallet
+                .wallets()
+                .create("bakery")
+                .wallet()
+                .accounts()
+                .getFirst()
+                .key();
         tills = List.of(
                 key(own, "till 1", Long.MAX_VALUE),
                 key(own, "till 2", Long.MAX_VALUE),
@@ -69,7 +77,12 @@ final class Cashiers {
     }
 
     CardCode newCard(Account account) {
-        return town.service.shop.cards.replaceAll(account.wallet(), "desk").secret().code();
+        return town.service
+                .shop
+                .cards
+                .replaceAll(account.wallet(), "desk")
+                .secret()
+                .code();
     }
 
     Purchase purchase(Seller till, Shopper shopper, long spent, long earned) {
@@ -107,7 +120,8 @@ final class Cashiers {
     /** Sells to different customers at the same time. Nothing may keep these sales from succeeding. */
     void sell(List<Purchase> together) {
         Day day = town.today();
-        ToIntFunction<Purchase> expired = each -> town.lots(each.shopper).headMap(day).size();
+        ToIntFunction<Purchase> expired =
+                each -> town.lots(each.shopper).headMap(day).size();
         Map<Purchase, Integer> before = new HashMap<>();
         together.forEach(each -> before.put(charge(each), expired.applyAsInt(each)));
         settle();
@@ -162,7 +176,8 @@ final class Cashiers {
         long left = purchase.spent - purchase.returned;
         if (left > 1 && town.oneIn(2)) {
             long units = town.random.nextLong(1, left);
-            if (refund(BusinessRule.ONE_CALL_UNDOES, purchase, new TillRefunds.Part(units, null), town.nextName("part"))) {
+            if (refund(
+                    BusinessRule.ONE_CALL_UNDOES, purchase, new TillRefunds.Part(units, null), town.nextName("part"))) {
                 purchase.returned += units;
             }
         } else if (!purchase.hasReturns && purchase.earned > 1 && town.oneIn(4)) {
@@ -203,7 +218,11 @@ final class Cashiers {
         await();
         for (Purchase purchase : watched) {
             if (purchase.answer == Purchase.Answer.WAITING) {
-                boolean isFinal = town.service.find(purchase).map(Sale::result).filter(SaleStep::isFinal).isPresent();
+                boolean isFinal = town.service
+                        .find(purchase)
+                        .map(Sale::result)
+                        .filter(SaleStep::isFinal)
+                        .isPresent();
                 purchase.answer = isFinal ? Purchase.Answer.PAID : Purchase.Answer.FAILED;
             }
             purchase.isReturnedLate |= purchase.hasReturns
@@ -227,8 +246,8 @@ final class Cashiers {
 
     /** A card has points or debts, but never both for long. */
     void awaitDebts(Shopper shopper) {
-        BooleanSupplier isSettled = () ->
-                town.balance(shopper) == 0 || shopper.purchases.stream().allMatch(each -> owed(each) == 0);
+        BooleanSupplier isSettled =
+                () -> town.balance(shopper) == 0 || shopper.purchases.stream().allMatch(each -> owed(each) == 0);
         boolean holds = isSettled.getAsBoolean() || town.runUntil(isSettled);
         town.require(BusinessRule.DEBTS_ARE_SETTLED, holds, shopper, "has debts and", town.balance(shopper), "points");
     }

@@ -34,7 +34,8 @@ final class LedgerOracle {
      *
      * @param order the first word of the memo; for a reversal, that of the transaction which it names
      */
-    record Line(long atMillis, TransactionId transaction, String order, PublicKey holder, Movement operation, long change) {
+    record Line(
+            long atMillis, TransactionId transaction, String order, PublicKey holder, Movement operation, long change) {
 
         boolean is(OperationKind kind) {
             return operation.kind() == kind;

@@ -14,7 +14,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 final class ManualBroadcast {
 
-    private static final Method SUBMIT = ReflectionSupport.findMethod(TransactionBroadcaster.class, "submit", List.class)
+    private static final Method SUBMIT = ReflectionSupport.findMethod(
+                    TransactionBroadcaster.class, "submit", List.class)
             .orElseThrow();
 
     private final TransactionBroadcaster broadcaster;

@@ -25,7 +25,10 @@ record ShopClosing(Town town, Cashiers cashiers) {
         town.service.keepBooks();
         List<LedgerOracle.Line> lines = town.ledger.between(sinceMillis, Long.MAX_VALUE);
         lines.forEach(this::checkShop);
-        List<Day> days = lines.stream().map(line -> town.points.dayAt(line.atMillis())).distinct().toList();
+        List<Day> days = lines.stream()
+                .map(line -> town.points.dayAt(line.atMillis()))
+                .distinct()
+                .toList();
         for (Day day : days) {
             if (town.oneIn(1 + days.size() / 6)) {
                 int hour = town.oneIn(2) ? 0 : town.random.nextInt(24);
@@ -42,7 +45,9 @@ record ShopClosing(Town town, Cashiers cashiers) {
         long from = town.points.startMillis(day) + hour * HOUR;
         List<LedgerOracle.Line> lines = town.ledger.between(from, from + 24 * HOUR);
         for (Seller till : cashiers.tills) {
-            Turnover real = Turnover.of(lines.stream().filter(line -> tillOf(line).equals(Optional.of(till))).toList());
+            Turnover real = Turnover.of(lines.stream()
+                    .filter(line -> tillOf(line).equals(Optional.of(till)))
+                    .toList());
             DayTotals totals = town.service.totals(till, town.points, day, hour);
             Turnover shown = new Turnover(totals.spent(), totals.earned(), totals.refunded(), totals.takenBack());
             String period = "till " + cashiers.tills.indexOf(till) + " on " + day + " from hour " + hour;
@@ -88,7 +93,12 @@ record ShopClosing(Town town, Cashiers cashiers) {
                 case Issue _, Revoke _ -> line.operation().memo().matches("\\S+ shop:" + shop.toHex() + ".*");
                 case Send _, Reclaim _ -> true;
             };
-            town.require(BusinessRule.LEDGER_NAMES_THE_SHOP, isNamed, line.operation().kind(), "of", line.order());
+            town.require(
+                    BusinessRule.LEDGER_NAMES_THE_SHOP,
+                    isNamed,
+                    line.operation().kind(),
+                    "of",
+                    line.order());
         });
     }
 

@@ -38,7 +38,10 @@ record ShopDays(Town town, Cashiers cashiers) {
 
     /** Purchases of up to three different customers. */
     List<Purchase> queue() {
-        return Stream.of(anybody(), anybody(), anybody()).distinct().map(cashiers::anyPurchase).toList();
+        return Stream.of(anybody(), anybody(), anybody())
+                .distinct()
+                .map(cashiers::anyPurchase)
+                .toList();
     }
 
     /** Half of them are among the latest, and the others may be years old. */
@@ -99,7 +102,8 @@ record ShopDays(Town town, Cashiers cashiers) {
         town.trace(shopper, "gets", lots, "lots");
         int first = town.pick(List.of(0, 3, 200));
         List<Issue> issues = IntStream.range(first, first + lots)
-                .mapToObj(days -> issue(shopper.account.key(), town.inDays(days), town.random.nextLong(1, 9 + 400 / lots)))
+                .mapToObj(days ->
+                        issue(shopper.account.key(), town.inDays(days), town.random.nextLong(1, 9 + 400 / lots)))
                 .toList();
         issues.forEach(issue -> shopper.ownLots.merge(issue.lastDay(), issue.amount(), Long::sum));
         issues.stream().gather(Gatherers.windowFixed(80)).forEach(some -> town.asIssuer(some.toArray(Issue[]::new)));
@@ -140,7 +144,8 @@ record ShopDays(Town town, Cashiers cashiers) {
     /** The issuer undoes a sale with operations of its own, and a cashier presses Undo later. */
     void undoByHand() {
         Shopper shopper = anybody();
-        Purchase purchase = cashiers.purchase(town.pick(cashiers.tills), shopper, Math.min(40, town.balance(shopper)), 30);
+        Purchase purchase =
+                cashiers.purchase(town.pick(cashiers.tills), shopper, Math.min(40, town.balance(shopper)), 30);
         cashiers.sell(List.of(purchase));
         Optional<LedgerOracle.Line> spending = town.ledger.first(purchase, OperationKind.REDEEM);
         Optional<LedgerOracle.Line> earning = town.ledger.first(purchase, OperationKind.ISSUE);
@@ -153,7 +158,8 @@ record ShopDays(Town town, Cashiers cashiers) {
         purchase.returned = town.oneIn(2) ? purchase.spent : Math.ceilDiv(purchase.spent, 2);
         purchase.hasReturns = true;
         town.asIssuer(
-                AssetOrders.refund(asset, spending.get().transaction(), purchase.till.shop(), holder, purchase.returned, BY_HAND),
+                AssetOrders.refund(
+                        asset, spending.get().transaction(), purchase.till.shop(), holder, purchase.returned, BY_HAND),
                 new Revoke(asset, holder, named, earning.get().operation().lastDay(), purchase.earned, BY_HAND));
         town.openIn(1);
         if (town.oneIn(2)) {
@@ -205,7 +211,14 @@ record ShopDays(Town town, Cashiers cashiers) {
 
     /** The new issuer is another wallet of this service. Sales may be under way. */
     void handOver() {
-        Account next = town.service.shop.wallet.wallets().create(town.nextName("issuer")).wallet().accounts().getFirst();
+        Account next = town.service
+                .shop
+                .wallet
+                .wallets()
+                .create(town.nextName("issuer"))
+                .wallet()
+                .accounts()
+                .getFirst();
         town.trace("the issuer hands over");
         sellAround(() -> town.order(new HandOver(town.points.id(), next.key(), BY_HAND)));
         town.issuer = next;

@@ -27,7 +27,8 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
                 town.work();
             }
         }
-        List<Purchase> unpaid = queue.stream().filter(it -> town.ledger.of(it).isEmpty()).toList();
+        List<Purchase> unpaid =
+                queue.stream().filter(it -> town.ledger.of(it).isEmpty()).toList();
         boolean isLong = town.oneIn(2);
         boolean isUnreachable = town.oneIn(3);
         town.trace(isUnreachable ? "the node is unreachable" : "the validators stop");
@@ -52,7 +53,8 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
             cashiers.settle();
         }
         for (Purchase each : unpaid) {
-            boolean isLate = isLong && town.ledger.first(each, OperationKind.REDEEM).isPresent();
+            boolean isLate =
+                    isLong && town.ledger.first(each, OperationKind.REDEEM).isPresent();
             town.require(BusinessRule.DEADLINE_IS_SHORT, !isLate, each, "takes points after", LONG);
         }
     }
@@ -109,7 +111,9 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
         unanswered.forEach(cashiers::repeat);
         List<Purchase> forgotten = paidAfter(purchases);
         if (town.oneIn(2)) {
-            forgotten.stream().filter(it -> (isLate || !it.hasReturns) && town.oneIn(2)).forEach(cashiers::repeat);
+            forgotten.stream()
+                    .filter(it -> (isLate || !it.hasReturns) && town.oneIn(2))
+                    .forEach(cashiers::repeat);
         }
         boolean areBack = town.runUntil(() -> forgotten.stream().allMatch(this::isKnown) && areRefundsKnown(since));
         town.require(BusinessRule.RESTORE_STRANDS_NOBODY, areBack, "the wallet lacks refunds or some of", forgotten);
@@ -133,7 +137,10 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
     }
 
     private boolean isKnown(Purchase purchase) {
-        return town.service.find(purchase).filter(sale -> sale.terms().earned() == purchase.earned).isPresent()
+        return town.service
+                        .find(purchase)
+                        .filter(sale -> sale.terms().earned() == purchase.earned)
+                        .isPresent()
                 && !cashiers.isPending(purchase);
     }
 

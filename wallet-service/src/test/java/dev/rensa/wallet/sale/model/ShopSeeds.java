@@ -18,7 +18,8 @@ final class ShopSeeds {
         TestDatabase.sqlite(template).open();
         long[] seeds = Stream.of(arguments)
                 .map(range -> range.split("\\.\\.", 2))
-                .flatMapToLong(ends -> LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
+                .flatMapToLong(
+                        ends -> LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
                 .toArray();
         int failed = 0;
         for (long seed : seeds) {

@@ -53,6 +53,7 @@ final class ShopService implements AutoCloseable {
     private final AssetOrders orders;
     private long bookedHalfHour;
 
+    @SuppressWarnings("ReferenceEquality") // The proxy equals only itself.
     ShopService(Path data, FakeNode node, FakeChain chain, TestClock clock) {
         this.chain = chain;
         database = new MortalDatabase(data);
@@ -78,7 +79,8 @@ final class ShopService implements AutoCloseable {
     boolean work() {
         shop.wallet.round();
         // The books are written less often than in a service, which saves a commit per block.
-        long halfHour = Duration.ofMillis(chain.tip().header().timestampMillis()).toMinutes() / 30;
+        long halfHour =
+                Duration.ofMillis(chain.tip().header().timestampMillis()).toMinutes() / 30;
         if (halfHour != bookedHalfHour) {
             bookedHalfHour = halfHour;
             bookkeeper.round();
@@ -90,11 +92,14 @@ final class ShopService implements AutoCloseable {
     /** Returns whether transfers are open. */
     boolean send() {
         boolean isBusy = awaitWriter();
-        return !database.isDead() && broadcast.send() ? awaitWriter() : isBusy;
+        return (!database.isDead() && broadcast.send()) ? awaitWriter() : isBusy;
     }
 
     private boolean awaitWriter() {
-        return shop.wallet.engine().writer().call(chain.network(), state -> state.open().count() > 0);
+        return shop.wallet
+                .engine()
+                .writer()
+                .call(chain.network(), state -> state.open().count() > 0);
     }
 
     void keepBooks() {

@@ -45,6 +45,8 @@ class ShopYearsTest {
     void shouldKeepTheRulesOfTheBusiness(long seed, @TempDir Path directory) throws IOException {
         Files.copy(template.resolve("wallet.db"), directory.resolve("wallet.db"));
 
-        assertThat(ShopYears.play(seed, directory)).as("rules broken with -Dseed=" + seed).isEmpty();
+        assertThat(ShopYears.play(seed, directory))
+                .as("rules broken with -Dseed=" + seed)
+                .isEmpty();
     }
 }

@@ -117,7 +117,8 @@ final class Town implements AutoCloseable {
     }
 
     void openIn(int days) {
-        skipTo(points.startMillis(inDays(days)) + Duration.ofMinutes(random.nextInt(2 * 60, 15 * 60)).toMillis());
+        skipTo(points.startMillis(inDays(days))
+                + Duration.ofMinutes(random.nextInt(2 * 60, 15 * 60)).toMillis());
     }
 
     /** Makes a block, which the wallet does not read yet. */
@@ -254,7 +255,8 @@ final class Town implements AutoCloseable {
 
     private String sentence(Object... words) {
         LocalTime time = LocalTime.ofSecondOfDay((chain.timeMillis() - points.startMillis(today())) / 1000);
-        return today() + " " + time + " " + Stream.of(words).map(String::valueOf).collect(Collectors.joining(" "));
+        return today() + " " + time + " "
+                + Stream.of(words).map(String::valueOf).collect(Collectors.joining(" "));
     }
 
     @Override
