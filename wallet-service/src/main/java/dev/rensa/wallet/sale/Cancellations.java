@@ -46,7 +46,7 @@ public final class Cancellations {
     }
 
     /**
-     * Cancels a sale. This also works without nodes and with a locked vault.
+     * Cancels a sale. This also works with a locked vault, and without nodes if this process has sold the asset.
      *
      * @return empty if the sale does not wait, or if this service could not return what it takes
      */

@@ -71,7 +71,9 @@ public final class SaleProgress {
                 LOG.warnf("order %s cannot be returned yet: %s", sale.terms().order(), refusal.detail());
                 store.checkAgain(id, claim, Earnings.nextAttemptMillis(sale, clock.millis()));
             });
-        } else if (!sale.spending().isPending() && !sale.owesPoints()) {
+        } else if (!sale.spending().isPending()
+                && !sale.owesPoints()
+                && sale.requests().stream().noneMatch(refund -> refund.step().isPending())) {
             store.checkAgain(id, claim, null);
         }
     }

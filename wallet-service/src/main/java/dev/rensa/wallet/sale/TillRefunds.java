@@ -14,6 +14,7 @@ import dev.rensa.wallet.sale.RefundStore.Holding;
 import dev.rensa.wallet.sale.SaleRefund.Rest;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -166,8 +167,9 @@ public final class TillRefunds {
         AssetDefinition asset = assets.definition(sale.terms().asset());
         Rest asked = asked(sale, part, asset);
         long toTake = asset.is(AssetFlag.CONTROLLABLE) ? asked.earned() : 0;
-        // The customer has paid an abandoned sale in another way, so its points must return.
-        if (!sale.isAbandoned()) {
+        // The customer has paid an abandoned sale in another way, so its points must return. The wallet's other
+        // requests only complete a refund that the policy has allowed.
+        if (!sale.isAbandoned() && !seller.actor().equals(Transition.WALLET)) {
             requireNoApproval(turn, asset, asked.spent() + toTake);
         }
         DailyLimits limits =

@@ -280,6 +280,17 @@ class SaleCompletionTest {
         assertThat(cafe.balance()).isEqualTo(500 - 108 + 10 + 45);
     }
 
+    @Test
+    void shouldTakeTheShareOfLatePointsAlsoIfTheRefundHasUsedUpTheIssuersLimit() {
+        sellWithPostponedPoints();
+        setPolicy(new AssetLimits(cafe.points, null, 1_000L, 60L));
+        cafe.refund("1", 60L, null, "half");
+
+        cafe.shop.runUntil(() -> cafe.sale("1").undone(SaleRefund::takenBack) > 0);
+
+        assertThat(cafe.balance()).isEqualTo(500 - 60 + 10 + 25);
+    }
+
     private void sellWithPostponedPoints() {
         limitIssuer(50);
         cafe.charge("1", 120, 50);
@@ -382,7 +393,11 @@ class SaleCompletionTest {
     }
 
     private void limitIssuer(long maxDay) {
-        Policy policy = Policy.NONE.withAssets(List.of(new AssetLimits(cafe.points, null, maxDay, null)));
+        setPolicy(new AssetLimits(cafe.points, null, maxDay, null));
+    }
+
+    private void setPolicy(AssetLimits limits) {
+        Policy policy = Policy.NONE.withAssets(List.of(limits));
         new JdbcPolicyStore(cafe.shop.wallet.database())
                 .save(cafe.issuer.wallet().value(), policy);
     }
