@@ -88,13 +88,6 @@ public final class CardPositions {
                     .findFirst();
         }
 
-        /** Compares days, because only those come from one clock. */
-        List<LotSums> shiftsSince(Day day) {
-            return all().filter(each -> each.step().isFinal() && !each.day().isBefore(day))
-                    .map(each -> each.effect().shift())
-                    .toList();
-        }
-
         List<String> owing() {
             return salesWith(rows -> Effect.sum(rows.stream()).owed() > 0).toList();
         }
@@ -187,11 +180,23 @@ public final class CardPositions {
                         SaleTransfers.of(each, transfers).earningId()))
                 .toList();
         LotSums held = new LotSums(Assets.unexpired(view, asset.id()));
-        LotSums shift =
-                RefundLots.shiftFor(sums.shift(), card.shiftsSince(sale.terms().day()));
+        LotSums shift = RefundLots.shiftFor(sums.shift(), shiftsSince(card, sale, own));
         var position = new RefundPlanner.Position(asset, holding.account(), today, held, shift);
         return new RefundPlanner(position, wish, others)
                 .plan(nodes.requireNetwork().maxTransactionBytes(), maxUnits);
+    }
+
+    /** The shifts of the refunds after a sale. Within its day, the blocks give the order. */
+    private List<LotSums> shiftsSince(History card, Sale sale, SaleTransfers own) {
+        Day day = sale.terms().day();
+        long soldAt = own.all().stream().findFirst().map(Transfer::height).orElse(0L);
+        return card.bySale().entrySet().stream()
+                .flatMap(rows -> rows.getValue().stream()
+                        .filter(each -> each.step().isFinal() && !each.day().isBefore(day))
+                        .filter(each -> day.isBefore(each.day())
+                                || ledger.heightOf(rows.getKey(), each).orElse(soldAt) >= soldAt))
+                .map(each -> each.effect().shift())
+                .toList();
     }
 
     static SaleRefund settlement(Sale debtor, Day day, long atMillis) {

@@ -223,6 +223,22 @@ public final class LedgerRefunds {
         return SaleTransfers.lotsOf(spending).earliest(RefundLimit.left(refunds, List.of()));
     }
 
+    /** The height of a refund's block. Empty if it names no transaction. */
+    Optional<Long> heightOf(String saleId, SaleRefund refund) {
+        TransactionId found = refund.origin().foundIn();
+        if (found == null) {
+            return Optional.ofNullable(refund.step().transfer())
+                    .flatMap(transfers::find)
+                    .map(Transfer::height);
+        }
+        Sale sale = sales.find(saleId).orElseThrow();
+        Set<TransactionId> ids = SaleTransfers.of(sale, transfers).ids();
+        return reconciliation.reversalsOf(sale.terms().network(), sale.terms().asset(), ids).stream()
+                .filter(each -> each.transaction().equals(found.toHex()))
+                .findFirst()
+                .map(ReversalView::height);
+    }
+
     /** The height of the last block that the database has. */
     long followedHeight(BlockHash network) {
         return reconciliation

@@ -95,12 +95,22 @@ public final class RefundOrders {
     /** Stores a request, with its first transaction unless the card must wait. Returns whether that was stored before. */
     boolean begin(Turn turn, String id, String request, Rest asked, String actor, DailyLimits limits) {
         SaleRefund blank = SaleRefund.blank(id, turn.today(), clock.millis(), request, Origin.of(null, asked));
+        return start(turn, blank, actor, limits);
+    }
+
+    private boolean start(Turn turn, SaleRefund blank, String actor, DailyLimits limits) {
         RefundPlanner.Plan plan = turn.awaited().isPresent()
                 ? new RefundPlanner.Plan(List.of(), List.of(new Addition(turn.sale(), blank)))
                 : plan(turn, blank, 0);
         return order(turn, plan, actor, limits::count)
                 .filter(Acceptance::replayed)
                 .isPresent();
+    }
+
+    /** Stores what a request still has to undo, after the database has forgotten that. */
+    void resume(Turn turn, String id, Rest rest, String actor, DailyLimits limits) {
+        String next = turn.sale().refund(id).orElseThrow().nextId(turn.sale());
+        start(turn, SaleRefund.blank(next, turn.today(), clock.millis(), null, Origin.of(id, rest)), actor, limits);
     }
 
     /** A policy adds up all operations. Debts and expired points must not lift an allowed refund above its limits. */
@@ -224,7 +234,7 @@ public final class RefundOrders {
     private SaleRefund next(Sale sale, SaleRefund request, Day day) {
         Rest asked = request.origin().rest();
         Rest rest = new Rest(Math.min(asked.spent(), sale.spentLeft()), Math.min(asked.earned(), sale.earnedLeft()));
-        return SaleRefund.blank(SaleRefund.unusedId(sale), day, clock.millis(), null, Origin.of(request.id(), rest));
+        return SaleRefund.blank(request.nextId(sale), day, clock.millis(), null, Origin.of(request.id(), rest));
     }
 
     private Optional<TransferId> orderLater(Turn turn, RefundPlanner.Plan plan) {

@@ -48,7 +48,7 @@ public interface RefundStore {
     void together(Runnable writes);
 
     /** Returns holdings that need a look, and hides them from other calls until a time. */
-    List<Holding> claimDue(long nowMillis, long untilMillis);
+    List<Holding> claimDue(BlockHash network, long nowMillis, long untilMillis);
 
     /** How often a holding was made due. Empty if it has neither a debt nor an unfinished refund. */
     Optional<Long> wakes(Holding holding);
@@ -66,7 +66,7 @@ public interface RefundStore {
     void move(Holding holding, PublicKey account);
 
     /** Returns reversals in blocks whose sales were not looked up, and hides them from other calls until a time. */
-    List<Named> claimNamed(long nowMillis, long untilMillis);
+    List<Named> claimNamed(BlockHash network, long nowMillis, long untilMillis);
 
     void markRead(Named named);
 

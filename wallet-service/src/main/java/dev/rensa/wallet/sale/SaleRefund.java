@@ -193,8 +193,20 @@ public record SaleRefund(
 
     /** A client's key has no space. A repetition gets the same id, also after the database has gone back. */
     static String unusedId(Sale sale) {
-        return IntStream.iterate(sale.refunds().size(), number -> number + 1)
-                .mapToObj(number -> id(sale, "rest " + number))
+        return unusedId(sale, "rest ", sale.refunds().size());
+    }
+
+    /**
+     * The id for the next transaction of this request. It depends on what the request has done. After a restore, an
+     * earlier transaction with the same amounts could otherwise count for this one too.
+     */
+    String nextId(Sale sale) {
+        return unusedId(sale, id + " " + refunded + " " + takenBack + " ", 0);
+    }
+
+    private static String unusedId(Sale sale, String prefix, int firstNumber) {
+        return IntStream.iterate(firstNumber, number -> number + 1)
+                .mapToObj(number -> id(sale, prefix + number))
                 .filter(id -> sale.refunds().stream().noneMatch(each -> each.id.equals(id)))
                 .findFirst()
                 .orElseThrow();

@@ -2,6 +2,7 @@ package dev.rensa.wallet.sale;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
@@ -122,7 +123,32 @@ public final class TillRefunds {
                     "this Idempotency-Key was used for another refund of this sale: use a new key for a new refund");
         }
         return same.or(() -> part.isWhole() ? lastOfAll(sale) : Optional.empty())
+                .filter(_ -> forgottenRest(sale, part, key).isEmpty())
                 .map(refund -> new Refunded(sale, refund.id(), true));
+    }
+
+    /**
+     * What the last request of a sale lacks, if a restore has interrupted it. Blocks have only its first transactions,
+     * so only its repetition tells the whole amounts.
+     */
+    private static Optional<Part> forgottenRest(Sale sale, Part part, @Nullable String key) {
+        return sale.requests().reversed().stream()
+                .filter(SaleRefund::isFirst)
+                .findFirst()
+                .filter(last -> key != null && last.id().equals(SaleRefund.id(sale, key)))
+                .filter(last -> last.origin().foundIn() != null && last.step().isFinal())
+                .map(last -> after(last, sale, part))
+                .filter(rest -> !amounts(sale, rest).isEmpty());
+    }
+
+    private static Part after(SaleRefund done, Sale sale, Part part) {
+        return new Part(
+                less(part.spent(), done.refunded(), sale.spentLeft()),
+                less(part.earned(), done.takenBack() + done.kept(), sale.earnedLeft()));
+    }
+
+    private static @Nullable Long less(@Nullable Long asked, long done, long most) {
+        return asked == null ? null : Math.clamp(asked - done, 0, most);
     }
 
     /** The last refund, if it leaves nothing of the sale. */
@@ -165,7 +191,8 @@ public final class TillRefunds {
             throw TransferRefusedException.reconciling();
         }
         AssetDefinition asset = assets.definition(sale.terms().asset());
-        Rest asked = asked(sale, part, asset);
+        Optional<Part> forgotten = forgottenRest(sale, part, key);
+        Rest asked = asked(sale, forgotten.orElse(part), asset);
         long toTake = asset.is(AssetFlag.CONTROLLABLE) ? asked.earned() : 0;
         // The customer has paid an abandoned sale in another way, so its points must return. The wallet's other
         // requests only complete a refund that the policy has allowed.
@@ -175,16 +202,26 @@ public final class TillRefunds {
         DailyLimits limits =
                 new DailyLimits(store, seller, asset, turn.today()).ofRefund(sale.terms(), asked.spent(), toTake);
         String id = key == null ? SaleRefund.unusedId(sale) : SaleRefund.id(sale, key);
-        boolean repeated = orders.begin(turn, id, part.text(), asked, seller.actor(), limits);
+        boolean repeated = true;
+        if (forgotten.isPresent()) {
+            orders.resume(turn, id, asked, seller.actor(), limits);
+        } else {
+            repeated = orders.begin(turn, id, part.text(), asked, seller.actor(), limits);
+        }
         return new Refunded(store.find(sale.terms().id()).orElseThrow(), id, repeated);
+    }
+
+    private static Rest amounts(Sale sale, Part part) {
+        long spentLeft = sale.spentLeft();
+        long spent = part.isWhole() ? spentLeft : Objects.requireNonNullElse(part.spent(), 0L);
+        long share = sale.isPostponed() ? 0 : share(sale, spentLeft - spent);
+        return new Rest(spent, Objects.requireNonNullElse(part.earned(), share));
     }
 
     private static Rest asked(Sale sale, Part part, AssetDefinition asset) {
         long spentLeft = sale.spentLeft();
-        long spent = part.isWhole() ? spentLeft : Objects.requireNonNullElse(part.spent(), 0L);
-        long share = sale.isPostponed() ? 0 : share(sale, spentLeft - spent);
-        Rest asked = new Rest(spent, Objects.requireNonNullElse(part.earned(), share));
-        if (spent > spentLeft || asked.earned() > sale.earnedLeft() || asked.isEmpty()) {
+        Rest asked = amounts(sale, part);
+        if (asked.spent() > spentLeft || asked.earned() > sale.earnedLeft() || asked.isEmpty()) {
             throw new ProblemException(
                     WalletProblem.REFUND_ABOVE_SALE,
                     "the refund is too large: order " + sale.terms().order() + " has " + asset.format(spentLeft)
@@ -272,15 +309,19 @@ public final class TillRefunds {
 
     /** Records what others have undone, continues refunds that no request waits for, and settles debts. */
     public void round() {
+        nodes.network().ifPresent(network -> round(network.hash()));
+    }
+
+    private void round(BlockHash network) {
         long now = clock.millis();
-        for (RefundStore.Named named : refunds.claimNamed(now, now + CLAIM_MILLIS)) {
+        for (RefundStore.Named named : refunds.claimNamed(network, now, now + CLAIM_MILLIS)) {
             attempt(named.holding(), () -> {
                         ledger.saleOf(named).ifPresent(sale -> ledger.complete(sale, false));
                         return Optional.of(named);
                     })
                     .ifPresent(refunds::markRead);
         }
-        refunds.claimDue(now, now + CLAIM_MILLIS).forEach(this::advance);
+        refunds.claimDue(network, now, now + CLAIM_MILLIS).forEach(this::advance);
     }
 
     /** Empty if the work must wait. */

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Returns in any order, by anybody, and late. */
 class UndoStoryTest {
@@ -98,6 +100,68 @@ class UndoStoryTest {
         assertThat(cafe.balance()).isEqualTo(80);
 
         assertThat(undo("second").expired()).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotExchangeTheLotsOfALaterSaleOfTheSameDay(boolean byIssuer) {
+        Sale first = cafe.sell("first", 0, 50);
+        cafe.sell("second", 550, 0);
+        cafe.shop.carryOut(cafe.issuer, issue(cafe.soon, 50));
+        if (byIssuer) {
+            TransactionId earning = idOf(first.earning());
+            cafe.shop.carryOut(
+                    cafe.issuer, new Revoke(cafe.points.id(), cafe.hanako.key(), earning, cafe.soon, 50, ""));
+        }
+        undo("first");
+        cafe.sell("coffee", 0, 40);
+        Map<Day, Long> before = cafe.lots();
+        cafe.sell("typo", 40, 0);
+
+        undo("typo");
+
+        assertThat(cafe.lots()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFinishARepeatedRefundThatARestoreHasInterrupted(boolean hasWaited) {
+        assumeFalse(cafe.shop.wallet.database().isShared(), "only SQLite is copied");
+        cafe.sell("scarf", 500, 0);
+        issueLots(220);
+        cafe.sell("cake", 220, 0);
+        TestDatabase snapshot = cafe.snapshot();
+        if (hasWaited) {
+            cafe.refund("scarf", 1L, null, "other");
+        }
+        cafe.refund("cake", 200L, null, "part");
+        cafe.shop.runUntil(() -> cafe.balance() > 1);
+        cafe.putBack(snapshot);
+        cafe.chain.loseMempool();
+        cafe.shop.runUntil(() -> cafe.totals().refunded() == cafe.balance());
+        assertThat(cafe.balance()).isLessThan(200);
+
+        assertThat(cafe.undo("cake", 200L, null, "part").refunded()).isEqualTo(200);
+
+        cafe.undo("cake", 200L, null, "part");
+        assertThat(cafe.balance()).isEqualTo(hasWaited ? 201 : 200);
+        assertThat(cafe.sale("cake").requests()).hasSize(1);
+    }
+
+    @Test
+    void shouldLeaveTheDueWorkOfAnotherNetworkAlone() {
+        cafe.sell("1", 120, 0);
+        undo("1");
+        String other = STRANGER.toHex();
+        cafe.database.execute("UPDATE mined_refund SET due_at = 7, network = '" + other + "'");
+        cafe.database.execute("INSERT INTO card_due (id, account, wakes, due_at) VALUES ('%s', '%s', 1, 7)"
+                .formatted(other.repeat(3), other));
+
+        cafe.shop.refunds.round();
+
+        assertThat(List.of("mined_refund", "card_due"))
+                .map(table -> cafe.shop.wallet.database().number("SELECT COUNT(*) FROM " + table + " WHERE due_at = 7"))
+                .containsOnly(1L);
     }
 
     @Test
@@ -189,10 +253,7 @@ class UndoStoryTest {
     void shouldUndoSalesOfAnyNumberOfLotsWithOneCall() {
         cafe.sell("coat", 0, 100);
         cafe.sell("scarf", 600, 0);
-        IntStream.range(0, 220)
-                .mapToObj(days -> issue(new Day(cafe.soon.number() + days), 1))
-                .gather(Gatherers.windowFixed(100))
-                .forEach(issues -> cafe.shop.carryOut(cafe.issuer, issues.toArray(AssetOperation[]::new)));
+        issueLots(220);
         Map<Day, Long> lots = new HashMap<>(cafe.lots());
         cafe.sell("cake", 220, 0);
         undo("coat");
@@ -378,6 +439,14 @@ class UndoStoryTest {
                 .withAssets(List.of(new AssetLimits(cafe.points, null, null, units)));
         new JdbcPolicyStore(cafe.shop.wallet.database())
                 .save(cafe.issuer.wallet().value(), policy);
+    }
+
+    /** Gives the card lots of one point each. */
+    private void issueLots(int count) {
+        IntStream.range(0, count)
+                .mapToObj(days -> issue(new Day(cafe.soon.number() + days), 1))
+                .gather(Gatherers.windowFixed(100))
+                .forEach(issues -> cafe.shop.carryOut(cafe.issuer, issues.toArray(AssetOperation[]::new)));
     }
 
     private Issue issue(Day lastDay, long units) {

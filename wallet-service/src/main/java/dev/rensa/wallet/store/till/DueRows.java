@@ -30,7 +30,8 @@ public final class DueRows {
         return claimAmong(database, table, "due_at", own, nowMillis, untilMillis);
     }
 
-    private static List<String> claimAmong(
+    /** Takes a condition that ends with {@code AND}, or an empty text. */
+    static List<String> claimAmong(
             Database database, String table, String column, String among, long nowMillis, long untilMillis) {
         String due = "SELECT id FROM " + table + " WHERE " + among + column + " <= ? ORDER BY " + column + " LIMIT ?";
         if (database.first(due, row -> row.getString(1), nowMillis, 1).isEmpty()) {

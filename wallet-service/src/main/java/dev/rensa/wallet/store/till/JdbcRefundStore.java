@@ -127,8 +127,9 @@ public final class JdbcRefundStore implements RefundStore {
     }
 
     @Override
-    public List<Holding> claimDue(long nowMillis, long untilMillis) {
-        return DueRows.claim(database, "card_due", nowMillis, untilMillis).stream()
+    public List<Holding> claimDue(BlockHash network, long nowMillis, long untilMillis) {
+        String own = "SUBSTR(id, 1, " + HEX_DIGITS + ") = '" + network.toHex() + "' AND ";
+        return DueRows.claimAmong(database, "card_due", "due_at", own, nowMillis, untilMillis).stream()
                 .map(JdbcRefundStore::holding)
                 .toList();
     }
@@ -176,15 +177,17 @@ public final class JdbcRefundStore implements RefundStore {
 
     /** Two replicas may get the same rows. That costs only time. */
     @Override
-    public List<Named> claimNamed(long nowMillis, long untilMillis) {
+    public List<Named> claimNamed(BlockHash network, long nowMillis, long untilMillis) {
+        // The concatenation keeps the database from using an index that begins with the network.
         List<Named> due = database.query(
                 "SELECT network || asset || account, sale, transaction_id FROM mined_refund WHERE due_at <= ?"
-                        + " ORDER BY due_at LIMIT ?",
+                        + " AND network || '' = ? ORDER BY due_at LIMIT ?",
                 row -> new Named(
                         holding(row.getString(1)),
                         TransactionId.fromHex(row.getString(2)),
                         TransactionId.fromHex(row.getString(3))),
                 nowMillis,
+                network.toHex(),
                 MAX_NAMED);
         if (!due.isEmpty()) {
             together(() -> due.forEach(each -> setDue(each, untilMillis)));
