@@ -3,8 +3,8 @@ package dev.rensa.wallet.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.fixture.Packing;
