@@ -48,7 +48,9 @@ record RefundLots(LotSums returned, LotSums fromHeld, LotSums fromReturned) {
      */
     static LotSums shiftFor(LotSums shift, List<LotSums> since) {
         NavigableMap<Day, Long> lots = new TreeMap<>(shift.amounts());
-        lots.keySet().removeIf(day -> shift.get(day) > 0 && since.stream().noneMatch(each -> each.get(day) > 0));
+        lots.replaceAll((day, units) -> Math.min(
+                units,
+                since.stream().mapToLong(each -> Math.max(0, each.get(day))).sum()));
         return new LotSums(lots);
     }
 

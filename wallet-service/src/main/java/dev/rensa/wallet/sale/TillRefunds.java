@@ -271,7 +271,9 @@ public final class TillRefunds {
         List<SaleRefund> requests =
                 sale.requests().stream().filter(SaleRefund::isFirst).toList();
         boolean needsPoints = part.isWhole() || Objects.requireNonNullElse(part.earned(), 0L) > 0;
-        boolean mustWait = sale.isPostponed() ? needsPoints : sale.isWaiting();
+        // A refund that names its points would hide the share that an earlier one still has to take.
+        boolean hidesShare = part.earned() != null && lacksShare(sale);
+        boolean mustWait = sale.isPostponed() ? (needsPoints || hidesShare) : sale.isWaiting();
         if (mustWait || requests.stream().anyMatch(each -> each.step().isPending())) {
             throw new TransferRefusedException(
                     WalletProblem.SALE_PENDING, order + " or its last refund is not final yet: wait, and try again");

@@ -51,6 +51,15 @@ class RefundLotsTest {
         }
     }
 
+    @Test
+    void shouldExchangeNoMoreThanRefundsSinceTheSaleHaveMissed() {
+        LotSums paidInstead = LotSums.of(Day.NEVER, -100);
+        LotSums shift = LotSums.of(TODAY, 100).plus(paidInstead);
+
+        assertThat(RefundLots.shiftFor(shift, List.of(LotSums.of(TODAY, 1))))
+                .isEqualTo(LotSums.of(TODAY, 1).plus(paidInstead));
+    }
+
     private static LotSums lot(Random random) {
         return LotSums.of(new Day(TODAY.number() + random.nextInt(5)), random.nextInt(10));
     }

@@ -273,6 +273,8 @@ class SaleCompletionTest {
         assertRefused("sale-pending", () -> cafe.refund("1", 12L, 1L, "named"));
         assertThat(cafe.refund("1", 12L, null, "tenth").sale().awaited()).isPresent();
         cafe.shop.runUntil(() -> cafe.balance() == 500 - 108 + 10);
+        cafe.shop.runUntil(() -> cafe.sale("1").undone(SaleRefund::refunded) == 12);
+        assertRefused("sale-pending", () -> cafe.refund("1", 1L, 0L, "without points"));
         limitIssuer(1_000);
         cafe.shop.runUntil(() -> cafe.shop.wallet.database().number("SELECT COUNT(check_at) FROM sale") == 0);
 
