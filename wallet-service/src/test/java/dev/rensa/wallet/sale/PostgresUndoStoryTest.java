@@ -12,4 +12,12 @@ class PostgresUndoStoryTest extends UndoStoryTest {
     TestDatabase database(Path home) {
         return TestDatabase.postgresql();
     }
+
+    /** No test here, because the fixture takes snapshots only of SQLite. */
+    @Override
+    void shouldFinishARepeatedRefundThatARestoreHasInterrupted(boolean hasWaited) {}
+
+    /** No test here, for the same reason. */
+    @Override
+    void shouldFindDebtsAndLastDaysAgainAfterTheDatabaseWentBack() {}
 }

@@ -2,7 +2,6 @@ package dev.rensa.wallet.sale;
 
 import static dev.rensa.wallet.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
@@ -126,7 +125,6 @@ class UndoStoryTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldFinishARepeatedRefundThatARestoreHasInterrupted(boolean hasWaited) {
-        assumeFalse(cafe.shop.wallet.database().isShared(), "only SQLite is copied");
         cafe.sell("scarf", 500, 0);
         issueLots(220);
         cafe.sell("cake", 220, 0);
@@ -166,7 +164,6 @@ class UndoStoryTest {
 
     @Test
     void shouldFindDebtsAndLastDaysAgainAfterTheDatabaseWentBack() {
-        assumeFalse(cafe.shop.wallet.database().isShared(), "only SQLite is copied");
         cafe.sell("first", 30, 50);
         cafe.sell("second", 520, 0);
         TestDatabase snapshot = cafe.snapshot();
