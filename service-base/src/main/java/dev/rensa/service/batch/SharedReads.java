@@ -61,7 +61,7 @@ public final class SharedReads<K, V> {
     /** A call has its own thread, so that the interruption of one caller does not fail the others. */
     synchronized Future<Map<K, V>> join(K key) {
         Batch batch = last;
-        if (batch == null || batch.hasBegun || batch.keys.size() == maxKeys) {
+        if (batch == null || batch.hasBegun || (batch.keys.size() == maxKeys && !batch.keys.contains(key))) {
             CountDownLatch before = batch == null ? new CountDownLatch(0) : batch.ended;
             batch = new Batch(before);
             Thread.ofVirtual().name("shared-read").start(batch.result);

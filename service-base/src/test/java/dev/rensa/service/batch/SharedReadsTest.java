@@ -40,7 +40,7 @@ class SharedReadsTest {
     void shouldCombineTheKeysThatWaitUpToTheLimit() throws Exception {
         var _ = beginSlowCall(reads);
 
-        var results = Stream.of("a", "b", "a", "c", "d").map(reads::join).toList();
+        var results = Stream.of("a", "b", "a", "c", "b", "d").map(reads::join).toList();
         slowCallEnds.complete(null);
 
         assertThat(results.getLast().get()).containsOnlyKeys("d");

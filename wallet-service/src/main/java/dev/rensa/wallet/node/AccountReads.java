@@ -47,8 +47,12 @@ final class AccountReads<T> {
      * @throws NodeUnavailableException if the node does not answer
      */
     Optional<T> read(String address) {
+        return await(shared, address);
+    }
+
+    static <V> Optional<V> await(SharedReads<String, V> shared, String key) {
         try {
-            return shared.read(address);
+            return shared.read(key);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NodeUnavailableException("interrupted while waiting for a node", e);

@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.TransactionView;
+import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.route.AssetApi;
 import dev.rensa.protocol.api.route.HistoryApi;
@@ -16,6 +17,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.batch.SharedReads;
 import dev.rensa.service.node.BelowBaseException;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodeRefusalException;
@@ -43,6 +45,9 @@ public final class HttpNode extends RestNode implements Node {
 
     /** By the asset that they ask for; empty for all assets. */
     private final Map<Optional<String>, AccountReads<LotsView>> lots = new ConcurrentHashMap<>();
+
+    /** By the name that they ask for. */
+    private final Map<String, SharedReads<String, Optional<AssetView>>> assets = new ConcurrentHashMap<>();
 
     /**
      * Prepares a client; nothing is sent yet.
@@ -83,6 +88,16 @@ public final class HttpNode extends RestNode implements Node {
     @Override
     public AccountView account(String address) {
         return accounts.read(address).orElseGet(() -> super.account(address));
+    }
+
+    /** Concurrent requests for one asset share a call that begins after all of them. */
+    @Override
+    public Optional<AssetView> asset(String name) {
+        if (assets.size() > MAX_ASSETS) {
+            assets.clear();
+        }
+        var shared = assets.computeIfAbsent(name, _ -> new SharedReads<>(1, _ -> Map.of(name, super.asset(name))));
+        return AccountReads.await(shared, name).orElseThrow();
     }
 
     /** A shared call has short pages, so it answers only for accounts whose lots fit into one. */
