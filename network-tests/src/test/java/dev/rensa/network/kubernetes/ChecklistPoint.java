@@ -38,7 +38,7 @@ enum ChecklistPoint {
     VALIDITY("default validity", "issued points have a last day", "validity"),
     ISSUER("a wallet of its own", "a till can neither issue too much nor hand the asset over", "issuer"),
     ISSUER_KEY("issuer's key is in a backup", "the tills issue points after the restore", "restore"),
-    KIND("Tills check the", "the shops book only redemptions of their asset, and these match the sales", "audit"),
+    KIND("book received", "the shops book only redemptions of their asset, and these match the sales", "audit"),
     MEMOS("personal data", "a program cannot tell what is personal. These tills write only the number of the sale"),
     SCHEDULE("on a schedule", "both schedules have run, and the chain's backup verifies", "backups"),
     COPIES("copies outside the cluster", "the restore begins with no Secret and no ConfigMap", "restore"),
