@@ -28,7 +28,7 @@ Measures the named parts, by default all but soak, history and backup. docs/benc
   q  finality      rate and time to finality of four validators
   r  history       joining, backing up and restoring on a young and an old chain
   s  backup        the wallet's backup and restore with a long history
-  t  sales         many tills that spend points through the wallet
+  t  sales         many tills that spend and earn points, in turn with release 0.4
 
 Options, with the parts that they apply to:
   --quick               small sizes, some minutes for everything
@@ -42,12 +42,18 @@ Options, with the parts that they apply to:
   --store-blocks N,N    d: lengths of chains (default 10000,100000,1000000)
   --store-accounts N,N  d: numbers of accounts (default 10000,100000,1000000)
   --holders N           j: accounts with three lots each (default 1000000)
-  --wallets N           k: wallets, each with one payment; l: cards (default 1000000)
-  --round N             m, q, t: coin transfers of a round at full load (default 20000); p: N/4 payments per step
+  --wallets N           k: wallets, each with one payment (default 1000000)
+  --round N             m, q: coin transfers of a round at full load (default 20000); p: N/4 payments per step
   --spacing N           o, q: least ms between blocks (default as in genesis)
   --rate N              o: steady transfers per second (default 50)
   --ages N,N            r: lengths of chains (default 10000,10000000)
   --payments N          s: payments in the wallet (default 10000000, which need 25 GB)
+  --databases NAMES     t: databases of the wallet (default sqlite,postgresql)
+  --rows NAMES          t: what is measured (default main,spend,latency,blocks); also redemption, replicas and long
+  --sales N             t: sales of the row long (default 200000)
+  --against FOLDER      t: a packaged checkout of 0.4, or none (default: 0.4 is built once; none with --quick)
+  --checkout FOLDER     t: a packaged checkout to measure instead of this one
+  --jfr FOLDER          t: write flight recordings of the wallet and a node, for each row
   --markdown FILE       also write the figures as a table; it replaces only such a table
 TEXT
 }
@@ -57,18 +63,28 @@ bench_command() {
     jdk_use
     build_if_needed benchmarks
     mkdir -p "$home/bench"
-    local node=$root/node-service/target/quarkus-app commit
+    local node=$root/node-service/target/quarkus-app commit release='' status=0
     local classes="$root/benchmarks/target/classes:$root/benchmarks/target/lib/*:$root/network-tests/target/classes"
     classes=$classes:$root/cli/target/classes:$root/client/target/classes
     commit=$(git -C "$root" rev-parse --short HEAD 2>/dev/null) || commit=unknown
-    set -- -Dbench.commit="$commit" -cp "$classes:$node/app/*:$node/lib/main/*:$node/lib/boot/*" "$@"
+    if git -C "$root" cat-file -e "$CLUSTER_RELEASED_SALES^{commit}" 2>/dev/null; then
+        release=$home/released/$CLUSTER_RELEASED_SALES
+    fi
+    set -- -Dbench.commit="$commit" -Dbench.release="$release" \
+        -cp "$classes:$node/app/*:$node/lib/main/*:$node/lib/boot/*" "$@"
+    bench_java "$@" || status=$?
+    # With this status the program asks for the release, before it measures anything.
+    [ "$status" -eq 75 ] || return "$status"
+    say "Building release 0.4 for the comparison."
+    upgrade_build "$CLUSTER_RELEASED_SALES" node-service
+    upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
     bench_java "$@"
 }
 
 # The first word after the class path chooses between the parts of the benchmark and JMH.
 bench_java() {
-    local settings=("$1" "$2" "$3")
-    shift 3
+    local settings=("$1" "$2" "$3" "$4")
+    shift 4
     if [ "${1:-}" = jmh ]; then
         shift
         set -- org.openjdk.jmh.Main "$@"

@@ -24,7 +24,6 @@ import dev.rensa.bench.store.StoreBench;
 import dev.rensa.bench.submission.SingleRequestBench;
 import dev.rensa.bench.submission.SubmissionBench;
 import dev.rensa.bench.sync.SyncBench;
-import dev.rensa.bench.till.ChargeBench;
 import dev.rensa.bench.till.TillBench;
 import dev.rensa.bench.wallet.PayoutBench;
 import dev.rensa.bench.wallet.WalletBench;
@@ -34,7 +33,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -43,6 +41,9 @@ public final class Bench {
 
     /** Fifty nodes in this process have nothing to say; kept here, since a logger that nobody holds forgets its level. */
     private static final Logger NODES = Logger.getLogger("dev.rensa.node");
+
+    /** With this status scripts/bench.sh builds release 0.4, and starts the benchmark again. */
+    private static final int NEEDS_RELEASE = 75;
 
     private Bench() {}
 
@@ -60,6 +61,9 @@ public final class Bench {
             System.err.println(e.getMessage() + " ./rensa bench --help lists parts and options.");
             System.exit(2);
             return;
+        }
+        if (options.parts().contains("t") && options.sales().lacksRelease()) {
+            System.exit(NEEDS_RELEASE);
         }
         NODES.setLevel(Level.WARNING);
         Files.createDirectories(work);
@@ -114,7 +118,7 @@ public final class Bench {
             case 'i' -> WalletBench.run(report, run, options.walletTransfers());
             case 'j' -> new AssetBench(report, options.holders()).run(work, run);
             case 'k' -> new BooksBench(report, options.wallets()).run(run);
-            case 'l' -> till(report, run, options);
+            case 'l' -> TillBench.run(report, run, Duration.ofSeconds(options.seconds()));
             case 'm' -> OperationsBench.run(report, run, options.round());
             case 'n' -> new PayoutBench(report, options.payoutLines()).run(run);
             case 'o' -> SoakBench.run(report, run, options.soak());
@@ -122,24 +126,10 @@ public final class Bench {
             case 'q' -> finality(report, run, options);
             case 'r' -> new AgeBench(report, work, run).run(options.ages());
             case 's' -> new BackupBench(report, run, options.payments()).run();
-            case 't' -> sales(report, run, options);
+            case 't' -> SalesBench.run(report, run, options.sales());
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);
-    }
-
-    private static void till(Report report, Path directory, BenchOptions options) {
-        Duration measured = Duration.ofSeconds(options.seconds());
-        ChargeBench.run(report, directory.resolve("cards"), options.wallets(), measured);
-        TillBench.run(report, directory, measured);
-    }
-
-    private static void sales(Report report, Path directory, BenchOptions options) {
-        double presigned = new FinalityBench(
-                        report, directory.resolve("presigned"), options.round(), OptionalInt.empty())
-                .measureRensa()
-                .perSecond();
-        new SalesBench(report, options.sales(), presigned).run(directory);
     }
 
     private static void singleRequests(Report report, Path directory, BenchOptions options) {

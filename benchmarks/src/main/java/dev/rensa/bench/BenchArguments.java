@@ -3,8 +3,10 @@ package dev.rensa.bench;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.rensa.bench.age.AgeBench;
-import dev.rensa.bench.sales.SalesBench;
+import dev.rensa.bench.sales.SalesPlan;
 import dev.rensa.bench.soak.SoakBench;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +78,24 @@ final class BenchArguments {
     @Option(names = "--rate", defaultValue = "50")
     private int rate;
 
+    @Option(names = "--databases", split = ",", defaultValue = "sqlite,postgresql")
+    private List<SalesPlan.Store> databases = new ArrayList<>();
+
+    @Option(names = "--rows", split = ",", defaultValue = "main,spend,latency,blocks")
+    private List<SalesPlan.Row> rows = new ArrayList<>();
+
+    @Option(names = "--sales")
+    private @Nullable Integer sales;
+
+    @Option(names = "--checkout")
+    private @Nullable Path checkout;
+
+    @Option(names = "--against")
+    private @Nullable String against;
+
+    @Option(names = "--jfr")
+    private @Nullable Path recordings;
+
     @Option(names = "--markdown")
     private String markdown = "";
 
@@ -106,6 +126,7 @@ final class BenchArguments {
         try {
             new CommandLine(given)
                     .setOverwrittenOptionsAllowed(true)
+                    .setCaseInsensitiveEnumValuesAllowed(true)
                     .setExpandAtFiles(false)
                     .registerConverter(int.class, BenchArguments::number)
                     .registerConverter(Integer.class, BenchArguments::number)
@@ -148,9 +169,41 @@ final class BenchArguments {
                 new AgeBench.Plan(
                         requireNonNullElse(ages, List.of(10_000, quick ? 30_000 : 10_000_000)), quick ? 1 : 3),
                 requireNonNullElse(payments, quick ? 100_000 : 10_000_000),
-                new SalesBench.Plan(quick ? 300 : 2_000, Duration.ofSeconds(measuredSeconds)),
+                salesPlan(Duration.ofSeconds(measuredSeconds)),
                 Duration.ofMillis(quick ? 300 : 3_000),
                 markdown);
+    }
+
+    private SalesPlan salesPlan(Duration warmUp) {
+        if (recordings != null && !Files.isDirectory(recordings)) {
+            throw new IllegalArgumentException("--jfr needs a folder that exists, not " + recordings + ".");
+        }
+        return new SalesPlan(
+                databases.stream().distinct().toList(),
+                rows,
+                quick ? 300 : 2_000,
+                warmUp,
+                requireNonNullElse(sales, quick ? 5_000 : 200_000),
+                Optional.ofNullable(checkout).map(BenchArguments::packaged),
+                release(),
+                Optional.ofNullable(recordings));
+    }
+
+    /** The script names the folder for release 0.4 if the repository has its commit. */
+    private Optional<Path> release() {
+        if (against != null) {
+            return against.equals("none") ? Optional.empty() : Optional.of(packaged(Path.of(against)));
+        }
+        String folder = System.getProperty("bench.release", "");
+        return quick || folder.isEmpty() ? Optional.empty() : Optional.of(Path.of(folder));
+    }
+
+    private static Path packaged(Path folder) {
+        if (!SalesPlan.isPackaged(folder)) {
+            throw new IllegalArgumentException(
+                    folder + " has no packaged node and wallet. Run ./mvnw package -DskipTests there.");
+        }
+        return folder;
     }
 
     private String letters() {

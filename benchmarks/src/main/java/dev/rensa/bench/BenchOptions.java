@@ -1,7 +1,7 @@
 package dev.rensa.bench;
 
 import dev.rensa.bench.age.AgeBench;
-import dev.rensa.bench.sales.SalesBench;
+import dev.rensa.bench.sales.SalesPlan;
 import dev.rensa.bench.soak.SoakBench;
 import java.time.Duration;
 import java.util.List;
@@ -26,14 +26,14 @@ import java.util.OptionalInt;
  * @param otherPrograms (f, q) whether Anvil, bitcoind and CometBFT are measured too
  * @param walletTransfers (i) transfers of one account, a round
  * @param holders (j) accounts with three lots each
- * @param wallets (k) wallets, each with one payment; (l) cards
+ * @param wallets (k) wallets, each with one payment
  * @param payoutLines (n) lines of a payout
  * @param soak (o) duration and traffic
- * @param round (m, q, t) coin transfers of a round; (p) four times the payments of a step
+ * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
  * @param spacingMillis (q) least time between blocks; empty for the default of a new network
  * @param ages (r) lengths of chains, and rounds
  * @param payments (s) payments in the wallet
- * @param sales (t) customers and durations
+ * @param sales (t) rows, versions and sizes
  * @param ceilingTime how long each measurement of the signature ceiling takes
  * @param markdown file for the table; empty for none
  */
@@ -60,6 +60,6 @@ record BenchOptions(
         OptionalInt spacingMillis,
         AgeBench.Plan ages,
         int payments,
-        SalesBench.Plan sales,
+        SalesPlan sales,
         Duration ceilingTime,
         String markdown) {}

@@ -49,8 +49,11 @@ class BenchIT {
 
     @Test
     void shouldMeasureSales() throws IOException {
-        assertThat(bench("sales --round 500"))
-                .contains("tills by card, SQLite |", "tills by card, PostgreSQL |", "two replicas against one |");
+        // This checkout stands in for the release.
+        assertThat(bench("sales --databases sqlite --rows main,blocks --against ."))
+                .contains("| spend and earn, 256 tills, SQLite |", "per block of one sale, SQLite |", " of 0.4 |");
+        assertThat(bench("sales --databases postgresql --rows main,redemption,replicas"))
+                .contains("| spend and earn, 256 tills, PostgreSQL |", "two replicas against one |");
     }
 
     /** The manual's recommended volumes have a reserve of a quarter. */
@@ -77,7 +80,7 @@ class BenchIT {
     /** Returns the table of results. */
     private String bench(String arguments) throws IOException {
         // Says that what stands here was just built: this test runs in the middle of that build.
-        Files.createFile(home.resolve("built-benchmarks"));
+        Files.writeString(home.resolve("built-benchmarks"), "");
         Path table = home.resolve("table.md");
         Stream<String> words = Stream.of(("bench " + arguments + " --quick --seconds 2 --markdown").split(" "));
 

@@ -114,6 +114,8 @@ class BenchOptionsTest {
 
     @Test
     void shouldSayWhatIsWrong() {
+        assertThatThrownBy(() -> BenchArguments.parse(List.of("sales", "--against", "missing")))
+                .hasMessageContaining("missing has no packaged node and wallet");
         assertThatThrownBy(() -> BenchArguments.parse(List.of("b", "--peers"))).hasMessageContaining("Add part f");
         assertThatThrownBy(() -> BenchArguments.parse(List.of("x"))).hasMessageContaining("no part 'x'");
         assertThatThrownBy(() -> BenchArguments.parse(List.of("--seconds", "0")))

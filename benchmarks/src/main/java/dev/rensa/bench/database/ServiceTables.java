@@ -34,6 +34,11 @@ public record ServiceTables(String url) {
         });
     }
 
+    /** The first value of a query; 0 without a row. */
+    public long number(String query) {
+        return with(sql -> sql.number(query));
+    }
+
     /** Waits until a wallet has packed all payments, if it packs. */
     public void awaitPacked() {
         String unpacked = "SELECT enabled FROM packing WHERE EXISTS (SELECT 1 FROM transfer)"
@@ -43,7 +48,7 @@ public record ServiceTables(String url) {
 
     /** Waits until a query gives 0 or no row. */
     public void awaitZero(String what, String query) {
-        Await.until(what, BOUND, PAUSE, () -> url, () -> with(sql -> sql.number(query)) == 0);
+        Await.until(what, BOUND, PAUSE, () -> url, () -> number(query) == 0);
     }
 
     /**

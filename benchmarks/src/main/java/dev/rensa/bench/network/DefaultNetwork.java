@@ -7,6 +7,7 @@ import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.network.cluster.ServiceProgram;
 import dev.rensa.network.cluster.ValidatorKeys;
 import dev.rensa.node.setup.SetupCommands;
 import dev.rensa.protocol.address.Address;
@@ -90,10 +91,15 @@ public final class DefaultNetwork implements AutoCloseable {
 
     /** Starts the validators and a wallet that knows all of them, and waits until all are ready. */
     public LocalWallet startWithWallet(Map<String, String> walletSettings) {
+        return startWithWallet(ServiceProgram.selected(), walletSettings);
+    }
+
+    /** The same with the programs of any build. */
+    public LocalWallet startWithWallet(ServiceProgram program, Map<String, String> walletSettings) {
         LocalWallet started = new LocalWallet(network, "wallet", walletSettings);
         wallet = started;
-        started.start();
-        start();
+        started.start(program);
+        network.start(network.nodes().size(), program);
         started.awaitReady();
         return started;
     }

@@ -1,143 +1,214 @@
 package dev.rensa.bench.sales;
 
-import dev.rensa.bench.database.BenchPostgres;
-import dev.rensa.bench.network.DefaultNetwork;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.report.Rounds;
-import dev.rensa.bench.sales.Tills.Round;
-import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.bench.sales.SalesPlan.Row;
+import dev.rensa.bench.sales.SalesPlan.Store;
+import dev.rensa.bench.sales.SalesRound.Usage;
+import dev.rensa.network.cluster.LocalNode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** (t) Sales of many customers through the wallet and four validators, each awaited until it is final. */
+/** (t) Sales of many customers through the wallet and four validators, in turn with release 0.4. */
 public final class SalesBench {
 
-    private static final int VALIDATORS = 4;
     private static final int FULL_LOAD = 256;
     private static final int BUSY_SHOP = 32;
     private static final int ROUNDS = 3;
+    private static final int TENTHS = 10;
 
     /** It gets only half of the requests, and its compilers share the cores with a replica that is already fast. */
     private static final int SECOND_REPLICA_WARM_UPS = 3;
 
-    /**
-     * The sizes of a run.
-     *
-     * @param warmUp the rounds take a share of it
-     */
-    public record Plan(int customers, Duration warmUp) {
-
-        Duration round() {
-            return warmUp.dividedBy(2 * ROUNDS);
-        }
-    }
-
     private final Report report;
-    private final Plan plan;
-    private final double presignedPerSecond;
+    private final SalesPlan plan;
+    private final Store database;
+    private final Path directory;
 
-    /** Takes the rate at which four validators make presigned transfers final in this run. */
-    public SalesBench(Report report, Plan plan, double presignedPerSecond) {
+    private SalesBench(Report report, SalesPlan plan, Store database, Path directory) {
         this.report = report;
         this.plan = plan;
-        this.presignedPerSecond = presignedPerSecond;
+        this.database = database;
+        this.directory = directory.resolve(database.title());
     }
 
-    public void run(Path directory) {
-        measure("SQLite", directory.resolve("sqlite"), Map.of());
-        try (BenchPostgres postgres = new BenchPostgres(directory)) {
-            measure("PostgreSQL", directory.resolve("postgres-wallet"), postgres.settings("wallet"));
-        }
-    }
-
-    private void measure(String database, Path directory, Map<String, String> server) {
-        Map<String, String> settings = new HashMap<>(server);
-        settings.put(LocalWallet.ADMIN_KEY_SETTING, Shops.ADMIN);
-        settings.put("rensa.wallet.passphrase", "the passphrase of this benchmark");
-        settings.put("rensa.wallet.access.requests-per-second", "1000000");
-        try (DefaultNetwork network = new DefaultNetwork(directory, VALIDATORS, List.of(), Map.of())) {
-            LocalWallet wallet = network.startWithWallet(settings);
-            report.progress(String.format(Locale.ROOT, "%s: creating %,d customers", database, plan.customers()));
-            Shops shops = new Shops(wallet, network.fundedWallet("issuer"), plan.customers());
-            Tills tills = new Tills(network.network().nodes());
-            List<LocalWallet> one = List.of(wallet);
-            warmUp(tills, one, shops);
-            ProofCost before = ProofCost.of(wallet, tills);
-            atFullLoad("by card, " + database, tills, one, shops::charge);
-            report.add(ProofCost.of(wallet, tills).since(before, FULL_LOAD + " tills, " + database));
-            atFullLoad("by redemption, " + database, tills, one, shops::redemption);
-            before = ProofCost.of(wallet, tills);
-            inBusyShop("by card, " + database, tills, one, shops::charge);
-            report.add(ProofCost.of(wallet, tills).since(before, BUSY_SHOP + " tills, " + database));
-            inBusyShop("by redemption, " + database, tills, one, shops::redemption);
-            if (!server.isEmpty()) {
-                compareReplicas(tills, wallet, new LocalWallet(network.network(), "second-wallet", settings), shops);
+    public static void run(Report report, Path directory, SalesPlan plan) {
+        for (Store database : plan.databases()) {
+            SalesBench bench = new SalesBench(report, plan, database, directory);
+            if (plan.compares() || bench.has(Row.REPLICAS)) {
+                bench.inTurns();
             }
-            tills.requireEachSaleOnce();
+            if (bench.has(Row.LONG)) {
+                bench.longRun();
+            }
         }
     }
 
-    private void warmUp(Tills tills, List<LocalWallet> wallets, Shops shops) {
-        tills.sell(
-                wallets,
-                number -> number % 2 == 0 ? shops.charge(number) : shops.redemption(number),
-                FULL_LOAD,
-                plan.warmUp());
+    private boolean has(Row row) {
+        return plan.rows().contains(row) && (row != Row.REPLICAS || database == Store.POSTGRESQL);
     }
 
-    private Rounds<Round> atFullLoad(String kind, Tills tills, List<LocalWallet> wallets, IntFunction<Post> sale) {
-        Rounds<Round> rounds = rounds(tills, wallets, sale, FULL_LOAD, plan.round());
-        String note = String.format(
-                Locale.ROOT,
-                "%s; p50 %,.0f ms; CPU time per sale: wallet %,.0f µs, all nodes %,.0f µs",
-                rounds.text(Round::perSecond),
-                rounds.median(Round::p50Millis),
-                rounds.median(Round::walletMicros),
-                rounds.median(Round::nodesMicros));
-        report.add(Figure.of(
-                "t",
-                FULL_LOAD + " tills " + kind,
-                rounds.median(Round::perSecond),
-                "sales/s",
-                presignedPerSecond,
-                note));
+    private void inTurns() {
+        try (Turns turns = new Turns()) {
+            turns.add(() -> start(Version.current(plan.checkout()), "current"));
+            if (plan.compares()) {
+                plan.release().ifPresent(release -> turns.add(() -> start(Version.release(release), "release")));
+            }
+            SaleKind first = has(Row.MAIN) ? SaleKind.SPEND_AND_EARN : SaleKind.SPEND;
+            turns.each(network -> shown("warm-up", network, network.sell(first, FULL_LOAD, plan.warmUp())));
+            if (has(Row.MAIN)) {
+                atFullLoad("spend and earn", measure(turns, Row.MAIN, first, FULL_LOAD, plan.round()));
+                memoryAndBacklog(turns);
+            }
+            Duration round = plan.round().dividedBy(2);
+            if (has(Row.SPEND)) {
+                atFullLoad("spend only", measure(turns, Row.SPEND, SaleKind.SPEND, FULL_LOAD, round));
+            }
+            if (has(Row.REDEMPTION)) {
+                atFullLoad("redemption", measure(turns, Row.REDEMPTION, SaleKind.REDEMPTION, FULL_LOAD, round));
+            }
+            atLightLoad(turns, plan.round().dividedBy(3));
+            if (has(Row.REPLICAS)) {
+                compareReplicas(turns.current());
+            }
+            turns.each(network -> network.name() + ": " + network.checkLedger()).forEach(report::progress);
+        }
+    }
+
+    private ShopNetwork start(Version version, String folder) {
+        report.progress("%s, %s: creating %,d customers".formatted(version.name(), database.title(), plan.customers()));
+        return new ShopNetwork(version, database, directory.resolve(folder), plan.customers());
+    }
+
+    /** An uncounted turn comes first. It takes the change of load, and the timeouts after a long suspension. */
+    private List<Rounds<SalesRound>> measure(Turns turns, Row row, SaleKind kind, int tills, Duration round) {
+        String name = row.name().toLowerCase(Locale.ROOT);
+        plan.recordings().ifPresent(folder -> startRecording(turns.current(), folder, name));
+        turns.each(network -> network.sell(kind, tills, round.dividedBy(3)));
+        List<Rounds<SalesRound>> rounds =
+                turns.rounds(ROUNDS, network -> shown(name, network, network.sell(kind, tills, round)));
+        plan.recordings().ifPresent(_ -> stopRecording(turns.current()));
         return rounds;
     }
 
-    private void inBusyShop(String kind, Tills tills, List<LocalWallet> wallets, IntFunction<Post> sale) {
-        Rounds<Round> rounds =
-                rounds(tills, wallets, sale, BUSY_SHOP, plan.round().dividedBy(2));
-        String note = String.format(
-                Locale.ROOT, "%s; %,.0f sales/s", rounds.text(Round::p50Millis), rounds.median(Round::perSecond));
-        report.add(Figure.of("t", BUSY_SHOP + " tills " + kind + ", p50", rounds.median(Round::p50Millis), "ms", note));
+    private void atFullLoad(String kind, List<Rounds<SalesRound>> rounds) {
+        addMedian(kind + ", " + FULL_LOAD + " tills", "sales/s", rounds, SalesRound::perSecond);
+        addMedian(kind + ", written per sale", "KB", rounds, round -> round.perSale(Usage::bytes) / 1e3);
+        addMedian(kind + ", to the disk per sale", "KB", rounds, round -> round.perSale(Usage::diskBytes) / 1e3);
+        addMedian(kind + ", wallet's CPU per sale", "ms", rounds, round -> round.perSale(Usage::walletMillis));
     }
 
-    /** The first replica is measured alone once more at the end, when it is as warm as it was beside the second. */
-    private void compareReplicas(Tills tills, LocalWallet first, LocalWallet second, Shops shops) {
-        Rounds<Round> shared;
-        try (second) {
-            second.start();
-            second.awaitReady();
-            List<LocalWallet> both = List.of(first, second);
-            tills.sell(both, shops::charge, FULL_LOAD, plan.warmUp().multipliedBy(SECOND_REPLICA_WARM_UPS));
-            shared = atFullLoad("by card, two replicas", tills, both, shops::charge);
+    private void memoryAndBacklog(Turns turns) {
+        add("resident memory, wallet", "MiB", turns.each(network -> network.wallet().residentMebibytes()));
+        add("resident memory, validator", "MiB", turns.each(SalesBench::nodeMebibytes));
+        add("not packed after the main row", "payments", turns.each(network -> (double) network.unpacked()));
+    }
+
+    private static double nodeMebibytes(ShopNetwork network) {
+        return network.nodes().stream().collect(Collectors.averagingDouble(LocalNode::residentMebibytes));
+    }
+
+    private void atLightLoad(Turns turns, Duration round) {
+        if (has(Row.LATENCY)) {
+            turns.awaitPacking();
+            List<Rounds<SalesRound>> rounds = measure(turns, Row.LATENCY, SaleKind.SPEND, BUSY_SHOP, round);
+            addMedian("spend only, " + BUSY_SHOP + " tills, p50", "ms", rounds, SalesRound::p50Millis);
         }
-        Rounds<Round> alone = atFullLoad("by card, one replica again", tills, List.of(first), shops::charge);
-        double ratio = shared.median(Round::walletMicros) / alone.median(Round::walletMicros);
+        if (has(Row.BLOCKS)) {
+            addMedian(
+                    "a node's CPU per block of one sale",
+                    "ms",
+                    measure(turns, Row.BLOCKS, SaleKind.SPEND, 1, round),
+                    each -> each.used(Usage::nodesMillis) / each.used(Usage::blocks) / ShopNetwork.VALIDATORS);
+        }
+    }
+
+    /** The first replica is measured alone at the end, when it is as warm as it was beside the second. */
+    private void compareReplicas(ShopNetwork network) {
+        double shared = network.withSecondReplica(() -> {
+            network.sell(SaleKind.SPEND, FULL_LOAD, plan.warmUp().multipliedBy(SECOND_REPLICA_WARM_UPS));
+            return walletMillis("two replicas", network);
+        });
+        double ratio = shared / walletMillis("one replica", network);
         report.add(Figure.of("t", "wallets' CPU time per sale, two replicas against one", ratio, "×", ""));
     }
 
-    private static Rounds<Round> rounds(
-            Tills tills, List<LocalWallet> wallets, IntFunction<Post> sale, int count, Duration each) {
-        return new Rounds<>(Stream.generate(() -> tills.sell(wallets, sale, count, each))
-                .limit(ROUNDS)
-                .toList());
+    private double walletMillis(String what, ShopNetwork network) {
+        Stream<SalesRound> rounds =
+                Stream.generate(() -> shown(what, network, network.sell(SaleKind.SPEND, FULL_LOAD, plan.round())));
+        return new Rounds<>(rounds.limit(ROUNDS).toList()).median(round -> round.perSale(Usage::walletMillis));
+    }
+
+    private void longRun() {
+        try (ShopNetwork network = start(Version.current(plan.checkout()), "long")) {
+            plan.recordings().ifPresent(folder -> startRecording(network, folder, "long"));
+            List<Double> rates = new ArrayList<>();
+            for (int tenth = 1; tenth <= TENTHS; tenth++) {
+                SalesRound round = network.sell(SaleKind.SPEND_AND_EARN, FULL_LOAD, Math.ceilDiv(plan.sales(), TENTHS));
+                rates.add(round.perSecond());
+                String what = "tenth %d of %,d sales, %s".formatted(tenth, plan.sales(), database.title());
+                String note = "%,d payments not packed; %s".formatted(network.unpacked(), details(round));
+                report.add(Figure.of("t", what, round.perSecond(), "sales/s", note));
+            }
+            add("last tenth against the second", "×", List.of(rates.getLast() / rates.get(1)));
+            plan.recordings().ifPresent(_ -> stopRecording(network));
+            ShopNetwork.awaitPacking(List.of(network));
+            add("not packed when packing has ended", "payments", List.of((double) network.unpacked()));
+            report.progress(network.checkLedger());
+        }
+    }
+
+    private void startRecording(ShopNetwork network, Path folder, String row) {
+        recorded(network).forEach((service, process) -> {
+            Path file = folder.resolve("%s-%s-%s.jfr".formatted(database.title(), row, service));
+            process.jcmd("JFR.start name=bench settings=profile filename=\"" + file.toAbsolutePath() + "\"");
+        });
+    }
+
+    private static void stopRecording(ShopNetwork network) {
+        recorded(network).values().forEach(process -> process.jcmd("JFR.stop name=bench"));
+    }
+
+    private static Map<String, Processes> recorded(ShopNetwork network) {
+        return Map.of(
+                "wallet", new Processes(List.of(network.wallet().processId())),
+                "node", new Processes(List.of(network.nodes().getFirst().processId())));
+    }
+
+    private SalesRound shown(String what, ShopNetwork network, SalesRound round) {
+        report.progress("%s, %s: %,.0f sales/s; %s".formatted(what, network.name(), round.perSecond(), details(round)));
+        return round;
+    }
+
+    private String details(SalesRound round) {
+        return "p50 %,.0f ms; %.1f sales per block; per sale %,.0f KB, wallet %.2f ms, nodes %.2f ms%s"
+                .formatted(
+                        round.p50Millis(),
+                        1 / round.perSale(Usage::blocks),
+                        round.perSale(Usage::bytes) / 1e3,
+                        round.perSale(Usage::walletMillis),
+                        round.perSale(Usage::nodesMillis),
+                        database == Store.SQLITE ? "" : ", server %.2f ms".formatted(round.perSale(Usage::serverMillis)));
+    }
+
+    private void addMedian(
+            String what, String unit, List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRound> value) {
+        add(what, unit, versions.stream().map(rounds -> rounds.median(value)).toList());
+    }
+
+    /** Takes the figure of the current version, and then that of the release if it runs. */
+    private void add(String what, String unit, List<Double> values) {
+        String note = values.size() == 1
+                ? ""
+                : "%.2f × the %,.1f of 0.4".formatted(values.getFirst() / values.getLast(), values.getLast());
+        report.add(Figure.of("t", what + ", " + database.title(), values.getFirst(), unit, note));
     }
 }

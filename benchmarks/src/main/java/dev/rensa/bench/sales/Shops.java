@@ -4,88 +4,118 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.request.DefaultValidity;
 import dev.rensa.client.request.NewAsset;
-import dev.rensa.client.request.NewWallet;
 import dev.rensa.client.request.PayoutEntry;
 import dev.rensa.network.cluster.LocalWallet;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Shops with tills' keys, and customers with cards and points. Each sale spends one point, and has its number as memo. */
+/** Shops with tills' keys, and customers with cards and points. Each sale has its number as memo. */
 final class Shops {
 
     static final String ADMIN = "the-administrator-of-this-benchmark";
 
     private static final int SHOPS = 50;
+    private static final int CONNECTIONS = 8;
     private static final String ASSET = "POINT";
     private static final Quantity POINTS_EACH = Quantity.of(1_000_000, ASSET);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A wallet with its card's code or its till's key. */
-    private record Party(RensaWallet wallet, String secret) {}
+    private record Party(String id, String address, String secret) {}
 
     private final List<Party> shops;
     private final List<Party> customers;
 
     Shops(LocalWallet wallet, RensaWallet issuer, int customerCount) {
-        issuer.define(NewAsset.of(ASSET, "Points")).sendAndWait();
-        try (TillConnection admin = new TillConnection(wallet.url())) {
-            shops = created(wallet, "shop", SHOPS).stream()
-                    .map(shop -> new Party(shop, field(admin.send(tillKey(shop)), "secret")))
-                    .toList();
-            customers = created(wallet, "customer", customerCount).stream()
-                    .map(customer -> new Party(customer, field(admin.send(card(customer)), "code")))
-                    .toList();
-        }
+        issuer.define(NewAsset.of(ASSET, "Points").controllable().validity(DefaultValidity.days(30)))
+                .sendAndWait();
+        shops = created(wallet, "shop", SHOPS, Shops::tillKey, "secret");
+        customers = created(wallet, "customer", customerCount, Shops::card, "code");
+        // A wallet spends the lot that expires first. Earned points go to that lot, and the next sale empties it.
+        LocalDate later = LocalDate.now(ZoneOffset.UTC).plusYears(1);
         issuer.payout(customers.stream()
-                        .map(customer ->
-                                PayoutEntry.of(POINTS_EACH, customer.wallet().address()))
+                        .flatMap(customer -> Stream.of(
+                                PayoutEntry.of(Quantity.of(1, ASSET), customer.address()),
+                                PayoutEntry.of(POINTS_EACH, customer.address()).lastDay(later)))
                         .toList())
                 .issuing()
                 .sendAndWait();
+        try (TillConnection admin = new TillConnection(wallet.url())) {
+            String limit = "{'assets':[{'asset':'" + ASSET + "','maxDay':'1000000000000'}]}";
+            admin.send("PUT", new Post(ADMIN, "/wallets/" + issuer.id() + "/policy", limit));
+        }
     }
 
-    /** A sale by card, with a till's key. */
-    Post charge(int number) {
+    Post sale(SaleKind kind, int number) {
+        Party shop = of(shops, number);
+        Party customer = of(customers, number);
+        if (kind == SaleKind.REDEMPTION) {
+            return new Post(
+                    ADMIN,
+                    "/wallets/" + customer.id() + "/operations",
+                    "{'operations':[{'kind':'redeem','asset':'" + ASSET + "','amount':" + kind.spent + ",'memo':'"
+                            + number + "','recipient':'" + shop.address() + "'}]}");
+        }
+        String earning = kind.earned == 0 ? "" : ",'earnAmount':" + kind.earned;
         return new Post(
-                of(shops, number).secret(),
+                shop.secret(),
                 "/sales",
-                "{'order':'" + number + "','card':'" + of(customers, number).secret() + "','amount':1}");
+                "{'order':'" + number + "','card':'" + customer.secret() + "','amount':" + kind.spent + earning + "}");
     }
 
-    /** A sale with the administrator's key. */
-    Post redemption(int number) {
-        return new Post(
-                ADMIN,
-                "/wallets/" + of(customers, number).wallet().id() + "/operations",
-                "{'operations':[{'kind':'redeem','asset':'" + ASSET + "','amount':1,'memo':'" + number
-                        + "','recipient':'" + of(shops, number).wallet().address() + "'}]}");
+    /** The address of a sale's customer. */
+    String customer(int number) {
+        return of(customers, number).address();
     }
 
     private static Party of(List<Party> parties, int number) {
         return parties.get(number % parties.size());
     }
 
-    private static List<RensaWallet> created(LocalWallet wallet, String label, int count) {
+    private static List<Party> created(
+            LocalWallet wallet, String label, int count, Function<String, Post> secretOfWallet, String field) {
         return IntStream.range(0, count)
-                .parallel()
-                .mapToObj(number -> wallet.client().wallets().create(NewWallet.labelled(label + " " + number)))
+                .boxed()
+                .gather(Gatherers.windowFixed(Math.ceilDiv(count, CONNECTIONS)))
+                .gather(Gatherers.mapConcurrent(CONNECTIONS, numbers -> {
+                    List<Party> parties = new ArrayList<>();
+                    try (TillConnection admin = new TillConnection(wallet.url())) {
+                        for (int number : numbers) {
+                            String body = "{'label':'" + label + " " + number + "'}";
+                            String created = admin.send(new Post(ADMIN, "/wallets", body));
+                            String id = field(created, "id");
+                            String secret = field(admin.send(secretOfWallet.apply(id)), field);
+                            parties.add(new Party(id, field(created, "address"), secret));
+                        }
+                    }
+                    return parties;
+                }))
+                .flatMap(List::stream)
                 .toList();
     }
 
-    private static Post tillKey(RensaWallet shop) {
-        String body = "{'name':'%s','role':'till','shop':'%s','assets':[{'asset':'%s','maxCharge':'1000000000'}]}"
-                .formatted(shop.label(), shop.id(), ASSET);
-        return new Post(ADMIN, "/keys", body);
+    private static Post tillKey(String shop) {
+        String asset = "{'asset':'" + ASSET + "','maxCharge':'1000000000','maxEarn':'1000000000'}";
+        return new Post(
+                ADMIN, "/keys", "{'name':'%s','role':'till','shop':'%s','assets':[%s]}".formatted(shop, shop, asset));
     }
 
-    private static Post card(RensaWallet customer) {
-        return new Post(ADMIN, "/wallets/" + customer.id() + "/cards", "");
+    private static Post card(String customer) {
+        return new Post(ADMIN, "/wallets/" + customer + "/cards", "");
     }
 
+    /** The first field with this name, at any depth. */
     private static String field(String json, String name) {
         try {
-            return JSON.readTree(json).required(name).asText();
+            return JSON.readTree(json).findPath(name).require().asText();
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("an answer is not JSON: " + json, e);
         }

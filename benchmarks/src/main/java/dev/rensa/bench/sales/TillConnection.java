@@ -9,7 +9,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * One till's connection to a wallet. The JDK's HTTP client would take nearly as much of the shared cores as the wallet
@@ -17,7 +19,8 @@ import java.util.UUID;
  */
 final class TillConnection implements AutoCloseable {
 
-    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 120_000;
+    private static final int MAX_ATTEMPTS = 10;
     private static final String LENGTH = "content-length:";
 
     private final Socket socket;
@@ -38,19 +41,30 @@ final class TillConnection implements AutoCloseable {
 
     /** Returns the body of a successful answer. A payment is answered when it has ended. */
     String send(Post post) {
+        return send("POST", post);
+    }
+
+    /** A request that gets 503 is repeated after a second, as a till would do. */
+    String send(String method, Post post) {
         String body = post.body().replace('\'', '"');
-        String request = "POST " + post.path() + " HTTP/1.1\r\nHost: " + host + "\r\nX-Rensa-Api-Key: " + post.key()
+        String request = method + " " + post.path() + " HTTP/1.1\r\nHost: " + host + "\r\nX-Rensa-Api-Key: " + post.key()
                 + "\r\nIdempotency-Key: " + UUID.randomUUID()
                 + "\r\nPrefer: wait=50\r\nContent-Type: application/json\r\nContent-Length: "
                 + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
         try {
-            socket.getOutputStream().write(request.getBytes(UTF_8));
-            String status = line();
-            String answer = new String(answers.readNBytes(bodyLength()), UTF_8);
-            if (!status.startsWith("HTTP/1.1 2")) {
-                throw new IllegalStateException(post.path() + " was refused: " + status + " " + answer);
+            for (int attempt = 1; ; attempt++) {
+                socket.getOutputStream().write(request.getBytes(UTF_8));
+                String status = line();
+                String answer = new String(answers.readNBytes(bodyLength()), UTF_8);
+                if (status.startsWith("HTTP/1.1 2")) {
+                    return answer;
+                }
+                if (!status.startsWith("HTTP/1.1 503") || attempt == MAX_ATTEMPTS) {
+                    throw new IllegalStateException(post.path() + " was refused: " + status + " " + answer);
+                }
+                System.err.println("A till repeats its request after " + answer);
+                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
             }
-            return answer;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -66,13 +66,18 @@ public final class LocalNetwork implements AutoCloseable {
 
     /** Starts the first {@code count} nodes and waits until each of them is connected to the others. */
     public void start(int count) {
+        start(count, ServiceProgram.selected());
+    }
+
+    /** The same with the programs of any build. */
+    public void start(int count, ServiceProgram program) {
         List<LocalNode> started = nodes.subList(0, count);
         if (count == 1) {
             // A node that knows only of absent ones is unready for 20 s. Those that come later dial it.
             LocalNode alone = started.getFirst();
             alone.set("rensa.discovery.static", "127.0.0.1:" + alone.peerPort());
         }
-        started.forEach(LocalNode::start);
+        started.forEach(node -> node.start(program));
         started.forEach(LocalNode::awaitReady);
         Await.until(
                 "every node has " + (count - 1) + " peers",

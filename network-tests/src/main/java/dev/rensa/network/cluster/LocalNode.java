@@ -54,7 +54,7 @@ public final class LocalNode implements LocalService {
 
     /** Starts the program of another checkout on this node's data. */
     public void startFrom(Path checkout) {
-        process = ServiceProcess.start(name, log, Packaging.commandIn(checkout, "node-service", settings));
+        start(ServiceProgram.in(checkout));
     }
 
     /** Runs a command of the node's program with this node's settings. Its output is added to a file. */
@@ -80,6 +80,10 @@ public final class LocalNode implements LocalService {
     public ServiceProcess start(Packaging packaging) {
         process = ServiceProcess.start(name, log, packaging.command("node-service", List.of(), settings));
         return running();
+    }
+
+    public void start(ServiceProgram program) {
+        process = ServiceProcess.start(name, log, program.command("node-service", settings));
     }
 
     @Override

@@ -64,6 +64,10 @@ public final class LocalWallet implements LocalService, AutoCloseable {
         return running();
     }
 
+    public void start(ServiceProgram program) {
+        process = ServiceProcess.start(name, log, program.command("wallet-service", settings));
+    }
+
     /** Runs a command of the wallet's program with this wallet's settings. Its output is added to a file. */
     public ServiceProcess command(Path output, String... arguments) {
         return command(List.of("-XX:TieredStopAtLevel=1"), output, arguments);
@@ -87,7 +91,7 @@ public final class LocalWallet implements LocalService, AutoCloseable {
 
     /** Starts the program of another checkout on this wallet's data. */
     public void startFrom(Path checkout) {
-        process = ServiceProcess.start(name, log, Packaging.commandIn(checkout, "wallet-service", settings));
+        start(ServiceProgram.in(checkout));
     }
 
     /** Waits until the readiness probe answers 200: it has its database and a node. */
@@ -105,6 +109,14 @@ public final class LocalWallet implements LocalService, AutoCloseable {
     /** CPU time that the process has used since its start. */
     public Duration cpuTime() {
         return running().cpuTime();
+    }
+
+    public long processId() {
+        return running().id();
+    }
+
+    public double residentMebibytes() {
+        return running().residentMebibytes();
     }
 
     public Rensa client() {

@@ -1,0 +1,101 @@
+package dev.rensa.bench.sales;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Some processes that this benchmark has started. */
+record Processes(List<Long> ids) {
+
+    /** Linux counts 100 ticks per second. */
+    private static final int MILLIS_PER_TICK = 10;
+
+    /** CPU time since the start. On Linux it leaves out the JIT compilers, whose work ends when a JVM is warm. */
+    double cpuMillis() {
+        return ids.stream()
+                .flatMap(id -> ProcessHandle.of(id).stream())
+                .mapToLong(process -> process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis()
+                        - compilerMillis(process.pid()))
+                .sum();
+    }
+
+    /** Bytes of their calls to write, also to sockets; 0 on systems other than Linux. */
+    double writtenBytes() {
+        return ioCounter("wchar:");
+    }
+
+    /** Bytes of the system's file cache that they have changed. The system may count units larger than a page. */
+    double diskBytes() {
+        return ioCounter("write_bytes:");
+    }
+
+    private long ioCounter(String name) {
+        return ids.stream()
+                .flatMap(id -> read(Path.of("/proc/" + id + "/io")).lines())
+                .filter(line -> line.startsWith(name))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .sum();
+    }
+
+    /** Sends a signal such as {@code STOP}. A process that has just ended is no error. */
+    void signal(String name) {
+        run(Stream.concat(Stream.of("sh", "-c", "kill -" + name + " \"$@\"", "sh"), ids.stream().map(String::valueOf)));
+    }
+
+    /** Runs a diagnostic command in each JVM. */
+    void jcmd(String command) {
+        for (long id : ids) {
+            if (run(Stream.of(jdkProgram("jcmd"), Long.toString(id), command)) != 0) {
+                throw new IllegalStateException("jcmd " + id + " " + command + " failed");
+            }
+        }
+    }
+
+    static String jdkProgram(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    }
+
+    private static int run(Stream<String> command) {
+        try {
+            return new ProcessBuilder(command.toList())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .onExit()
+                    .join()
+                    .exitValue();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static long compilerMillis(long id) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + id + "/task"))) {
+            // Linux keeps 15 characters of "C2 CompilerThread0".
+            return threads.map(thread -> read(thread.resolve("stat")))
+                    .filter(stat -> stat.contains(" CompilerThre"))
+                    .mapToLong(stat -> ticks(stat) * MILLIS_PER_TICK)
+                    .sum();
+        } catch (IOException endedOrNotLinux) {
+            return 0;
+        }
+    }
+
+    /** User and system time: fields 14 and 15 of proc_pid_stat(5). Field 2 is the name, which may contain spaces. */
+    private static long ticks(String stat) {
+        String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return Long.parseLong(afterName[11]) + Long.parseLong(afterName[12]);
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException endedOrNotLinux) {
+            return "";
+        }
+    }
+}

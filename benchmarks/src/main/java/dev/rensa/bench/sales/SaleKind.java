@@ -1,0 +1,19 @@
+package dev.rensa.bench.sales;
+
+/** What a sale spends and earns, in points. */
+enum SaleKind {
+    /** By card. It spends the point that the customer's last sale earned, and two of a lot that expires later. */
+    SPEND_AND_EARN(3, 1),
+    /** By card. */
+    SPEND(1, 0),
+    /** With the administrator's key. */
+    REDEMPTION(1, 0);
+
+    final long spent;
+    final long earned;
+
+    SaleKind(long spent, long earned) {
+        this.spent = spent;
+        this.earned = earned;
+    }
+}

@@ -1,0 +1,67 @@
+package dev.rensa.bench.sales;
+
+import dev.rensa.cli.local.ServiceKind;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What part t measures.
+ *
+ * @param warmUp of each version; a round takes a sixth of it
+ * @param sales of the row {@code long}
+ * @param checkout a packaged checkout that is measured instead of this one
+ * @param release a packaged checkout of 0.4 to compare with
+ * @param recordings a folder for files of the flight recorder
+ */
+public record SalesPlan(
+        List<Store> databases,
+        List<Row> rows,
+        int customers,
+        Duration warmUp,
+        int sales,
+        Optional<Path> checkout,
+        Optional<Path> release,
+        Optional<Path> recordings) {
+
+    /** The wallet's database. */
+    public enum Store {
+        SQLITE,
+        POSTGRESQL;
+
+        String title() {
+            return this == SQLITE ? "SQLite" : "PostgreSQL";
+        }
+    }
+
+    /** The measurements, in the order in which they run. */
+    public enum Row {
+        MAIN,
+        SPEND,
+        REDEMPTION,
+        LATENCY,
+        BLOCKS,
+        REPLICAS,
+        LONG
+    }
+
+    /** Whether the release is needed, and is not packaged. */
+    public boolean lacksRelease() {
+        return compares() && release.filter(folder -> !isPackaged(folder)).isPresent();
+    }
+
+    /** Whether a checkout has the jars of node and wallet. */
+    public static boolean isPackaged(Path checkout) {
+        return Files.exists(ServiceKind.NODE.jar(checkout)) && Files.exists(ServiceKind.WALLET.jar(checkout));
+    }
+
+    boolean compares() {
+        return rows.stream().anyMatch(row -> row != Row.REPLICAS && row != Row.LONG);
+    }
+
+    Duration round() {
+        return warmUp.dividedBy(6);
+    }
+}

@@ -1,0 +1,28 @@
+package dev.rensa.bench.sales;
+
+import java.util.function.ToDoubleFunction;
+
+/** The figures of a time in which tills have sold. */
+record SalesRound(int sales, double seconds, double p50Millis, Usage before, Usage after) {
+
+    /**
+     * What the processes have used since their start.
+     *
+     * @param bytes written by the wallets and their database server
+     * @param diskBytes the same as the system counts it for the disk
+     */
+    record Usage(
+            double walletMillis, double serverMillis, double nodesMillis, double bytes, double diskBytes, long blocks) {}
+
+    double perSecond() {
+        return sales / seconds;
+    }
+
+    double used(ToDoubleFunction<Usage> what) {
+        return what.applyAsDouble(after) - what.applyAsDouble(before);
+    }
+
+    double perSale(ToDoubleFunction<Usage> what) {
+        return used(what) / sales;
+    }
+}

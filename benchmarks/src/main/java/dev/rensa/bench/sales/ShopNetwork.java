@@ -1,0 +1,197 @@
+package dev.rensa.bench.sales;
+
+import dev.rensa.bench.database.BenchPostgres;
+import dev.rensa.bench.database.ServiceTables;
+import dev.rensa.bench.network.DefaultNetwork;
+import dev.rensa.bench.sales.SalesRound.Usage;
+import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.network.cluster.NodeProbe;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The validators, wallet, database and tills of one version. Closing it stops every process. */
+final class ShopNetwork implements AutoCloseable {
+
+    static final int VALIDATORS = 4;
+
+    /** A wallet packs a payment after three leases at the earliest. */
+    private static final Map<String, String> SETTINGS = Map.ofEntries(
+            Map.entry(LocalWallet.ADMIN_KEY_SETTING, Shops.ADMIN),
+            Map.entry("rensa.wallet.passphrase", "the passphrase of this benchmark"),
+            Map.entry("rensa.wallet.access.requests-per-second", "1000000"),
+            Map.entry("rensa.wallet.lease", "3s"),
+            Map.entry("rensa.wallet.packing.after", "9s"));
+
+    /** Longer than the time between two passes of packing. */
+    private static final Duration QUIET = Duration.ofSeconds(11);
+
+    private final Version version;
+    private final Map<String, String> settings = new HashMap<>(SETTINGS);
+    private final DefaultNetwork network;
+    private final Optional<BenchPostgres> postgres;
+    private final ServiceTables tables;
+    private final List<LocalWallet> wallets = new ArrayList<>();
+    private final Shops shops;
+    private final Tills tills;
+    private final long firstHeight;
+
+    /** A suspended process would outlive Ctrl+C. */
+    private final Thread resumeAtExit = new Thread(this::resume);
+
+    private volatile @Nullable Processes suspended;
+
+    /** Starts everything, and creates shops and customers. */
+    ShopNetwork(Version version, SalesPlan.Store database, Path directory, int customers) {
+        this.version = version;
+        network = new DefaultNetwork(directory, VALIDATORS, List.of(), Map.of());
+        postgres = database == SalesPlan.Store.SQLITE ? Optional.empty() : Optional.of(new BenchPostgres(directory));
+        postgres.ifPresent(server -> settings.putAll(server.settings("wallet")));
+        tables = postgres.map(BenchPostgres::tables)
+                .orElseGet(() -> new ServiceTables("jdbc:sqlite:" + directory.resolve("wallet/wallet.db")));
+        Runtime.getRuntime().addShutdownHook(resumeAtExit);
+        try {
+            wallets.add(network.startWithWallet(version.program(), settings));
+            shops = new Shops(wallet(), network.fundedWallet("issuer"), customers);
+            firstHeight = leadingNode().status().height() + 1;
+        } catch (RuntimeException | AssertionError e) {
+            close();
+            throw e;
+        }
+        tills = new Tills(shops);
+    }
+
+    String name() {
+        return version.name();
+    }
+
+    LocalWallet wallet() {
+        return wallets.getFirst();
+    }
+
+    List<LocalNode> nodes() {
+        return network.network().nodes();
+    }
+
+    SalesRound sell(SaleKind kind, int tillCount, Duration duration) {
+        Usage before = usage();
+        long end = System.nanoTime() + duration.toNanos();
+        return sell(before, kind, tillCount, () -> System.nanoTime() - end < 0);
+    }
+
+    SalesRound sell(SaleKind kind, int tillCount, int sales) {
+        AtomicInteger begun = new AtomicInteger(tillCount);
+        return sell(usage(), kind, Math.min(tillCount, sales), () -> begun.getAndIncrement() < sales);
+    }
+
+    private SalesRound sell(Usage before, SaleKind kind, int tillCount, BooleanSupplier goesOn) {
+        long start = System.nanoTime();
+        long[] nanos = tills.sell(wallets, kind, tillCount, goesOn);
+        double seconds = (System.nanoTime() - start) / 1e9;
+        return new SalesRound(nanos.length, seconds, nanos[nanos.length / 2] / 1e6, before, usage());
+    }
+
+    /** Runs a measurement while a second replica shares the database. */
+    <T> T withSecondReplica(Supplier<T> measurement) {
+        try (LocalWallet second = new LocalWallet(network.network(), "second-wallet", settings)) {
+            wallets.add(second);
+            second.start(version.program());
+            second.awaitReady();
+            return measurement.get();
+        } finally {
+            wallets.retainAll(List.of(wallet()));
+        }
+    }
+
+    /** Sent and received payments that are not packed, also those of a kind that this version never packs. */
+    long unpacked() {
+        return tables.number("SELECT (SELECT COUNT(*) FROM transfer) + (SELECT COUNT(*) FROM received_payment)");
+    }
+
+    /** Waits until these wallets pack nothing more. */
+    static void awaitPacking(List<ShopNetwork> networks) {
+        AtomicLong last = new AtomicLong(-1);
+        Await.until("packing has ended", Duration.ofMinutes(30), QUIET, last::toString, () -> {
+            long unpacked = networks.stream().mapToLong(ShopNetwork::unpacked).sum();
+            return last.getAndSet(unpacked) == unpacked;
+        });
+    }
+
+    /** Fails unless the ledger has exactly the sales of the tills. Returns a sentence with the totals. */
+    String checkLedger() {
+        return LedgerCheck.require(leadingNode(), firstHeight, shops, tills.sales());
+    }
+
+    /** Takes all CPU time from its processes, so that they neither disturb another version nor work ahead. */
+    void suspend() {
+        if (suspended == null) {
+            Processes all = new Processes(Stream.of(walletProcesses(), serverProcesses(), nodeProcesses())
+                    .flatMap(some -> some.ids().stream())
+                    .toList());
+            suspended = all;
+            all.signal("STOP");
+        }
+    }
+
+    void resume() {
+        Processes all = suspended;
+        if (all != null) {
+            new Processes(all.ids().reversed()).signal("CONT");
+            suspended = null;
+        }
+    }
+
+    private Usage usage() {
+        Processes server = serverProcesses();
+        return new Usage(
+                walletProcesses().cpuMillis(),
+                server.cpuMillis(),
+                nodeProcesses().cpuMillis(),
+                walletProcesses().writtenBytes() + server.writtenBytes(),
+                walletProcesses().diskBytes() + server.diskBytes(),
+                nodes().getFirst().client().status().height());
+    }
+
+    private Processes walletProcesses() {
+        return new Processes(wallets.stream().map(LocalWallet::processId).toList());
+    }
+
+    private Processes serverProcesses() {
+        return new Processes(postgres.map(BenchPostgres::processIds).orElse(List.of()));
+    }
+
+    private Processes nodeProcesses() {
+        return new Processes(nodes().stream().map(LocalNode::processId).toList());
+    }
+
+    private NodeProbe leadingNode() {
+        return nodes().stream()
+                .map(LocalNode::client)
+                .max(Comparator.comparingLong(node -> node.status().height()))
+                .orElseThrow();
+    }
+
+    @Override
+    public void close() {
+        resume();
+        try {
+            network.close();
+        } finally {
+            postgres.ifPresent(BenchPostgres::close);
+            Runtime.getRuntime().removeShutdownHook(resumeAtExit);
+        }
+    }
+}
