@@ -12,8 +12,6 @@ import dev.rensa.protocol.transaction.AssetOperation.Reversal;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.asset.LotSums;
 import dev.rensa.wallet.asset.OperationList;
-import dev.rensa.wallet.books.BookReader;
-import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -25,6 +23,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +42,7 @@ public final class CardPositions {
     private final RefundStore store;
     private final LedgerRefunds ledger;
     private final TransferStore transfers;
-    private final BookStore books;
+    private final ExpiredLots expired;
     private final Assets assets;
     private final Nodes nodes;
 
@@ -52,14 +51,14 @@ public final class CardPositions {
             RefundStore store,
             LedgerRefunds ledger,
             TransferStore transfers,
-            BookStore books,
+            ExpiredLots expired,
             Assets assets,
             Nodes nodes) {
         this.sales = sales;
         this.store = store;
         this.ledger = ledger;
         this.transfers = transfers;
-        this.books = books;
+        this.expired = expired;
         this.assets = assets;
         this.nodes = nodes;
     }
@@ -161,7 +160,8 @@ public final class CardPositions {
         long forgiven = asset.is(AssetFlag.CONTROLLABLE) ? 0 : rest.earned();
         Day earnedDay = own.earnedDay();
         if (forgiven < rest.earned() && earnedDay.isBefore(today)) {
-            forgiven = expiredUnspent(sale.terms(), holding, asset, earnedDay)
+            List<SaleRefund> refunds = card.all().toList();
+            forgiven = expired.unspent(sale.terms(), asset, earnedDay, laterAccounts(sale, holding), refunds)
                     .map(units -> Math.clamp(units + sums.lapsed().get(earnedDay), 0, rest.earned()))
                     .orElse(rest.earned());
         }
@@ -231,16 +231,15 @@ public final class CardPositions {
                         WalletProblem.REFUND_ABOVE_SALE, "the issuer has refunded this sale meanwhile"));
     }
 
-    /** What a lot had at its end. The ledger clears expired lots, so only the books know. Empty if they do not. */
-    private Optional<Long> expiredUnspent(Sale.Terms terms, Holding holding, AssetDefinition asset, Day lot) {
-        long endMillis = asset.startMillis(new Day(lot.number() + 1));
-        return books.read(reader -> reader.tip(terms.network())
-                .filter(tip -> tip.atMillis() >= endMillis || tip.height() >= reader.followedHeight(terms.network()))
-                .flatMap(_ -> reader.accounts(terms.wallet(), 0))
-                .filter(covered -> covered.containsKey(holding.account()))
-                .flatMap(covered -> reader.books(covered.keySet(), asset.id(), lot, Long.MAX_VALUE).stream()
-                        .filter(book -> book.key().lastDay().equals(lot))
-                        .map(BookReader.OpenBook::balance)
-                        .findFirst()));
+    /** The accounts that recoveries have given a sale's card, up to its present one. */
+    private List<PublicKey> laterAccounts(Sale sale, Holding present) {
+        List<PublicKey> passed = new ArrayList<>(List.of(sale.terms().holder()));
+        while (!passed.contains(present.account())) {
+            passed.add(store.successor(present.in(passed.getLast()))
+                    .map(RefundStore.Successor::account)
+                    .filter(next -> !passed.contains(next))
+                    .orElse(present.account()));
+        }
+        return passed.subList(1, passed.size());
     }
 }

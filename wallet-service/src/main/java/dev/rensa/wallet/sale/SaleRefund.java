@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one transaction has undone of a sale, whoever sent it. One without a transaction has moved nothing.
+ * What one transaction has undone of a sale. A till or the issuer has ordered it, or the wallet itself. A refund
+ * without a transaction has moved nothing.
  *
  * @param id 16 digits of the sale's id, and 16 of the hash of the request's key
  * @param request the amounts as the client gave them; null unless it is the first one of a request

@@ -273,7 +273,7 @@ public final class TillRefunds {
         boolean needsPoints = part.isWhole() || Objects.requireNonNullElse(part.earned(), 0L) > 0;
         // A refund that names its points would hide the share that an earlier one still has to take.
         boolean hidesShare = part.earned() != null && lacksShare(sale);
-        boolean mustWait = sale.isPostponed() ? (needsPoints || hidesShare) : sale.isWaiting();
+        boolean mustWait = hidesShare || (sale.isPostponed() ? needsPoints : sale.isWaiting());
         if (mustWait || requests.stream().anyMatch(each -> each.step().isPending())) {
             throw new TransferRefusedException(
                     WalletProblem.SALE_PENDING, order + " or its last refund is not final yet: wait, and try again");

@@ -19,19 +19,18 @@
 /// **Idempotency keys follow from shop and order number.** They contain a space, so no client can use them. If the
 /// database has forgotten a sale, its repetition is recognised on the chain like any other request.
 ///
-/// **One record says what has been undone of a sale.** It has a `SaleRefund` for each transaction, whoever sent it.
+/// **One record says what has been undone of a sale.** It has a `SaleRefund` for each transaction of any sender.
 /// `LedgerRefunds` adds those that no till of this database has ordered. The nodes' sums alone would not do: they know
-/// no
-/// debts, and a pruned node lacks the blocks with the days and lots.
+/// no debts, and a pruned node lacks the blocks with the days and lots.
 ///
 /// **A card has one open refund transaction at a time.** Each is therefore planned from the results of all earlier
 /// ones, also those of the card's other sales. A request that must wait, or that needs several transactions, stores its
 /// rest, and `RefundOrders` continues it.
 ///
 /// **Earned points that cannot be taken back stay owed.** A refund settles debts in its own transaction. Any other
-/// credit
-/// is followed by a revocation, so an issue stays the same request when it is repeated after the database has gone
-/// back.
+/// credit is followed by a revocation, so an issue stays the same request when it is repeated after the database has
+/// gone back. A card can spend a credit before that revocation. It then has the same balance and debt as if the
+/// customer had returned the purchase after that spending. A sale therefore reads no debts.
 @NullMarked
 package dev.rensa.wallet.sale;
 

@@ -276,6 +276,9 @@ class SaleCompletionTest {
         cafe.shop.runUntil(() -> cafe.sale("1").undone(SaleRefund::refunded) == 12);
         assertRefused("sale-pending", () -> cafe.refund("1", 1L, 0L, "without points"));
         limitIssuer(1_000);
+        cafe.shop.runUntil(() -> cafe.sale("1").earning().transfer() != null);
+        cafe.shop.wallet.runUntil(() -> cafe.sale("1").earning().isFinal());
+        assertRefused("sale-pending", () -> cafe.refund("1", 1L, 0L, "before the share"));
         cafe.shop.runUntil(() -> cafe.shop.wallet.database().number("SELECT COUNT(check_at) FROM sale") == 0);
 
         assertThat(cafe.settled("1").undone(SaleRefund::takenBack)).isEqualTo(5);

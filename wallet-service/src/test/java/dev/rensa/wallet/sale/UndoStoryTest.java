@@ -12,15 +12,18 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.access.Till;
+import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.policy.AssetLimits;
 import dev.rensa.wallet.policy.Policy;
@@ -41,6 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Returns in any order, by anybody, and late. */
@@ -337,6 +341,28 @@ class UndoStoryTest {
         assertThat(cafe.lots()).isEqualTo(Map.of(Day.NEVER, 399L));
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 40, 15", "false, 0, 15", "true, 0, 12"})
+    void shouldForgiveNoSpentPointsAfterARecovery(boolean staysHere, int daysBefore, long unspent) {
+        new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
+        Account fresh =
+                cafe.shop.wallet.wallets().create("fresh").wallet().accounts().getFirst();
+        cafe.sell("coat", 0, 50);
+        cafe.sell("scarf", 140, 0);
+        cafe.passDays(1 + daysBefore);
+        recoverTo(staysHere ? fresh.key() : STRANGER);
+        cafe.undo("scarf", 5L, null, "part");
+        if (staysHere) {
+            cafe.shop.carryOut(fresh, new Redeem(cafe.points.id(), Cafe.BAKERY, Placeholders.NO_LOT, 3, ""));
+        }
+        cafe.passDays(40);
+        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database())).round();
+
+        assertThat(undo("coat"))
+                .extracting(SaleRefund::takenBack, SaleRefund::kept)
+                .containsExactly(50 - unspent, unspent);
+    }
+
     @Test
     void shouldFreeTheTillsLimitsOnlyByWhatCameBack() {
         for (String typo : List.of("a", "b", "c")) {
@@ -387,13 +413,7 @@ class UndoStoryTest {
     @Test
     void shouldFollowARecoveryWithRefundsAndDebts() {
         owe(50);
-        String id = cafe.shop
-                .recoveries
-                .start(cafe.points, cafe.hanako.key(), STRANGER, "local")
-                .recovery()
-                .id();
-        cafe.shop.runUntil(
-                () -> cafe.shop.recoveries.find(id).orElseThrow().state().equals("final"));
+        recoverTo(STRANGER);
 
         undo("scarf");
 
@@ -424,6 +444,16 @@ class UndoStoryTest {
         cafe.sell("coat", 0, units);
         cafe.sell("scarf", 500 + units, 0);
         assertThat(undo("coat").owed()).isEqualTo(units);
+    }
+
+    private void recoverTo(PublicKey account) {
+        String id = cafe.shop
+                .recoveries
+                .start(cafe.points, cafe.hanako.key(), account, "local")
+                .recovery()
+                .id();
+        cafe.shop.runUntil(
+                () -> cafe.shop.recoveries.find(id).orElseThrow().state().equals("final"));
     }
 
     private SaleRefund undo(String order) {
