@@ -42,6 +42,10 @@ final class CustomerColumns {
             Pattern.compile("(points?)?(expir(y|ation|es?)(date|at|on)?|expired(date|at|on)|valid(until|through|to))"
                     + "|ポイントの?(有効)?期限日?|有効期限日");
 
+    /** These can also mean the end of a membership or of a plastic card. */
+    private static final Pattern VAGUE_LAST_DAY =
+            Pattern.compile("until|thr(ough|u)$|expir(?!ed|ing)|^exp(date)?$|validity|enddate|期限|(失効|満了).*日");
+
     /** The first of these that a table has gives the name. */
     private static final List<Pattern> NAMES = Stream.of(
                     "name|氏名|お?名前",
@@ -121,12 +125,27 @@ final class CustomerColumns {
         if (found.size() > 1) {
             throw several(column, found, line);
         }
+        if (found.isEmpty() && column.equals(Columns.LAST_DAY) && !form.chosen().containsKey(column)) {
+            requireNoVagueLastDay(cells, line);
+        }
         if (found.isEmpty() && (column.equals(Columns.RECIPIENT) || column.equals(Columns.COINS))) {
             throw new SheetException("no heading in line " + line + " certainly means the "
                     + form.kind().nameOf(column) + ": name one with " + OPTIONS.get(column) + ". The line has "
                     + Columns.quoted(cells));
         }
         return found;
+    }
+
+    private void requireNoVagueLastDay(List<String> cells, long line) {
+        List<String> vague = cells.stream()
+                .filter(cell -> !isChosen(cell))
+                .filter(cell -> VAGUE_LAST_DAY.matcher(Columns.joined(cell)).find())
+                .toList();
+        if (!vague.isEmpty()) {
+            throw new SheetException(Columns.quoted(vague) + " in line " + line + " may mean the expiry date of the"
+                    + " points: name the column with " + OPTIONS.get(Columns.LAST_DAY)
+                    + ", or give that option the value `none`");
+        }
     }
 
     private static boolean isCustomer(String cell) {

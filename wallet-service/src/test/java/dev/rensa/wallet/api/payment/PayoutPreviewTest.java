@@ -128,6 +128,20 @@ class PayoutPreviewTest {
                 .hasMessageContainingAll("line 2", "--balance-column", "`" + headings.replace(",", "`, `") + "`");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Until", "Good through", "Exp. date", "Stars expire", "期限", "失効予定日"})
+    void shouldAskWhetherADoubtfulColumnHasTheExpiryDates(String heading) {
+        String table = "customer,points," + heading + "\n7,1,2027-03-31";
+
+        assertThatThrownBy(() -> preview(table, customers(Map.of())))
+                .hasMessageContainingAll("--last-day-column", "`" + heading + "`");
+        assertThat(List.of(List.of(heading), List.<String>of()))
+                .flatMap(choice -> preview(table, customers(Map.of(Columns.LAST_DAY, choice)))
+                        .lines())
+                .map(PreviewLine::lastDay)
+                .containsExactly("2027-03-31", null);
+    }
+
     @Test
     void shouldReadTheChosenColumnsAndCountTheRowsOfAWorkbook() {
         byte[] file = new TestWorkbook()
