@@ -76,6 +76,17 @@ class TillCommandsTest {
         assertThat(run.err()).contains("makes no blocks");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, No sales were found.", "5, This day has no new sales."})
+    void shouldExplainTotalsWithoutSales(int takenBack, String sentence) {
+        wallet.on("GET /sales", """
+                {'day':'2027-03-31','symbol':'POINT','sales':[],'totals':{'spent':%1$s,'refunded':%1$s,'net':%1$s,
+                 'earned':%1$s,'takenBack':{'quantity':'%2$s'}}}""".formatted("{'quantity':'0'}", takenBack));
+
+        assertThat(run("sales").status()).isZero();
+        assertThat(written()).startsWith(sentence);
+    }
+
     @Test
     void shouldSayThatASaleIsARepetition() {
         wallet.on("POST /sales", 202, SALE.formatted("final", "final")).replays = true;

@@ -4,6 +4,7 @@ import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -14,6 +15,12 @@ final class Listing {
     int limit = 50;
 
     private boolean isCut;
+    private Optional<String> ifEmpty = Optional.empty();
+
+    /** Replaces the sentence for an empty list. */
+    void sayIfEmpty(String sentence) {
+        ifEmpty = Optional.of(sentence);
+    }
 
     /** The first items. It reads one more, to know whether the list goes on. */
     <T> List<T> take(Stream<T> all) {
@@ -32,7 +39,7 @@ final class Listing {
         if (!items.isEmpty()) {
             terminal.say(table);
         } else if (!isCut) {
-            terminal.say("No " + noun + " were found.");
+            terminal.say(ifEmpty.orElse("No " + noun + " were found."));
         }
         if (isCut) {
             terminal.say("There are more " + noun + ". Raise --limit to see them.");

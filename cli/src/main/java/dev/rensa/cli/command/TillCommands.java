@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -141,6 +142,11 @@ public final class TillCommands {
                     stateOf(sale));
         }
         Terminal terminal = session.terminal();
+        Stream<Quantity> figures = Stream.of(
+                day.spent(), day.refunded(), day.earned(), day.takenBack(), day.kept(), day.owed(), day.promised());
+        if (figures.anyMatch(figure -> figure.value().signum() != 0)) {
+            listing.sayIfEmpty("This day has no new sales. Its totals concern sales of other days.");
+        }
         listing.show(
                 day.json().with("next", null),
                 "sales",
