@@ -2,6 +2,7 @@ package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.protocol.member.Endpoint;
+import dev.rensa.protocol.quorum.TrustedBlock;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -94,10 +95,18 @@ public final class LaunchSettings {
         return this;
     }
 
+    public static String trustedBlockOf(ProcessName name) {
+        return name.isNode() ? TRUSTED_BLOCK : "rensa." + name + ".trusted-block";
+    }
+
     private void trust(ProcessName name, NetworkHome home) throws IOException {
-        String setting = name.isNode() ? TRUSTED_BLOCK : "rensa." + name + ".trusted-block";
+        String setting = trustedBlockOf(name);
         Optional<String> ofRestore = home.trustedBlock();
-        if (ofRestore.isPresent()) {
+        Optional<TrustedBlock> later = ofRestore.flatMap(TrustedBlock::parse).filter(block -> block.slot() == 0);
+        if (later.isPresent() && !name.isNode()) {
+            // The service may keep the restore's value, because it recognises lost blocks by that slot.
+            propose(setting, later.get());
+        } else if (ofRestore.isPresent()) {
             String advice = "After a restore, all services take the value from " + home.trustedBlockFile() + ".";
             require(setting, ofRestore.get(), advice);
         } else {

@@ -56,6 +56,24 @@ class LaunchSettingsTest {
         assertThat(settings(test)).containsEntry("quarkus.http.port", "8081");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLetAServiceKeepTheSlotOfARestoreUntilTheNextOne(boolean isWallet) throws IOException {
+        ProcessName name = isWallet ? ProcessName.WALLET : ProcessName.EXPLORER;
+        String setting = "rensa." + name + ".trusted-block";
+        String hash = "ab".repeat(32);
+        TestHome test = new TestHome(folder);
+        test.write(name + "/config/application.properties", setting + "=7:" + hash + ":9");
+
+        test.write("network/trusted-block", "20:" + hash);
+        LaunchSettings settings = LaunchSettings.ofService(name, test.home, test.home.settings());
+        assertThat(settings.toMap()).doesNotContainKey(setting);
+
+        test.write("network/trusted-block", "20:" + hash + ":30");
+        assertThatThrownBy(() -> LaunchSettings.ofService(name, test.home, test.home.settings()))
+                .hasMessageContaining(setting);
+    }
+
     @Test
     void shouldGiveWayToSettingsThatItOnlyProposes() throws IOException {
         TestHome test = new TestHome(folder, "RENSA_PEER_GROUP=office");
@@ -82,11 +100,11 @@ class LaunchSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rensa.trusted-block", "rensa.lab.enabled"})
-    void shouldRefuseBeforeARestoreWhatItWouldRefuseAfterwards(String setting) throws IOException {
+    @CsvSource({"node-2, rensa.trusted-block", "node-2, rensa.lab.enabled", "wallet, rensa.wallet.trusted-block"})
+    void shouldRefuseBeforeARestoreWhatItWouldRefuseAfterwards(String process, String setting) throws IOException {
         TestHome test = new TestHome(folder);
         Path backup = test.write("network/genesis.json", "{}").getParent();
-        test.write("node-2/config/application.properties", setting + "=true");
+        test.write(process + "/config/application.properties", setting + "=true");
 
         assertThatThrownBy(() -> new NetworkRestore(test.home, backup, test.terminal).run(Optional.empty()))
                 .hasMessageContainingAll(setting, "Remove that setting");

@@ -326,7 +326,9 @@ final class MaintenanceCommands {
         // A program that reads the result passes the setting on, and gives its own advice.
         if (command.resultFile == null) {
             out.println("Start all nodes with the setting below, and give it to the command backup. When the backup"
-                    + " has new blocks, replace it everywhere with HEIGHT:HASH of its last block.");
+                    + " has new blocks, give the nodes and that command HEIGHT:HASH of its last block instead.");
+            out.println("Set this first value as rensa.wallet.trusted-block and rensa.explorer.trusted-block, and keep"
+                    + " it there. These services recognise lost blocks by its slot.");
             out.println("Save this first value, because verifiers of receipts need it (docs/backup.md):");
         }
         out.println("rensa.trusted-block=" + restored.trustedBlock());

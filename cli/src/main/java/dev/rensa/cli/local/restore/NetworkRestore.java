@@ -143,6 +143,13 @@ public final class NetworkRestore {
                             "the new value of this restore",
                             "To check the backup against it, give it to this command as RENSA_TRUSTED_BLOCK.");
         }
+        for (ProcessName service : List.of(ProcessName.WALLET, ProcessName.EXPLORER)) {
+            new LaunchSettings(service.toString(), afterwards.userSettings(service))
+                    .require(
+                            LaunchSettings.trustedBlockOf(service),
+                            "the new value of this restore",
+                            "./rensa up passes the new value on.");
+        }
         if (restarts) {
             for (ProcessName name : network.names()) {
                 new HomeProcesses(afterwards, terminal).command(name, network);
