@@ -184,8 +184,13 @@ public class Database {
     }
 
     /** Whether this thread is inside {@link #inTransaction} or {@link #inSnapshot}. */
-    boolean isEnclosed() {
+    public boolean isEnclosed() {
         return enclosing.isBound();
+    }
+
+    /** A connection for reading, which the caller closes. */
+    Connection connection() throws SQLException {
+        return source.getConnection();
     }
 
     /** Runs queries without starting a transaction. */

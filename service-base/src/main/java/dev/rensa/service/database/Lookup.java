@@ -4,16 +4,23 @@ import dev.rensa.service.batch.SharedReads;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A query for the rows of one key. On PostgreSQL concurrent requests share a statement, because its round trips cost
- * more than its rows. A caller sees every commit that ended before it asked. Thread-safe.
+ * A query for the rows of one key. Concurrent requests share a statement, because running one costs more than
+ * its rows. A caller sees every commit that ended before it asked. Thread-safe.
  */
 public final class Lookup<T> {
+
+    /** SQLite gets lists of only this length, so that their statement stays prepared. */
+    private static final int SQLITE_KEYS = 32;
+
+    /** Fewer keys are read faster one by one. They still share a connection. */
+    private static final int MIN_SQLITE_KEYS = 6;
 
     private final Database database;
     private final String start;
@@ -36,13 +43,15 @@ public final class Lookup<T> {
         // With "= ?", SQLite would prepare a join again for each value.
         this.single = start + "(?)";
         this.mapper = mapper;
-        this.shared = new SharedReads<>(Sql.MAX_LIST, this::readAll);
+        this.shared = new SharedReads<>(database.isShared() ? Sql.MAX_LIST : SQLITE_KEYS, this::readAll);
     }
 
     /** The rows in no particular order. Inside a transaction or snapshot it reads there. */
     public List<T> rows(String key) {
+        // A platform thread, such as a writer, reads a file faster than it gets a turn among the requests.
+        boolean shares = database.isShared() || Thread.currentThread().isVirtual();
         // PostgreSQL refuses U+0000, which must not fail the other callers.
-        if (!database.isShared() || database.isEnclosed() || key.indexOf('\0') >= 0) {
+        if (!shares || database.isEnclosed() || key.indexOf('\0') >= 0) {
             return readOne(key);
         }
         try {
@@ -67,10 +76,24 @@ public final class Lookup<T> {
             return Map.of(keys.getFirst(), readOne(keys.getFirst()));
         }
         Map<String, List<T>> found = keys.stream().collect(Collectors.toMap(key -> key, _ -> new ArrayList<>()));
-        // A plan that was stored while the table was small would go on reading the whole table.
-        List<Boolean> added = database.read(
-                sql -> sql.queryWithFreshPlan(start + Sql.placeholders(keys.size()), row -> add(row, found), keys));
+        List<Boolean> added = database.read(sql -> query(sql, keys, row -> add(row, found)));
         return added.contains(false) ? Map.of() : found;
+    }
+
+    private List<Boolean> query(Sql sql, List<String> keys, Sql.RowMapper<Boolean> add) throws SQLException {
+        if (database.isShared()) {
+            // A plan that was stored while the table was small would go on reading the whole table.
+            return sql.queryWithFreshPlan(start + Sql.placeholders(keys.size()), add, keys);
+        }
+        if (keys.size() >= MIN_SQLITE_KEYS) {
+            List<String> padding = Collections.nCopies(SQLITE_KEYS - keys.size(), keys.getFirst());
+            return sql.query(start + Sql.placeholders(SQLITE_KEYS), add, keys, padding);
+        }
+        List<Boolean> added = new ArrayList<>();
+        for (String key : keys) {
+            added.addAll(sql.query(single, add, key));
+        }
+        return added;
     }
 
     private boolean add(ResultSet row, Map<String, List<T>> found) throws SQLException {

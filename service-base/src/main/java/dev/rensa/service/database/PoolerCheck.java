@@ -25,17 +25,24 @@ public final class PoolerCheck implements AgroalPoolInterceptor {
         return pool;
     }
 
-    /** A pooler greets its clients with a process id of its own. */
     @Override
     public void onConnectionCreate(Connection connection) {
-        try (Statement statement = connection.createStatement();
-                ResultSet session = statement.executeQuery("SELECT pg_backend_pid()")) {
-            PGConnection driver = connection.unwrap(PGConnection.class);
-            if (session.next() && session.getInt(1) != driver.getBackendPID()) {
-                driver.setPrepareThreshold(NEVER);
+        try {
+            if (leadsToPooler(connection)) {
+                connection.unwrap(PGConnection.class).setPrepareThreshold(NEVER);
             }
         } catch (SQLException e) {
             // The connection is broken, and the pool notices that before it lends it.
+        }
+    }
+
+    /** A pooler greets its clients with a process id of its own. */
+    static boolean leadsToPooler(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet session = statement.executeQuery("SELECT pg_backend_pid()")) {
+            return session.next()
+                    && session.getInt(1)
+                            != connection.unwrap(PGConnection.class).getBackendPID();
         }
     }
 }

@@ -12,11 +12,11 @@ import java.util.SequencedMap;
  */
 final class StatementCache {
 
-    /** More than the statements of a payment and of a block. */
-    private static final int MAX_STATEMENTS = 64;
+    /** More than the statements of a sale and of a block. */
+    private static final int MAX_STATEMENTS = 96;
 
-    /** Longer statements have long lists of values. They are large, and rarely come twice. */
-    private static final int MAX_CHARACTERS = 1_000;
+    /** Statements with longer lists of values are large, and rarely come twice. */
+    private static final int MAX_PARAMETERS = 64;
 
     private final Connection connection;
 
@@ -36,7 +36,7 @@ final class StatementCache {
 
     /** Keeps a statement that has succeeded, and whose result is closed. */
     void giveBack(String sql, PreparedStatement statement) throws SQLException {
-        if (sql.length() > MAX_CHARACTERS || idle.containsKey(sql)) {
+        if (statement.getParameterMetaData().getParameterCount() > MAX_PARAMETERS || idle.containsKey(sql)) {
             statement.close();
             return;
         }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.card;
 
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,9 @@ public interface CardStore {
     void add(Card card, String hash);
 
     Optional<Card> find(String hash);
+
+    /** The account from which a card spends; empty unless the card is valid. */
+    Optional<Account> holder(String hash);
 
     /** Valid cards first, and the newest first among both kinds. */
     List<Card> list(WalletId wallet, int limit);

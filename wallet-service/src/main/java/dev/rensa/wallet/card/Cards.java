@@ -2,6 +2,7 @@ package dev.rensa.wallet.card;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
@@ -84,6 +85,16 @@ public final class Cards {
                             + " service: ask it for a till's key (docs/partners.md)");
         }
         return valid(card);
+    }
+
+    /** The account from which such a card spends. */
+    public Account holder(CardCode code, String caller) {
+        guesses.requireTurn(caller, clock.millis());
+        return store.holder(code.hash()).orElseGet(() -> {
+            // This refuses with the reason, unless a restore has just brought the card back.
+            var _ = presented(code, caller);
+            return store.holder(code.hash()).orElseThrow();
+        });
     }
 
     /** The valid card of a link. The rate limit for callers without a key slows guessing down. */

@@ -34,6 +34,9 @@ public interface WalletStore {
     /** The wallet that can pay from an account. */
     Optional<WalletId> payerOf(PublicKey account);
 
+    /** The account of a key, if a wallet can pay from it. */
+    Optional<Account> payingAccount(PublicKey key);
+
     /** A page of wallets: in creation order, or with a prefix in the order of their names. */
     List<Wallet> list(WalletQuery query);
 

@@ -18,12 +18,15 @@ public final class Fees {
     /** Unit of the node's advice, in bytes. */
     private static final long KIB = 1024;
 
-    private final Nodes nodes;
     private final Clock clock;
+
+    /** All requests that find the advice too old would otherwise ask a node, until the first has its answer. */
+    private final RecentAnswers<FeesView> asked;
+
     private volatile @Nullable Advice last;
 
     public Fees(Nodes nodes, Clock clock) {
-        this.nodes = nodes;
+        this.asked = new RecentAnswers<>(nodes.trackedBlocks(), clock, _ -> nodes.ask(Node::fees));
         this.clock = clock;
     }
 
@@ -54,7 +57,7 @@ public final class Fees {
         if (known != null && now - known.askedAtMillis() < MAX_AGE_MILLIS) {
             return known.fees();
         }
-        FeesView fees = nodes.ask(Node::fees);
+        FeesView fees = asked.get("fees");
         last = new Advice(now, fees);
         return fees;
     }

@@ -135,11 +135,7 @@ public final class AssetOrders {
 
     /** The account of an asset's present issuer, if this service has its key. */
     public Optional<Account> issuer(AssetId asset) {
-        return assets.issuer(asset)
-                .flatMap(key -> wallets.payerOf(key).flatMap(wallets::find).stream()
-                        .flatMap(wallet -> wallet.accounts().stream())
-                        .filter(account -> account.key().equals(key))
-                        .findFirst());
+        return assets.issuer(asset).flatMap(wallets::payingAccount);
     }
 
     /** Reads the ledger for one operation, and accepts nothing yet. The ledger need not have its asset. */

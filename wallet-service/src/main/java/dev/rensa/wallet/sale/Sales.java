@@ -17,11 +17,9 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.PlanningInput;
-import dev.rensa.wallet.card.Card;
 import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.card.Cards;
 import dev.rensa.wallet.key.Account;
-import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.NodeHealth;
@@ -58,7 +56,6 @@ public final class Sales {
 
     private final SaleStore store;
     private final Cards cards;
-    private final Wallets wallets;
     private final AssetOrders orders;
     private final Earnings earnings;
     private final Assets assets;
@@ -69,7 +66,6 @@ public final class Sales {
     public Sales(
             SaleStore store,
             Cards cards,
-            Wallets wallets,
             AssetOrders orders,
             Earnings earnings,
             Assets assets,
@@ -77,7 +73,6 @@ public final class Sales {
             Clock clock) {
         this.store = store;
         this.cards = cards;
-        this.wallets = wallets;
         this.orders = orders;
         this.earnings = earnings;
         this.assets = assets;
@@ -176,7 +171,7 @@ public final class Sales {
                     WalletProblem.STANDSTILL, reason.detail() + ", so nothing was charged: take another payment");
         });
         Seller seller = charge.seller();
-        Account holder = account(cards.presented(charge.card(), seller.guesser()));
+        Account holder = cards.holder(charge.card(), seller.guesser());
         // A cancellation needs this answer, also when no node can be asked.
         var _ = orders.couldRefund(charge.asset().id());
         // The lots come with the day. A sale that earns has other calls to make first, and its lots would age
@@ -321,11 +316,6 @@ public final class Sales {
         Redeem redeem =
                 new Redeem(charge.asset().id(), seller.shop(), Placeholders.NO_LOT, charge.spent(), charge.order());
         return orders.prepare(holder, charge.asset(), redeem, charge.order(), Sale.SPENDING_KEY + id, seller.actor());
-    }
-
-    /** The account from which a card spends. */
-    public Account account(Card card) {
-        return wallets.payer(card.wallet(), 0).orElseThrow().accounts().getFirst();
     }
 
     private static TransferRefusedException orderTaken(String order) {

@@ -2,6 +2,7 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Signal;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.wallet.transfer.LeaseStore;
@@ -23,9 +24,11 @@ import java.util.Set;
 public final class JdbcLeaseStore implements LeaseStore {
 
     private final WalletDatabase database;
+    private final Signal requests;
 
     public JdbcLeaseStore(WalletDatabase database) {
         this.database = database;
+        this.requests = new Signal(database, "rensa_requests");
     }
 
     @Override
@@ -112,6 +115,16 @@ public final class JdbcLeaseStore implements LeaseStore {
                 "DELETE FROM lane WHERE network = ? AND sender = ? AND holder = ?",
                 senders,
                 sender -> Sql.values(network.toHex(), sender.toHex(), replica.value())));
+    }
+
+    @Override
+    public void signal() {
+        requests.send();
+    }
+
+    @Override
+    public Runnable listen(Runnable action) {
+        return requests.listen(action);
     }
 
     private String deleteExpired() {

@@ -8,7 +8,6 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.store.search.LostRows;
-import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.LostTransfer;
@@ -16,15 +15,18 @@ import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /** Transfers, their audit log, and the blocks that were followed. */
@@ -61,14 +63,24 @@ public final class JdbcTransferStore implements TransferStore {
     public void record(ReplicaId replica, List<Transition> transitions) {
         database.inTransaction(() -> database.fence().writeAndGet(replica, sql -> {
             TransitionWriter.write(sql, database.dialect(), transitions);
-            for (Transition transition : transitions) {
-                Companion companion = transition.companion();
-                if (companion != null) {
-                    companion.write(transition.after());
-                }
-            }
+            writeCompanions(transitions);
             return true;
         }));
+    }
+
+    /** Goes on after a refusal, so that one failed commit finds all of them. */
+    private static void writeCompanions(List<Transition> transitions) {
+        SequencedMap<PublicKey, TransferRefusedException> refusals = new LinkedHashMap<>();
+        for (Transition transition : transitions) {
+            try {
+                Optional.ofNullable(transition.companion()).ifPresent(it -> it.write(transition.after()));
+            } catch (TransferRefusedException e) {
+                refusals.putIfAbsent(transition.after().sender(), e);
+            }
+        }
+        if (!refusals.isEmpty()) {
+            throw refusals.firstEntry().getValue().concerning(refusals.keySet());
+        }
     }
 
     @Override

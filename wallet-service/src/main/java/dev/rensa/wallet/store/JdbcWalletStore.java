@@ -38,12 +38,18 @@ public final class JdbcWalletStore implements WalletStore {
     private final Database database;
     private final Lookup<Wallet> byId;
     private final Lookup<Account> accountsByWallet;
+    private final Lookup<Account> payingByKey;
     private final Lookup<String> keys;
 
     public JdbcWalletStore(Database database) {
         this.database = database;
         this.byId = new Lookup<>(database, SELECT, "id", JdbcWalletStore::read);
         this.accountsByWallet = new Lookup<>(database, SELECT_ACCOUNT, "wallet_id", JdbcWalletStore::readAccount);
+        this.payingByKey = new Lookup<>(
+                database,
+                SELECT_ACCOUNT + " JOIN wallet_secret USING (wallet_id)",
+                "public_key",
+                JdbcWalletStore::readAccount);
         this.keys = new Lookup<>(
                 database, "SELECT sealed, public_key FROM account_key", "public_key", row -> row.getString(1));
     }
@@ -94,11 +100,12 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public Optional<WalletId> payerOf(PublicKey account) {
-        return database.first(
-                "SELECT account.wallet_id FROM account JOIN wallet_secret"
-                        + " ON wallet_secret.wallet_id = account.wallet_id WHERE public_key = ?",
-                row -> new WalletId(row.getString(1)),
-                account.toHex());
+        return payingAccount(account).map(Account::wallet);
+    }
+
+    @Override
+    public Optional<Account> payingAccount(PublicKey key) {
+        return payingByKey.first(key.toHex());
     }
 
     @Override

@@ -40,4 +40,10 @@ public interface LeaseStore {
     Set<PublicKey> held(BlockHash network, ReplicaId replica);
 
     void release(BlockHash network, ReplicaId replica, Collection<PublicKey> senders);
+
+    /** Tells the other processes that requests for their accounts are stored. It may be lost, and never throws. */
+    void signal();
+
+    /** Runs an action after each {@link #signal} of another process, until the returned step is run. */
+    Runnable listen(Runnable action);
 }

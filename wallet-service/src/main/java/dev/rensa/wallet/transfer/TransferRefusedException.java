@@ -1,10 +1,12 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.service.http.RejectionStatus;
 import dev.rensa.wallet.problem.WalletProblem;
 import java.io.Serial;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A transfer was not accepted, and nothing of it was kept. The message is a sentence for the client. */
@@ -15,6 +17,7 @@ public final class TransferRefusedException extends RuntimeException {
 
     private final @Nullable WalletProblem problem;
     private final transient Problem document;
+    private transient Set<PublicKey> senders = Set.of();
 
     public TransferRefusedException(WalletProblem problem, String message) {
         this(problem, problem.problem(message));
@@ -40,6 +43,17 @@ public final class TransferRefusedException extends RuntimeException {
                 WalletProblem.BUSY,
                 "the wallet is comparing this account with the chain, which may have paid this request already: "
                         + "repeat the request later");
+    }
+
+    /** Names all senders whose companions have refused a shared commit. */
+    public TransferRefusedException concerning(Set<PublicKey> refused) {
+        senders = Set.copyOf(refused);
+        return this;
+    }
+
+    /** False if a shared commit is known to have failed only because of other senders. */
+    public boolean mayConcern(PublicKey sender) {
+        return senders.isEmpty() || senders.contains(sender);
     }
 
     public Problem document() {

@@ -7,15 +7,16 @@
 ///
 /// **One thread commits for all requests.** It takes up to 512 waiting requests and writes their transfers,
 /// nonces and signatures in one transaction. Responses and submissions leave only after the commit. If a commit
-/// fails because of one row, each of its requests is tried alone. After a failed commit the thread reads its
-/// state from the store again.
+/// fails because of one row, each of its requests is tried alone. If companions refuse it, only the requests of their
+/// senders are. After a failed commit the thread reads its state from the store again.
 ///
 /// **The writer's state has one class per job** (`WriterState`). `AccountLeases` and `TransferLoader` decide which
 /// accounts this replica serves. `TransferAdmission` checks funds. `TransferSequencer` assigns nonces and signs.
 /// `TransferJournal` applies steps and commits them.
 ///
 /// **Transfers are submitted in groups.** A single transfer leaves at once. Under load, submissions follow each
-/// other after at least 25 ms.
+/// other after at least 25 ms. Concurrent requests for assets instead wait for each other before their commit, for up
+/// to 20 ms. Their step `submitted` then shares the commit of their block, unless that takes more than 750 ms.
 ///
 /// **Blocks of a quorum network are read when a node announces them** (`BlockListener`). Such a block costs one request
 /// and one commit, in which its transfers become mined and final. Everything else stays in the tracker's rounds, once
@@ -66,7 +67,8 @@
 /// counts. The same statement counts the replica's commits, so a replica notices when a failover loses some.
 ///
 /// **Requests for an account that another replica serves are stored, not forwarded.** Any replica checks the
-/// request, stores it as `requested` and responds. The serving replica finds it within 200 ms. Two replicas may
+/// request, stores it as `requested` and responds. A notification of PostgreSQL wakes the serving replica. That one also
+/// looks every 200 ms, for payouts and because a pooler passes no notification on. Two replicas may
 /// reserve the same last coin at the same moment. The later transfer then waits for funds, can be cancelled,
 /// and expires by itself.
 ///

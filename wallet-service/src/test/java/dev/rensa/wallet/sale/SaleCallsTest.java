@@ -2,19 +2,25 @@ package dev.rensa.wallet.sale;
 
 import static dev.rensa.wallet.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.rensa.protocol.api.FeesView;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,5 +116,23 @@ class SaleCallsTest {
         OutsideIssuer other = new OutsideIssuer(chain);
 
         assertThat(assets.definition("POINT").orElseThrow().id()).isEqualTo(other.asset());
+    }
+
+    @Test
+    void shouldAskOnceForFeesThatManyRequestsNeedAtOnce() {
+        Nodes nodes = cafe.shop.wallet.nodes();
+        Fees fees = new Fees(nodes, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+        List<FutureTask<FeesView>> answers = List.of(new FutureTask<>(fees::current), new FutureTask<>(fees::current));
+
+        // The node cannot answer while this test holds its chain.
+        synchronized (cafe.chain) {
+            for (Runnable answer : answers) {
+                Thread request = Thread.ofPlatform().start(answer);
+                await().until(() -> request.getState() != Thread.State.RUNNABLE);
+            }
+        }
+
+        await().until(() -> answers.stream().allMatch(FutureTask::isDone));
+        assertThat(answers.getLast().resultNow()).isSameAs(answers.getFirst().resultNow());
     }
 }

@@ -7,7 +7,6 @@ import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.card.CardSecret;
 import dev.rensa.wallet.card.Cards;
-import dev.rensa.wallet.sale.Sales;
 import dev.rensa.wallet.sale.Seller;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.PermitAll;
@@ -32,14 +31,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class CardResource {
 
     private final Cards cards;
-    private final Sales sales;
     private final CardPresenter presenter;
     private final SellerLookup sellers;
     private final Caller caller;
 
-    CardResource(Cards cards, Sales sales, CardPresenter presenter, SellerLookup sellers, Caller caller) {
+    CardResource(Cards cards, CardPresenter presenter, SellerLookup sellers, Caller caller) {
         this.cards = cards;
-        this.sales = sales;
         this.presenter = presenter;
         this.sellers = sellers;
         this.caller = caller;
@@ -64,8 +61,7 @@ public class CardResource {
                         till.assets().stream().map(Till.Allowance::definition).toList())
                 .orElseGet(() -> List.of(sellers.asset(body.asset())));
         String guesser = sellers.till().map(Seller::guesser).orElseGet(caller::actor);
-        PublicKey holder = sales.account(cards.presented(CardCode.parse(body.card()), guesser))
-                .key();
+        PublicKey holder = cards.holder(CardCode.parse(body.card()), guesser).key();
         return new CardViews.CardBalances(
                 assets.stream().map(asset -> presenter.balance(holder, asset)).toList());
     }

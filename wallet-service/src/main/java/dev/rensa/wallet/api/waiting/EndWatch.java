@@ -5,6 +5,7 @@ import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEnds;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
@@ -13,9 +14,11 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +40,9 @@ class EndWatch implements AutoCloseable {
     /** The pause is at least this multiple of the last look, so that waiting leaves the database to the payments. */
     private static final int PAUSE_FACTOR = 4;
 
+    /** How long a transfer that this process has signed needs no look. Another replica may have taken it over since. */
+    private static final Duration TRUST = Duration.ofSeconds(1);
+
     private static final Logger LOG = Logger.getLogger(EndWatch.class);
 
     private record Wait(TransferId id, boolean isPayout, CompletableFuture<Optional<Transfer>> over) {}
@@ -46,13 +52,19 @@ class EndWatch implements AutoCloseable {
     private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
     private final Semaphore room = new Semaphore(MAX_WAITING);
 
-    /** Gets a permit for each new wait, and for each commit that may have ended a payout. */
+    /** Gets a permit for each new wait that needs a look, and for each commit that may have ended a payout. */
     private final Semaphore arrivals = new Semaphore(0);
+
+    /** When this process signed the open transfers whose ends it will announce, oldest first. Guarded by itself. */
+    private final SequencedMap<TransferId, Long> signedNanos = new LinkedHashMap<>();
 
     private final WorkLoop loop;
 
     /** The version at the last look. The loop's thread only. */
     private long seen = -1;
+
+    /** The waits of the last look. The loop's thread only. */
+    private Set<Wait> looked = Set.of();
 
     EndWatch(TransferEnds ends, TransferWriter writer) {
         this.ends = ends;
@@ -63,6 +75,8 @@ class EndWatch implements AutoCloseable {
     }
 
     private void committed(List<Transition> steps) {
+        // This comes first. A new wait then either gets a look, or is among those that are completed below.
+        noteSigned(steps);
         if (waits.isEmpty()) {
             return;
         }
@@ -82,6 +96,30 @@ class EndWatch implements AutoCloseable {
         }
     }
 
+    private void noteSigned(List<Transition> steps) {
+        long now = System.nanoTime();
+        synchronized (signedNanos) {
+            for (Transition step : steps) {
+                Transfer transfer = step.after();
+                if (transfer.state() == TransferState.SIGNED) {
+                    signedNanos.putLast(transfer.id(), now);
+                } else if (!transfer.state().isOpen()) {
+                    signedNanos.remove(transfer.id());
+                }
+            }
+            while (!signedNanos.isEmpty() && now - signedNanos.firstEntry().getValue() > TRUST.toNanos()) {
+                signedNanos.pollFirstEntry();
+            }
+        }
+    }
+
+    private boolean needsLook(Wait wait) {
+        synchronized (signedNanos) {
+            Long since = signedNanos.get(wait.id());
+            return wait.isPayout() || since == null || System.nanoTime() - since > TRUST.toNanos();
+        }
+    }
+
     /**
      * Empty if too many wait already, or the wallet is stopping. The future has the transfer if this process has just
      * ended it, which saves reading it again.
@@ -92,7 +130,9 @@ class EndWatch implements AutoCloseable {
         }
         Wait wait = new Wait(id, isPayout, new CompletableFuture<>());
         waits.add(wait);
-        arrivals.release();
+        if (needsLook(wait)) {
+            arrivals.release();
+        }
         if (loop.isClosed()) {
             wait.over().complete(Optional.empty());
         }
@@ -108,16 +148,23 @@ class EndWatch implements AutoCloseable {
     private void step() throws InterruptedException {
         boolean hasArrivals = arrivals.drainPermits() > 0;
         // Without replicas, every end is announced. Only a failed look must be repeated.
-        if (waits.isEmpty() || (!isShared && !hasArrivals && seen >= 0)) {
-            arrivals.acquire();
-            arrivals.release();
+        List<Wait> due = isShared || hasArrivals || seen < 0
+                ? waits.stream()
+                        .filter(wait -> !wait.over().isDone() && needsLook(wait))
+                        .toList()
+                : List.of();
+        if (due.isEmpty()) {
+            if (arrivals.tryAcquire(TRUST.toMillis(), TimeUnit.MILLISECONDS)) {
+                arrivals.release();
+            }
             return;
         }
         long start = System.nanoTime();
         try {
             long version = isShared ? ends.version() : 0;
-            if (hasArrivals || version != seen) {
-                look(List.copyOf(waits));
+            if (hasArrivals || version != seen || !looked.containsAll(due)) {
+                look(due);
+                looked = Set.copyOf(due);
                 seen = version;
             }
         } catch (DatabaseException e) {

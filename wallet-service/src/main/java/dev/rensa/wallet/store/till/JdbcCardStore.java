@@ -1,10 +1,12 @@
 package dev.rensa.wallet.store.till;
 
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.card.Card;
 import dev.rensa.wallet.card.CardStore;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
@@ -19,11 +21,17 @@ public final class JdbcCardStore implements CardStore {
     private static final String SELECT = "SELECT hash, id, wallet_id, created_at, revoked_at FROM card";
     private static final String REVOKE = "UPDATE card SET revoked_at = ? WHERE wallet_id = ? AND revoked_at IS NULL";
 
+    private static final String HOLDERS = "SELECT hash, account.wallet_id, public_key,"
+            + " account.created_at, label FROM card JOIN account ON account.wallet_id = card.wallet_id"
+            + " AND account_index = 0 AND revoked_at IS NULL";
+
     private final Database database;
+    private final Lookup<Account> holders;
     private final Lookup<Card> byHash;
 
     public JdbcCardStore(Database database) {
         this.database = database;
+        this.holders = new Lookup<>(database, HOLDERS, "hash", JdbcCardStore::readHolder);
         this.byHash = new Lookup<>(database, SELECT, "hash", JdbcCardStore::read);
     }
 
@@ -40,6 +48,11 @@ public final class JdbcCardStore implements CardStore {
     @Override
     public Optional<Card> find(String hash) {
         return byHash.first(hash);
+    }
+
+    @Override
+    public Optional<Account> holder(String hash) {
+        return holders.first(hash);
     }
 
     @Override
@@ -91,5 +104,14 @@ public final class JdbcCardStore implements CardStore {
                 new WalletId(row.getString("wallet_id")),
                 row.getLong("created_at"),
                 Sql.nullableLong(row, "revoked_at"));
+    }
+
+    private static Account readHolder(ResultSet row) throws SQLException {
+        return new Account(
+                new WalletId(row.getString("wallet_id")),
+                0,
+                PublicKey.fromHex(row.getString("public_key")),
+                row.getLong("created_at"),
+                row.getString("label"));
     }
 }

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.sale.RefundStore;
@@ -43,9 +44,11 @@ public final class JdbcRefundStore implements RefundStore {
             + " found_in, paid_to, failure_code, failure";
 
     private final Database database;
+    private final Lookup<Long> wakesById;
 
     public JdbcRefundStore(Database database) {
         this.database = database;
+        this.wakesById = new Lookup<>(database, "SELECT wakes, id FROM card_due", "id", row -> row.getLong(1));
     }
 
     @Override
@@ -136,7 +139,7 @@ public final class JdbcRefundStore implements RefundStore {
 
     @Override
     public Optional<Long> wakes(Holding holding) {
-        return database.first("SELECT wakes FROM card_due WHERE id = ?", row -> row.getLong(1), id(holding));
+        return wakesById.first(id(holding));
     }
 
     @Override

@@ -29,13 +29,21 @@ public final class JdbcSaleStore implements SaleStore {
     private static final String BY_ID = " WHERE id = ?";
     private static final String TALLY = "shop, till, asset, day, kind";
 
+    private static final String WITH_REFUND_FLAG = SaleRows.SALES.replaceFirst(
+            "SELECT", "SELECT (SELECT 1 FROM sale_refund WHERE sale_refund.sale_id = sale.id LIMIT 1),");
+
     private final Database database;
-    private final Lookup<Sale> byId;
+    private final Lookup<Found> byId;
+    private final UsedLimits usedLimits;
     private final Lookup<Map.Entry<Integer, SaleRefund>> numberedRefunds;
+
+    private record Found(Sale sale, boolean hasRefunds) {}
 
     public JdbcSaleStore(Database database) {
         this.database = database;
-        this.byId = new Lookup<>(database, SaleRows.SALES, "sale.id", SaleRows::sale);
+        this.byId = new Lookup<>(
+                database, WITH_REFUND_FLAG, "sale.id", row -> new Found(SaleRows.sale(row), row.getInt(1) == 1));
+        this.usedLimits = new UsedLimits(database);
         this.numberedRefunds = new Lookup<>(
                 database, SaleRows.REFUNDS, "sale_id", row -> Map.entry(row.getInt("number"), SaleRows.refund(row)));
     }
@@ -65,13 +73,14 @@ public final class JdbcSaleStore implements SaleStore {
 
     @Override
     public Optional<Sale> find(String id) {
-        return byId.first(id)
-                .map(sale -> withRefunds(
-                        sale,
-                        numberedRefunds.rows(id).stream()
-                                .sorted(Map.Entry.comparingByKey())
-                                .map(Map.Entry::getValue)
-                                .toList()));
+        return byId.first(id).map(it -> it.hasRefunds() ? withRefunds(it.sale(), refundsOf(id)) : it.sale());
+    }
+
+    private List<SaleRefund> refundsOf(String id) {
+        return numberedRefunds.rows(id).stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     @Override
@@ -181,9 +190,7 @@ public final class JdbcSaleStore implements SaleStore {
 
     @Override
     public long used(Tally tally) {
-        return database.number(
-                "SELECT units FROM till_day WHERE shop = ? AND till = ?" + " AND asset = ? AND day = ? AND kind = ?",
-                key(tally));
+        return usedLimits.read(key(tally));
     }
 
     @Override

@@ -45,8 +45,9 @@ final class BlockApplier {
     static Transfer mined(
             TransferJournal journal, Transfer transfer, Transaction transaction, long height, BlockHash block) {
         endRival(journal, transfer, transaction.nonce());
+        Transfer before = journal.withDelivery(transfer);
         return journal.step(
-                transfer, transfer.mined(transaction, height, block, journal.now()), StepKind.minedIn(height, block));
+                before, before.mined(transaction, height, block, journal.now()), StepKind.minedIn(height, block));
     }
 
     /**

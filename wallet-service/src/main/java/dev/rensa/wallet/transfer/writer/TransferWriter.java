@@ -2,6 +2,8 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.batch.Gathering;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.loop.WorkLoop;
@@ -17,6 +19,7 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.step.Deliveries;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -32,10 +35,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +62,7 @@ public final class TransferWriter implements AutoCloseable {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
     private static final Logger LOG = Logger.getLogger(TransferWriter.class);
 
-    /** Polling interval for requests that other replicas accepted for accounts held here. */
+    /** Polling interval for requests that other replicas accepted for accounts held here, if no signal comes. */
     private static final long FOREIGN_POLL_MILLIS = 200;
 
     /** Renewals per lease period, so that one or two can be missed. */
@@ -73,6 +78,20 @@ public final class TransferWriter implements AutoCloseable {
     private final Outbox outbox;
     private final BooleanSupplier usesSubstitute;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
+
+    /** Tills order assets in bursts, each of which follows a block. Coins come in bulk, and fill their commits anyway. */
+    private final Gathering<WriterCommand> gathering = new Gathering<>(
+            queue,
+            MAX_BATCH,
+            command ->
+                    command instanceof WriterCommand.Accept it && it.request().planning() != null);
+
+    private final Deliveries deliveries = new Deliveries();
+
+    /** Whether another replica has stored requests since the last look. */
+    private final AtomicBoolean isSignalled = new AtomicBoolean();
+
+    private final Runnable stopListening;
     private final WorkLoop loop;
     private final ProgressMonitor monitor;
 
@@ -118,6 +137,7 @@ public final class TransferWriter implements AutoCloseable {
         this.usesSubstitute = usesSubstitute;
         this.monitor = new ProgressMonitor(clock);
         this.loop = new WorkLoop("transfer-writer", AFTER_FAILURE, STOP, this::runOnce, this::end);
+        this.stopListening = leaseStore.listen(this::signalled);
         loop.start();
     }
 
@@ -198,7 +218,23 @@ public final class TransferWriter implements AutoCloseable {
     /** Finishes the current commit and stops. Open transfers resume at the next start. */
     @Override
     public void close() {
+        stopListening.run();
         loop.close();
+    }
+
+    /** Whether requests for assets now wait for each other before their commit. */
+    boolean isGathering() {
+        return gathering.isBusy();
+    }
+
+    Deliveries deliveries() {
+        return deliveries;
+    }
+
+    private void signalled() {
+        if (!isSignalled.getAndSet(true)) {
+            put(new WriterCommand.Wake(new CompletableFuture<>()));
+        }
     }
 
     private void put(WriterCommand command) {
@@ -217,7 +253,7 @@ public final class TransferWriter implements AutoCloseable {
         if (first != null) {
             List<WriterCommand> commands = new ArrayList<>(MAX_BATCH);
             commands.add(first);
-            queue.drainTo(commands, MAX_BATCH - 1);
+            gathering.fill(commands);
             serve(commands);
         }
     }
@@ -232,6 +268,7 @@ public final class TransferWriter implements AutoCloseable {
 
     /** Renews the lease and loads the requests that other replicas accepted for accounts held here. */
     private void synchroniseReplicas() {
+        boolean hasSignal = isSignalled.getAndSet(false);
         WriterState current = state;
         if (current == null || !leaseStore.isShared()) {
             return;
@@ -244,7 +281,7 @@ public final class TransferWriter implements AutoCloseable {
                 current.loader().renewLease();
                 advanceForeignRequests(current);
             });
-        } else if (now - polledMillis >= FOREIGN_POLL_MILLIS) {
+        } else if (hasSignal || now - polledMillis >= FOREIGN_POLL_MILLIS) {
             polledMillis = now;
             guarded(List.of(), () -> advanceForeignRequests(current));
         }
@@ -282,6 +319,7 @@ public final class TransferWriter implements AutoCloseable {
                     }
                     run.add(accept);
                 }
+                case WriterCommand.Wake _ -> synchroniseReplicas();
                 case WriterCommand.Task<?> task -> {
                     flush(run);
                     guarded(List.of(task), () -> task.run(stateOf(task.network())));
@@ -331,7 +369,7 @@ public final class TransferWriter implements AutoCloseable {
             replica = fresh;
             AccountLeases leases = AccountLeases.join(network, leaseStore, fresh, lease);
             current = WriterState.load(
-                    new TransferJournal(network, store, fresh, ids, clock, listeners),
+                    new TransferJournal(network, store, fresh, ids, clock, listeners, deliveries),
                     leases,
                     store,
                     reconciliation,
@@ -349,15 +387,24 @@ public final class TransferWriter implements AutoCloseable {
         try {
             acceptTogether(accepts);
         } catch (RequestTakenException | RejectedRowException | TransferRefusedException e) {
-            // Retries each request alone after a conflict with another replica, a decided approval, a rejected row or
-            // the refusal of a companion. Nothing was written or answered yet.
+            // The cause is a conflict with another replica, a decided approval, a rejected row or the refusal of a
+            // companion. Nothing was written or answered yet.
             state = null;
             if (accepts.size() == 1) {
                 guarded(accepts, () -> acceptTogether(accepts));
             } else {
-                accepts.forEach(accept -> guarded(List.of(accept), () -> acceptAll(List.of(accept))));
+                retry(accepts, sender -> !(e instanceof TransferRefusedException it) || it.mayConcern(sender));
             }
         }
+    }
+
+    /** The requests that may have failed a commit are tried alone, after the others have shared one again. */
+    private void retry(List<WriterCommand.Accept> accepts, Predicate<PublicKey> isSuspect) {
+        List<WriterCommand.Accept> others = new ArrayList<>();
+        List<WriterCommand.Accept> suspects = new ArrayList<>();
+        accepts.forEach(each -> (isSuspect.test(each.request().from().key()) ? suspects : others).add(each));
+        flush(others);
+        suspects.forEach(accept -> guarded(List.of(accept), () -> acceptAll(List.of(accept))));
     }
 
     private void acceptTogether(List<WriterCommand.Accept> accepts) {
@@ -385,6 +432,9 @@ public final class TransferWriter implements AutoCloseable {
         answers.forEach(CompletableFuture::complete);
         refusals.forEach(CompletableFuture::completeExceptionally);
         outbox.add(signed);
+        if (!requested.stream().allMatch(it -> current.leases().holds(it.after().sender()))) {
+            leaseStore.signal();
+        }
     }
 
     private Acceptance acceptOne(

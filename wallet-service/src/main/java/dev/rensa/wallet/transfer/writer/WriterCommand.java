@@ -24,6 +24,9 @@ sealed interface WriterCommand {
     record Accept(TransferRequest request, AccountView view, CompletableFuture<Acceptance> answer)
             implements WriterCommand {}
 
+    /** Ends the writer's wait, because another replica has stored requests. */
+    record Wake(CompletableFuture<Void> answer) implements WriterCommand {}
+
     /** Work that replaces the stored data. */
     record Exclusive<T>(ExclusiveWork<T> work, CompletableFuture<T> answer) implements WriterCommand {
         void run() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -11,14 +12,18 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.Transition;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -123,6 +128,33 @@ public class SharedCommitTest {
         assertThat(second.state()).isEqualTo(TransferState.REQUESTED);
         assertThat(bench.current(second).nonce()).isEqualTo(1);
         assertThat(bench.current(second).transaction()).isNotNull();
+    }
+
+    @Test
+    void shouldKeepTheOthersInOneCommitWhenACompanionRefuses() {
+        Account limited = bench.wallets().create("limited").wallet().accounts().getFirst();
+        chain.fund(limited.key(), 100);
+        bench.round();
+        Order order = Order.of(RECIPIENT, Amount.ofMon(50));
+        TransferRequest excess = new TransferRequest(chain.network(), limited, order, "x", "hash", Transition.CLIENT)
+                .with(_ -> {
+                    throw new TransferRefusedException(WalletProblem.TILL_LIMIT, "above the limit");
+                });
+        List<Long> acceptedPerCommit = new CopyOnWriteArrayList<>();
+        TransferWriter writer = bench.engine().writer();
+        writer.listeners()
+                .add(steps -> acceptedPerCommit.add(
+                        steps.stream().filter(it -> it.after().version() == 0).count()));
+
+        Runnable go = keepWriterBusy();
+        var _ = pay(1, "a");
+        var refused = writer.accept(excess, bench.account(limited.key())).toCompletableFuture();
+        var _ = pay(2, "b");
+        go.run();
+
+        assertThatThrownBy(refused::join).hasMessageContaining("above the limit");
+        bench.runUntil(() -> chain.balance(RECIPIENT) == 3);
+        assertThat(acceptedPerCommit).filteredOn(count -> count > 0).containsExactly(2L);
     }
 
     private CompletableFuture<Acceptance> pay(long mon, String key) {
