@@ -9,6 +9,8 @@ import io.vertx.ext.web.handler.BodyHandler;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
  * Reads small JSON bodies before a request gets its thread. Otherwise the thread would wait for the body, which takes
@@ -20,26 +22,30 @@ class SmallBodies {
     /** Largest body in bytes that is read before authentication. A transfer with the longest memo needs half of it. */
     static final int MAX_BYTES = 4096;
 
-    /** Timeout for reading the body. It equals the framework's timeout for other bodies. */
-    private static final long MAX_WAIT_MILLIS = 60_000;
-
     /** Runs after the body limit and the rate limit. */
     private static final int AFTER_THE_LIMITS = 0;
 
     private final BodyHandler reader = BodyHandler.create(false).setBodyLimit(MAX_BYTES);
+    private final Duration timeout;
+
+    /** Takes the framework's timeout for other bodies. */
+    SmallBodies(@ConfigProperty(name = "quarkus.http.read-timeout") Duration timeout) {
+        this.timeout = timeout;
+    }
 
     void install(@Observes Filters filters) {
         filters.register(this::read, AFTER_THE_LIMITS);
     }
 
-    private void read(RoutingContext request) {
+    void read(RoutingContext request) {
         HttpServerRequest message = request.request();
         if (!isSmall(BodySizeGuard.declaredBytes(request)) || !isJsonSentAtOnce(message)) {
             request.next();
             return;
         }
-        long timer = request.vertx().setTimer(MAX_WAIT_MILLIS, late -> {
-            if (!message.isEnded()) {
+        long timer = request.vertx().setTimer(timeout.toMillis(), late -> {
+            // The message cannot tell this: it does not count as ended while the framework has paused it.
+            if (request.body().isEmpty()) {
                 message.connection().close();
             }
         });

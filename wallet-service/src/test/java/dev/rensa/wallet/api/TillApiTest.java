@@ -11,6 +11,8 @@ import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
+import dev.rensa.wallet.api.load.Admission;
+import dev.rensa.wallet.api.load.AdmissionPlaces;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
@@ -54,6 +56,9 @@ class TillApiTest {
     Nodes nodes;
 
     @Inject
+    Admission admission;
+
+    @Inject
     TlsConfigurationRegistry certificates;
 
     private final String points = AssetSteps.freshSymbol();
@@ -69,6 +74,7 @@ class TillApiTest {
         enrols();
         createsTheKeyOfATill();
         refusesBadSales();
+        refusesSalesUnderOverload();
         sellsAndUndoes();
         provesAndSettlesTheSale();
         servesTablets();
@@ -260,14 +266,30 @@ class TillApiTest {
         refused(page(card.get("code")), 404, "unknown-card");
     }
 
+    private void refusesSalesUnderOverload() {
+        new AdmissionPlaces(admission).whileAllAreTaken(() -> {
+            refused(post(till, "/sales", sale("'quantity':'1'")).header("Retry-After", "1"), 503, "busy");
+            post(enroller, "/sales", sale("'quantity':'1'")).statusCode(403);
+            as(ADMIN).get("/keys").then().statusCode(200);
+        });
+        refused(as(till).get("/sales/4712").then(), 404, "unknown-order");
+    }
+
     private void cancelsAWaitingSale() {
         String sale = sale("'quantity':'7','earnQuantity':'1'").replace("4712", "cash");
+        var waiting = CompletableFuture.supplyAsync(
+                () -> json(till, sale).header("Prefer", "wait=50").post("/sales"));
+        Awaitility.await("a waiting request has no place")
+                .atMost(Duration.ofSeconds(40))
+                .until(() -> as(till).get("/sales/cash").statusCode() == 200
+                        && new AdmissionPlaces(admission).areAllFree());
         post(till, "/sales", sale).body("state", equalTo("pending"), "cancelled", equalTo(false));
 
         network.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "One is missing."));
         try {
             nodes.refresh();
             post(till, "/sales", sale).body("state", equalTo("pending"), "reasonCode", equalTo("standstill"));
+            waiting.join().then().statusCode(202);
             refused(post(till, "/sales", sale.replace("cash", "next")), 503, "standstill");
             post(till, "/sales/cash/refunds", "{}")
                     .statusCode(202)

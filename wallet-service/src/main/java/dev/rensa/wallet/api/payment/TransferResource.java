@@ -15,6 +15,7 @@ import dev.rensa.wallet.api.common.BookInputs.WithPayouts;
 import dev.rensa.wallet.api.common.TransferLookup;
 import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
 import io.quarkus.vertx.http.Compressed;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Tag(name = "transfers")
+@Admitted
 public class TransferResource {
 
     private final TransferStore store;

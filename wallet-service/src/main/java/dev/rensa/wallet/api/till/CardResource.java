@@ -4,6 +4,7 @@ import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.card.CardCode;
 import dev.rensa.wallet.card.CardSecret;
 import dev.rensa.wallet.card.Cards;
@@ -28,6 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Tag(name = "cards")
+@Admitted
 public class CardResource {
 
     private final Cards cards;

@@ -11,6 +11,7 @@ import dev.rensa.wallet.api.asset.OperationReader;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.TransferLookup;
 import dev.rensa.wallet.api.common.WalletInputs;
+import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.api.payment.ReceiptReader;
 import dev.rensa.wallet.api.waiting.Waits;
 import dev.rensa.wallet.card.CardCode;
@@ -60,6 +61,7 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @RolesAllowed("till")
 @Tag(name = "sales")
+@Admitted
 public class SaleResource {
 
     private final Sales sales;

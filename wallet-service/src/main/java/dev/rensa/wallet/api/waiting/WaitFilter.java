@@ -13,7 +13,6 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.container.ContainerResponseContext;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
@@ -33,6 +32,7 @@ class WaitFilter {
     private static final Logger LOG = Logger.getLogger(WaitFilter.class);
 
     private final EndWatch watch;
+    private final WaitDeadlines deadlines;
     private final TransferStore transfers;
     private final TransferPresenter presenter;
     private final PayoutPresenter payouts;
@@ -43,11 +43,13 @@ class WaitFilter {
 
     WaitFilter(
             EndWatch watch,
+            WaitDeadlines deadlines,
             TransferStore transfers,
             TransferPresenter presenter,
             PayoutPresenter payouts,
             @VirtualThreads ExecutorService threads) {
         this.watch = watch;
+        this.deadlines = deadlines;
         this.transfers = transfers;
         this.presenter = presenter;
         this.payouts = payouts;
@@ -73,7 +75,7 @@ class WaitFilter {
 
     private Optional<Uni<Void>> hold(
             Subject subject, int seconds, HttpServerRequest request, ContainerResponseContext response) {
-        return watch.watch(subject.id(), subject.isPayout(), Duration.ofSeconds(seconds))
+        return watch.watch(subject.id(), subject.isPayout(), deadlines.left(seconds))
                 .map(over -> Uni.createFrom()
                         .completionStage(over.thenApplyAsync(ended -> newest(subject, ended), threads))
                         .invoke(newest -> newest.ifPresent(view -> {

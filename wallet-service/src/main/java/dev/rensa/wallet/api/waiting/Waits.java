@@ -2,6 +2,7 @@ package dev.rensa.wallet.api.waiting;
 
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.PreferHeader;
+import dev.rensa.wallet.api.load.Admission;
 import dev.rensa.wallet.transfer.TransferId;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.inject.Singleton;
@@ -23,9 +24,13 @@ public final class Waits {
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final EndWatch watch;
+    private final WaitDeadlines deadlines;
+    private final Admission admission;
 
-    Waits(EndWatch watch) {
+    Waits(EndWatch watch, WaitDeadlines deadlines, Admission admission) {
         this.watch = watch;
+        this.deadlines = deadlines;
+        this.admission = admission;
     }
 
     /**
@@ -50,7 +55,7 @@ public final class Waits {
         if (seconds.isEmpty()) {
             return first;
         }
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds.get());
+        long end = System.nanoTime() + deadlines.left(seconds.get()).toNanos();
         T state = first;
         try {
             if (awaited.apply(state).isEmpty()) {
@@ -62,6 +67,7 @@ public final class Waits {
                 if (over.isEmpty()) {
                     return state;
                 }
+                admission.leave();
                 over.get().join();
                 state = next.apply(state);
                 if (endsEarly.getAsBoolean()) {

@@ -1,0 +1,77 @@
+package dev.rensa.wallet.api.load;
+
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.problem.WalletProblem;
+import jakarta.annotation.Priority;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InvocationContext;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Limits the requests that the wallet works on. Each has its own thread, so without a limit all would become late
+ * together. A request keeps its place even if its client leaves, because its work goes on. Thread-safe.
+ */
+@Singleton
+public final class Admission {
+
+    /** Two batches of the transfer writer. More requests would only queue. */
+    static final int PLACES = 1_024;
+
+    /** Whether this thread's request still has its place. */
+    private static final ScopedValue<AtomicBoolean> HAS_PLACE = ScopedValue.newInstance();
+
+    final Semaphore places = new Semaphore(PLACES);
+
+    /** Frees the place of this thread's request, which from now on waits for the ledger. */
+    public void leave() {
+        if (HAS_PLACE.isBound()) {
+            release(HAS_PLACE.get());
+        }
+    }
+
+    private void release(AtomicBoolean hasPlace) {
+        if (hasPlace.getAndSet(false)) {
+            places.release();
+        }
+    }
+
+    private Object admit(InvocationContext call) throws Exception {
+        // A resource's call of its own method must not be refused halfway.
+        if (HAS_PLACE.isBound()) {
+            return call.proceed();
+        }
+        if (!places.tryAcquire()) {
+            throw new ProblemException(
+                    WalletProblem.BUSY, "the wallet is overloaded; nothing was changed, try again in a moment");
+        }
+        AtomicBoolean hasPlace = new AtomicBoolean(true);
+        try {
+            return ScopedValue.where(HAS_PLACE, hasPlace).call(call::proceed);
+        } finally {
+            release(hasPlace);
+        }
+    }
+
+    /** Runs after the caller's role is checked, so strangers take no places. */
+    @Admitted
+    @Interceptor
+    @Priority(Interceptor.Priority.APPLICATION)
+    static class AroundCalls {
+
+        private final Admission admission;
+
+        @Inject
+        AroundCalls(Admission admission) {
+            this.admission = admission;
+        }
+
+        @AroundInvoke
+        Object admit(InvocationContext call) throws Exception {
+            return admission.admit(call);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package dev.rensa.wallet.api.load;
+
+import jakarta.interceptor.InterceptorBinding;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** The calls of this resource need a place in {@link Admission}. Administration needs none, so it stays possible. */
+@InterceptorBinding
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Admitted {}

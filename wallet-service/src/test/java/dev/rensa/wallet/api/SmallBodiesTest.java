@@ -1,0 +1,60 @@
+package dev.rensa.wallet.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.ext.web.Router;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The timeout for a body applies only until that body has arrived. */
+class SmallBodiesTest {
+
+    private static final Duration TIMEOUT = Duration.ofMillis(20);
+
+    private final Vertx vertx = Vertx.vertx();
+
+    @AfterEach
+    void close() {
+        vertx.close().toCompletionStage().toCompletableFuture().join();
+    }
+
+    @Test
+    void shouldAnswerARequestThatTakesLongerThanTheTimeout() throws IOException {
+        assertThat(answerTo("{}")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void shouldCloseTheConnectionIfTheBodyDoesNotArrive() throws IOException {
+        assertThat(answerTo("{")).isEmpty();
+    }
+
+    /** One thread reads the request and runs both timers, so their order is fixed. */
+    private String answerTo(String body) throws IOException {
+        Router router = Router.router(vertx);
+        router.route().handler(new SmallBodies(TIMEOUT)::read).handler(request -> {
+            // Quarkus REST does the same while a resource works.
+            request.request().pause();
+            vertx.setTimer(2 * TIMEOUT.toMillis(), _ -> request.end());
+        });
+        HttpServer server = vertx.createHttpServer()
+                .requestHandler(router)
+                .listen(0, "127.0.0.1")
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join();
+        try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), server.actualPort())) {
+            socket.setSoTimeout(60_000);
+            String head = "POST / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n"
+                    + "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n";
+            socket.getOutputStream().write((head + body).getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
+    }
+}
