@@ -31,9 +31,9 @@ final class MeasuredNode implements MeasuredProgram {
     private long confirmed;
 
     /** Does not start the node yet. */
-    MeasuredNode(Path directory, Map<String, String> settings) {
+    MeasuredNode(Path directory) {
         this.genesis = TestGenesis.of("bench", HASHES_PER_BLOCK, BLOCK_BYTES, senders);
-        this.network = new LocalNetwork(directory, 1, genesis, settings);
+        this.network = new LocalNetwork(directory, 1, genesis, Map.of());
     }
 
     /** Validators with the default genesis. Does not start them yet. */
@@ -47,12 +47,8 @@ final class MeasuredNode implements MeasuredProgram {
         return genesis.spacingMillis();
     }
 
-    LocalNode node() {
+    private LocalNode node() {
         return network.nodes().getFirst();
-    }
-
-    SignedLoad sign(int batches, int batchSize) {
-        return SignedLoad.sign(genesis, senders, batches, batchSize);
     }
 
     @Override
@@ -67,7 +63,7 @@ final class MeasuredNode implements MeasuredProgram {
 
     @Override
     public PostRequests prepare(int transfers) {
-        SignedLoad load = sign(1, transfers);
+        SignedLoad load = SignedLoad.sign(genesis, senders, 1, transfers);
         List<PostRequests.Post> posts = IntStream.range(0, transfers)
                 .mapToObj(number -> new PostRequests.Post(Map.of(), load.json(number, genesis.addressPrefix())))
                 .toList();

@@ -7,7 +7,6 @@ import dev.rensa.bench.report.Rounds;
 import dev.rensa.network.cluster.Await;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** (f) Transfers per second that a program confirms when each is a request of its own: after its start, and warm. */
@@ -42,7 +41,7 @@ public final class SingleRequestBench {
 
     /** Measures a new node and returns its warm rate. */
     public double measureNode() {
-        try (MeasuredNode node = new MeasuredNode(directory.resolve("single"), Map.of())) {
+        try (MeasuredNode node = new MeasuredNode(directory.resolve("single"))) {
             return measure(node);
         }
     }
@@ -98,7 +97,7 @@ public final class SingleRequestBench {
     }
 
     /** Asks for the last blocks of a round. Waiting for them would add a random time to a round of a few seconds. */
-    static void mineAll(MeasuredProgram program) {
+    private static void mineAll(MeasuredProgram program) {
         Await.until(
                 program.name() + " has mined all transfers",
                 MINING_BOUND,
