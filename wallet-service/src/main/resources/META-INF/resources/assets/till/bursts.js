@@ -17,13 +17,29 @@ const NO_AMOUNT = /[^\d.,\s]/;
 /** A shorter text with a letter in it is a typing error. */
 const SHORTEST_WORD = 4;
 
-/** The last of some keys, if a scanner has sent them; otherwise none. */
-export function scanIn(keys) {
+/** A scanner keeps its pace this exactly. So many keys show that pace, because nobody types them as evenly. */
+const STEADY_MILLIS = 15;
+const STEADY_KEYS = 8;
+
+/**
+ * The last of some keys, if a scanner has sent them; otherwise none.
+ *
+ * @param knownPace of this till's scanner. Nothing else tells a slow scanner's short number from an amount
+ */
+export function scanIn(keys, knownPace = NaN) {
   const burst = keys.slice(startOf(keys, keys.length - 1, longestGap(keys)));
   const text = textOf(burst);
   // The keys "00" and "000" of a register's keyboard are as fast as a scanner.
   const isFast = paceOf(burst) <= (burst.length > 2 ? FAST_MILLIS : FAST_PAIR_MILLIS) && !/^(0{2,3}|\s*)$/.test(text);
-  return isFast || LONG_NUMBER.test(text) || (NO_AMOUNT.test(text) && text.length >= SHORTEST_WORD) ? burst : [];
+  const isKnown = burst.length > 1 && text.trim() !== "" && keepsPace(burst, knownPace);
+  const isCode = LONG_NUMBER.test(text) || (NO_AMOUNT.test(text) && text.length >= SHORTEST_WORD);
+  return isFast || isKnown || isCode ? burst : [];
+}
+
+/** The pace of a scan, unless it is short or may have been typed. */
+export function steadyPace(scan) {
+  const pace = paceOf(scan);
+  return scan.length >= STEADY_KEYS && keepsPace(scan.slice(-STEADY_KEYS), pace) ? pace : undefined;
 }
 
 /** The keys of a card's code from `start` on, with a prefix that the scanner adds, but without the cashier's digits. */
@@ -51,9 +67,16 @@ function startOf(keys, from, gapMillis) {
   return start;
 }
 
+function keepsPace(keys, pace) {
+  return gapsOf(keys).every((gap) => Math.abs(gap - pace) <= STEADY_MILLIS);
+}
+
+function gapsOf(keys) {
+  return keys.slice(1).map(({ at }, index) => at - keys[index].at);
+}
+
 /** The median time between two keys. */
 function paceOf(keys) {
-  const last = keys.slice(-PACE_KEYS);
-  const gaps = last.slice(1).map(({ at }, index) => at - last[index].at);
+  const gaps = gapsOf(keys.slice(-PACE_KEYS));
   return gaps.sort((one, other) => one - other)[Math.floor(gaps.length / 2)] ?? Infinity;
 }

@@ -27,6 +27,9 @@ export class Counter {
   /** The ids of cancellations that the wallet has not confirmed. */
   #undelivered = new Set();
 
+  /** A new tab continues the open sales of the others, so the tabs tell each other what they cancel. */
+  #tabs = new BroadcastChannel("rensa.till-cancellations");
+
   /** It works until the signal ends that. */
   constructor(till, signedOut, signal) {
     this.#till = till;
@@ -37,6 +40,7 @@ export class Counter {
     this.#refreshDay = dayOf(this.#parts, this);
     this.#offerAssets();
     this.scanner = new Scanner((scan) => this.#scanned(scan), signal);
+    this.#tabs.addEventListener("message", ({ data }) => this.#cancelledElsewhere(data), { signal });
     const refresh = () => {
       if (document.visibilityState === "visible") {
         this.#view.age?.();
@@ -86,6 +90,7 @@ export class Counter {
       return;
     }
     if (request.cancel) {
+      this.#tabs.postMessage(request);
       view.update({ state: "cancelling" });
     }
     this.#follow(view, inDoubt);
@@ -130,6 +135,20 @@ export class Counter {
       if (view === this.#view || hasEnded(step)) {
         this.#refreshDay();
       }
+    }
+  }
+
+  /** This tab sends the cancellation too, because the other one may be closed first. */
+  #cancelledElsewhere(cancellation) {
+    const isItsSale = (request) => request?.id === cancellation.order;
+    this.#earlier = this.#earlier.filter((request) => !isItsSale(request));
+    if (isItsSale(this.#view.request)) {
+      // A repetition may have stored the sale again.
+      forget(this.#view.request);
+      const view = answerView(cancellation, false, this);
+      view.update({ state: "cancelling" });
+      this.#show(view);
+      this.#follow(view, true);
     }
   }
 

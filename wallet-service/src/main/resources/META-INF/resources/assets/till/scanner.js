@@ -3,7 +3,7 @@
 // - What the keys of a scan did to a field is undone.
 // - Enter and Space press a button only if no other key comes just before or after them.
 // - A tap that uses an amount waits until it is known who sent the last keys.
-import { longestGap, scanIn, textOf, withPrefix } from "./bursts.js";
+import { longestGap, scanIn, steadyPace, textOf, withPrefix } from "./bursts.js";
 import { cardsIn, placeOf } from "./codes.js";
 
 /** No scanner pauses this long between two keys, unless its connection stalls. */
@@ -31,6 +31,9 @@ export class Scanner {
 
   /** Whether the last keys were a scan without Enter or Tab. That key may still come. */
   #lacksEnd = false;
+
+  /** The time between two keys of the last long scan, which is usually that of the card. */
+  #pace;
 
   #lastAt = -Infinity;
   #timer;
@@ -143,7 +146,7 @@ export class Scanner {
   #endScan(target) {
     const keys = [...this.#older, ...this.#run];
     const found = cardsIn(keys);
-    const scan = found.length > 0 ? withPrefix(keys, found[0].start) : scanIn(this.#run);
+    const scan = found.length > 0 ? withPrefix(keys, found[0].start) : scanIn(this.#run, this.#pace);
     // The field for codes has the whole text, also after the cashier has corrected it.
     const text = takesCodes(target) ? target.value : textOf(scan).trim();
     this.#older = [];
@@ -151,6 +154,7 @@ export class Scanner {
       return false;
     }
     this.#run = [];
+    this.#pace = steadyPace(scan) ?? this.#pace;
     this.#lines = found.length > 0 ? [] : scan;
     undo(scan);
     this.#scanned({ cards: codesOf(found), text, isWhole: true });

@@ -140,6 +140,7 @@ class TillPageTest extends PageTestBase {
         showsTheCardUntilItIsLost();
         cancelsAWaitingSale();
         cancelsASaleWithoutAConnection();
+        showsWhatAnotherTabHasCancelled();
         movesThePointsOfALostKey();
         letsAnEnrollerReplaceALostCard();
         expectConsoleError("Failed to load resource");
@@ -389,6 +390,18 @@ class TillPageTest extends PageTestBase {
 
         assertThat(undelivered).isHidden();
         sales().body("sales.find { it.spent.amount == 60 }.refunded.amount", equalTo(60));
+    }
+
+    private void showsWhatAnotherTabHasCancelled() {
+        charge("70", Line.OPEN);
+        assertThat(title()).hasText("Paid");
+        try (Page other = open("en", ColorScheme.LIGHT, DESKTOP)) {
+            other.route(Pattern.compile("/sales"), Route::abort);
+            other.navigate("/till");
+            button(other, "Cancel the sale").click();
+
+            assertThat(answer()).containsText("Cancelled 70 ");
+        }
     }
 
     private void refundsAPartOnceAfterALostAnswer() {

@@ -87,7 +87,7 @@ final class TillScans {
             type(code, FAST);
             requireAmount("12");
         }
-        for (String code : List.of(card + "\n", "49123456\n", BARCODE, otherCard + "\n")) {
+        for (String code : List.of(card + "\n", "49123456\n", BARCODE, "4011\n", "7\t", otherCard + "\n")) {
             type(code, SLOW);
             requireAmount("12");
         }
@@ -110,7 +110,7 @@ final class TillScans {
         requireAmount("125");
     }
 
-    /** A very slow scanner with a short code looks like a cashier, so this Enter only selects the button. */
+    /** An unknown slow scanner with a short code looks like a cashier, so this Enter only selects the button. */
     void confirmsOnlyWithAnEnterThatComesAlone() {
         // With this Enter, an input method accepts the typed digits.
         spend.dispatchEvent("keydown", Map.of("key", "Process", "code", "Enter", "keyCode", 229));
