@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 /** Checks that the database is writable. */
 final class Storage {
 
-    /** Minimum free space of the data directory in bytes: twice the size of a full write-ahead log. */
+    /** Minimum free space of the data directory in bytes. */
     static final long LEAST_FREE_BYTES = 8L << 20;
 
     private static final long MIB = 1L << 20;

@@ -4,7 +4,10 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Schema;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.packed.PackingSwitch;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +15,7 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.pattern.ValidatePattern;
+import org.jboss.logging.Logger;
 
 /** The wallet's database, with the fence that guards the writes of replicas. Thread-safe. */
 public final class WalletDatabase extends Database {
@@ -31,6 +35,11 @@ public final class WalletDatabase extends Database {
     /** The last migration of release 0.1. */
     private static final String FIRST_RELEASE = "44";
 
+    /** A commit writes a whole page for each entry that it adds in the middle of an index. */
+    private static final int PAGE_BYTES = 1024;
+
+    private static final Logger LOG = Logger.getLogger(WalletDatabase.class);
+
     private final Fence fence = new Fence(this);
 
     public WalletDatabase(DataSource source) {
@@ -47,6 +56,7 @@ public final class WalletDatabase extends Database {
      * @param fresh the setting and value that select an empty database
      */
     public static void migrate(Flyway flyway, String fresh) {
+        choosePageSize(flyway.getConfiguration().getDataSource());
         List<ValidatePattern> ignored =
                 new ArrayList<>(List.of(flyway.getConfiguration().getIgnoreMigrationPatterns()));
         ignored.add(ValidatePattern.fromPattern(PackingSwitch.MARK_PATTERN));
@@ -60,6 +70,23 @@ public final class WalletDatabase extends Database {
                         + " keep it and start that version to move the funds, or set " + fresh
                         + " and import the mnemonics there",
                 UNCONVERTIBLE);
+    }
+
+    /** Changes only an empty SQLite file. The driver has started its log already, which fixes the size of pages. */
+    private static void choosePageSize(DataSource source) {
+        try (Connection connection = source.getConnection()) {
+            Sql sql = new Sql(connection);
+            if (Dialect.of(connection) == Dialect.SQLITE && sql.number("PRAGMA page_count") <= 1) {
+                String mode = sql.first("PRAGMA journal_mode", row -> row.getString(1)).orElseThrow();
+                sql.execute("PRAGMA journal_mode = DELETE");
+                sql.execute("PRAGMA page_size = " + PAGE_BYTES);
+                sql.execute("VACUUM");
+                sql.execute("PRAGMA journal_mode = " + mode);
+            }
+        } catch (SQLException e) {
+            // Every size works, and the migration explains a database that does not.
+            LOG.debug("the size of pages stays as it is", e);
+        }
     }
 
     Fence fence() {

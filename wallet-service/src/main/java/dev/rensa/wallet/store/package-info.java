@@ -5,8 +5,13 @@
 ///
 /// **Event numbers come from one row.** Events and webhooks follow the audit log by its numbers. A database
 /// sequence assigns numbers in another order than that of the commits, and a reader would miss entries that
-/// appear before its position. Each transaction therefore takes its numbers from one row as its last step, and
-/// commits of several replicas wait for each other there.
+/// appear before its position. Each transaction therefore takes its numbers from one row near its end, and
+/// commits of several replicas wait for each other there. The rows of sales follow that lock, because it keeps two
+/// replicas from locking the sums of tills in opposite orders.
+///
+/// **SQLite's pages are small.** Most indexes begin with a customer, a key or a hash, because their queries know no
+/// time. Each new entry therefore changes a page of its own. Pages of 1 KiB halve the bytes of the log. Shorter keys
+/// save only a few percent.
 ///
 /// **Old final payments are packed.** `SentPayments` and `ReceivedPayments` hide that. Every query for final rows of
 /// `transfer` or `received_payment` belongs into them, and they unpack such rows before a statement changes them. Only

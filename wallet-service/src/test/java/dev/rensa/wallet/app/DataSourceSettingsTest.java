@@ -22,7 +22,14 @@ class DataSourceSettingsTest {
 
     /** Only fullfsync flushes the disk's cache on macOS. */
     @ParameterizedTest
-    @CsvSource({"fullfsync, 1", "synchronous, 2", "foreign_keys, 1", "cache_size, -32768", "wal_autocheckpoint, 8000"})
+    @CsvSource({
+        "fullfsync, 1",
+        "synchronous, 2",
+        "foreign_keys, 1",
+        "cache_size, -32768",
+        "page_size, 1024",
+        "wal_autocheckpoint, 32000"
+    })
     void shouldWriteWithTheseSettings(String setting, long value) {
         long found = database.writeAndGet(sql -> sql.number("PRAGMA " + setting));
 
