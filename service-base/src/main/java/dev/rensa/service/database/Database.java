@@ -91,7 +91,31 @@ public class Database {
      */
     public <T> T writeAndGet(Call<T> call) {
         try {
-            return enclosing.isBound() ? call.with(enclosing.get().sql()) : commit(call);
+            return enclosing.isBound() ? call.with(enclosing.get().sql()) : commit(call, this::beginWrite);
+        } catch (SQLException e) {
+            throw writeFailed(e);
+        }
+    }
+
+    /**
+     * Like {@link #writeAndGet}, for many statements that each change few rows. SQLite copies the pages that a statement
+     * changes. After one copy of more than 64 KiB, it would write all others of the transaction to a temporary file.
+     * Here they stay in memory.
+     */
+    public <T> T writeRowByRow(Call<T> call) {
+        if (isShared() || enclosing.isBound()) {
+            return writeAndGet(call);
+        }
+        try {
+            return commit(call, connection -> {
+                // A transaction keeps the setting with which it began.
+                new Sql(connection).execute("PRAGMA temp_store = MEMORY");
+                try {
+                    beginWrite(connection);
+                } finally {
+                    new Sql(connection).execute("PRAGMA temp_store = DEFAULT");
+                }
+            });
         } catch (SQLException e) {
             throw writeFailed(e);
         }
@@ -239,14 +263,14 @@ public class Database {
         return new DatabaseException(name + " does not answer: " + e.getMessage(), e);
     }
 
-    private <T> T commit(Call<T> call) throws SQLException {
+    private <T> T commit(Call<T> call, DatabaseTransaction.Step begin) throws SQLException {
         if (!isShared()) {
             writing.lock();
         }
         try {
             T result = DatabaseTransaction.run(
                     writeSource,
-                    connection -> begin(connection, beforeWriting),
+                    begin,
                     connection -> call.with(sql(connection)),
                     Connection::commit,
                     DatabaseTransaction::rollBack);
@@ -273,6 +297,10 @@ public class Database {
             caches.put(own, cache);
         }
         return new Sql(connection, cache);
+    }
+
+    private void beginWrite(Connection connection) throws SQLException {
+        begin(connection, beforeWriting);
     }
 
     private static void begin(Connection connection, @Nullable String setting) throws SQLException {

@@ -21,18 +21,28 @@ public final class HistoryPacker {
     /** Of each second, so that a long history leaves time for payments. */
     private static final Duration ROUND = Duration.ofMillis(400);
 
+    /** A busy wallet packs for longer, but a shutdown must not wait long. */
+    private static final Duration LONGEST_ROUND = Duration.ofSeconds(5);
+
+    /** A received payment has so many events, and a transfer has more. */
+    private static final int EVENTS_PER_PAYMENT = 2;
+
+    /** Each row that cannot be packed delays the next pass, so that reading them again costs little. */
+    private static final long MILLIS_PER_KEPT_ROW = 2;
+
     private static final int SEGMENTS_PER_STEP = 8;
 
     private final Database database;
     private final Duration age;
     private final Clock clock;
     private final Deque<PackingPass> passes = new ArrayDeque<>();
-    private long nextPassMillis;
+    private long passStartMillis = Long.MIN_VALUE;
+    private long lastEvent = Long.MAX_VALUE;
 
     /**
      * Creates a packer.
      *
-     * @param age how long a payment is final before it is packed, and the time between two passes
+     * @param age how long a payment is final before it is packed, and the shortest time between two passes
      */
     public HistoryPacker(Database database, Duration age, Clock clock) {
         this.database = database;
@@ -40,13 +50,21 @@ public final class HistoryPacker {
         this.clock = clock;
     }
 
-    /** Takes steps until there is nothing to do, or its time is up. */
+    /**
+     * Takes steps until there is nothing to do, or its time is up. Under load a step mostly waits for the database, so
+     * a round also goes on until it has taken enough steps for the payments that came since the last one.
+     */
     public void round() {
-        long start = System.nanoTime();
+        long start = clock.millis();
         try {
-            boolean hasMore = true;
-            while (hasMore && System.nanoTime() - start < ROUND.toNanos()) {
-                hasMore = step();
+            long event = database.number("SELECT last FROM event_counter WHERE id = 1");
+            long owedSteps = (event - lastEvent) / EVENTS_PER_PAYMENT / PackingPass.BATCH;
+            lastEvent = event;
+            while (step()) {
+                Duration limit = --owedSteps > 0 ? LONGEST_ROUND : ROUND;
+                if (Math.abs(clock.millis() - start) >= limit.toMillis()) {
+                    return;
+                }
             }
         } catch (DatabaseException e) {
             LOG.warnf("Could not pack or unpack payments, and will try again: %s", e.getMessage());
@@ -60,19 +78,29 @@ public final class HistoryPacker {
             return !database.snapshot(PackingSwitch::admitsOlderVersions) && unpackSome();
         }
         long now = clock.millis();
-        if (passes.isEmpty() && now >= nextPassMillis) {
-            nextPassMillis = now + age.toMillis();
+        if (isTimeForPass(now)) {
+            passStartMillis = now;
+            passes.clear();
             for (PaymentKind kind : PaymentKind.values()) {
-                passes.add(new PackingPass(database, kind, now - age.toMillis()));
+                passes.add(new PackingPass(database, kind, age));
             }
         }
-        PackingPass pass = passes.peek();
-        if (pass != null && !pass.step()) {
-            LOG.info("Payments are not packed while a replica of an older version is running");
-            passes.clear();
-        }
-        passes.removeIf(PackingPass::isOver);
-        return !passes.isEmpty();
+        passes.stream().filter(pass -> pass.hasWork(now)).findFirst().ifPresent(pass -> {
+            // The kinds take turns.
+            passes.remove(pass);
+            passes.add(pass);
+            if (!pass.step(now)) {
+                LOG.info("Payments are not packed while a replica of an older version is running");
+                passes.clear();
+            }
+        });
+        return passes.stream().anyMatch(pass -> pass.hasWork(now));
+    }
+
+    private boolean isTimeForPass(long nowMillis) {
+        long kept = passes.stream().mapToLong(PackingPass::keptRows).sum();
+        return passes.stream().allMatch(PackingPass::hasWalked)
+                && nowMillis >= passStartMillis + Math.max(age.toMillis(), kept * MILLIS_PER_KEPT_ROW);
     }
 
     private boolean unpackSome() {
