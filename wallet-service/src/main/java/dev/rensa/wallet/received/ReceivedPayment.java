@@ -80,6 +80,11 @@ public record ReceivedPayment(
         return with(ReceivedState.FINAL, version, requestId);
     }
 
+    /** Returns a mined payment after the step that makes it final. */
+    public ReceivedPayment confirmed() {
+        return with(ReceivedState.FINAL, version + 1, requestId);
+    }
+
     /** Returns a copy of a new payment with the name of its request. */
     public ReceivedPayment requestedAs(String request) {
         return with(state, version, request);

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
@@ -11,6 +12,7 @@ import dev.rensa.wallet.store.ReceivedPayments.Known;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,8 +31,11 @@ final class IncomeWriter {
     private final BlockHash network;
     private final Income income;
 
-    /** New payments at or below this height are final immediately. */
-    private long deepEnough = -1;
+    /** The payments whose rows are written, and whose event {@code mined} is not. */
+    private final List<ReceivedPayment> mined = new ArrayList<>();
+
+    /** The same for the event {@code final}. */
+    private final List<ReceivedPayment> confirmed = new ArrayList<>();
 
     IncomeWriter(Sql sql, Dialect dialect, BlockHash network, Income income) {
         this.dialect = dialect;
@@ -39,26 +44,39 @@ final class IncomeWriter {
         this.income = income;
     }
 
-    /** Writes payments from newly connected blocks. */
-    void write(long forkHeight, List<FollowedBlock> connected) throws SQLException {
-        if (ReceivedPayments.unpackAbove(sql, dialect, network, forkHeight)) {
+    /**
+     * Writes payments from newly connected blocks.
+     *
+     * @param earlierEvents writes the events that precede those of the payments. It runs as late as possible, because
+     *     other replicas wait from the first event until the commit
+     */
+    void write(long forkHeight, List<FollowedBlock> connected, Database.Statements earlierEvents) throws SQLException {
+        boolean mayOrphan = ReceivedPayments.unpackAbove(sql, dialect, network, forkHeight);
+        if (mayOrphan) {
+            earlierEvents.with(sql);
             step(
                     ReceivedState.ORPHANED,
                     "network = ? AND height > ? AND state <> 'orphaned'" + " AND block <> ?".repeat(connected.size()),
                     List.of(network.toHex(), forkHeight, FollowedBlockRows.hashes(connected)));
         }
-        mine();
         long finalHeight = FollowedBlockRows.tipHeight(forkHeight, connected) - income.confirmations() + 1;
+        writeRows(finalHeight, false);
+        if (!mayOrphan) {
+            earlierEvents.with(sql);
+        }
+        announce(mined);
         step(
                 ReceivedState.FINAL,
                 "network = ? AND state = 'mined' AND height <= ?",
                 List.of(network.toHex(), finalHeight));
+        confirmed.sort(ReceivedPayments.ORDER);
+        announce(confirmed);
     }
 
     /** Writes payments from older blocks. Those that are already final cause no events. */
     void writeFound(long tipHeight, SearchProgress progress) throws SQLException {
-        deepEnough = tipHeight - income.confirmations() + 1;
-        mine();
+        writeRows(tipHeight - income.confirmations() + 1, true);
+        announce(mined);
         String change = progress.isOver()
                 ? "DELETE FROM received_search WHERE network = ? AND request = ?"
                 : "UPDATE received_search SET next_height = " + progress.nextHeight() + ", end_height = "
@@ -66,39 +84,50 @@ final class IncomeWriter {
         sql.update(change, network.toHex(), progress.request());
     }
 
-    private void mine() throws SQLException {
+    /**
+     * New payments, and undone payments that were mined again. A new one that is deep enough is inserted as final,
+     * because PostgreSQL would write all its index entries again for an update.
+     */
+    private void writeRows(long finalHeight, boolean areOld) throws SQLException {
+        Map<String, Known> known = new HashMap<>();
         for (List<ReceivedPayment> chunk : Sql.chunks(income.payments())) {
-            mine(chunk);
+            known.putAll(ReceivedPayments.known(sql, dialect, network, chunk));
         }
-    }
-
-    /** New payments, and undone payments that were mined again. */
-    private void mine(List<ReceivedPayment> payments) throws SQLException {
-        Map<String, Known> known = ReceivedPayments.known(sql, dialect, network, payments);
         List<ReceivedPayment> inserted = new ArrayList<>();
         List<ReceivedPayment> updated = new ArrayList<>();
-        List<ReceivedPayment> announced = new ArrayList<>();
-        for (ReceivedPayment payment : payments) {
+        for (ReceivedPayment payment : income.payments()) {
             Known before = known.get(payment.id().toHex());
-            if (before == null && payment.height() <= deepEnough) {
+            boolean isFinal = payment.height() <= finalHeight;
+            if (before == null && isFinal && areOld) {
                 inserted.add(payment.settled());
+            } else if (known.isEmpty() && isFinal) {
+                // If some payments are stored already, all become final in one later step, which orders their events.
+                mined.add(payment);
+                confirmed.add(payment.confirmed());
+                inserted.add(confirmed.getLast());
             } else if (before == null) {
                 inserted.add(payment);
-                announced.add(payment);
+                mined.add(payment);
             } else if (!before.isIn(payment.block())) {
                 ReceivedPayment again = payment.minedAs(before.version() + 1);
                 updated.add(again);
-                announced.add(again);
+                mined.add(again);
             }
         }
         long now = income.atMillis();
-        sql.batch(ReceivedRows.INSERT, inserted, payment -> ReceivedRows.insertValues(payment, now));
-        OperationRows.insertReceived(sql, inserted);
+        for (List<ReceivedPayment> chunk : Sql.chunks(inserted)) {
+            sql.batch(ReceivedRows.INSERT, chunk, payment -> ReceivedRows.insertValues(payment, now));
+            OperationRows.insertReceived(sql, chunk);
+        }
         ReceivedPayments.update(sql, dialect, updated, now);
+    }
+
+    private void announce(List<ReceivedPayment> payments) throws SQLException {
+        long now = income.atMillis();
         JdbcTransferFeed.append(
                 sql,
                 INSERT_EVENT,
-                announced,
+                payments,
                 (payment, sequence) -> Sql.values(
                         sequence, network.toHex(), payment.id().toHex(), now, ReceivedRows.mutable(payment), 1));
     }

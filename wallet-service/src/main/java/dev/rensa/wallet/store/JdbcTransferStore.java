@@ -104,8 +104,9 @@ public final class JdbcTransferStore implements TransferStore {
             if (paidTip.isPresent()) {
                 FollowedBlockRows.keep(sql, network, paidTip.get());
             }
-            TransitionWriter.write(sql, database.dialect(), transitions);
-            new IncomeWriter(sql, database.dialect(), network, income).write(forkHeight, connected);
+            TransitionWriter.writeRows(sql, database.dialect(), transitions);
+            new IncomeWriter(sql, database.dialect(), network, income)
+                    .write(forkHeight, connected, _ -> TransitionWriter.writeEvents(sql, transitions));
             if (forkHeight == CHAIN_RESET) {
                 FormerChain.leave(sql, database.dialect(), network);
             }
@@ -202,6 +203,11 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce) {
         return sent.lastFinal(network, sender, belowNonce);
+    }
+
+    @Override
+    public Map<PublicKey, FollowedBlock> lastFinalBlocks(BlockHash network, List<PublicKey> senders) {
+        return sent.lastFinalBlocks(network, senders);
     }
 
     @Override

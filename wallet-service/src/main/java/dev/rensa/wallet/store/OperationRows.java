@@ -11,8 +11,10 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the operations of new transfers and received payments. Lists find them by these rows. */
@@ -43,14 +45,16 @@ final class OperationRows {
         List<List<@Nullable Object>> rows = new ArrayList<>();
         for (ReceivedPayment payment : payments) {
             ReceivedAssets assets = payment.assets();
+            Set<List<Object>> written = new HashSet<>();
             for (int position = 0;
                     assets != null && position < assets.operations().size();
                     position++) {
                 PublicKey sender = Objects.requireNonNull(payment.sender(), "assets have a sender");
-                rows.add(Sql.values(
-                        payment.network().toHex(),
-                        payment.id().toHex(),
-                        values(position, assets.operations().get(position), sender)));
+                List<Object> values = values(position, assets.operations().get(position), sender);
+                // The lots of one redemption differ only in their positions, so the first row finds them all.
+                if (written.add(values.subList(1, values.size()))) {
+                    rows.add(Sql.values(payment.network().toHex(), payment.id().toHex(), values));
+                }
             }
         }
         sql.batch(Sql.insert("received_operation", "network, payment_id, " + COLUMNS), rows, row -> row);

@@ -36,7 +36,7 @@ final class ReceivedPayments {
     private static final String BY_ID =
             "SELECT " + ReceivedRows.SELECTED + " FROM received_payment WHERE network = ? AND id";
 
-    private static final Comparator<ReceivedPayment> ORDER = Comparator.comparingInt(ReceivedPayment::chain)
+    static final Comparator<ReceivedPayment> ORDER = Comparator.comparingInt(ReceivedPayment::chain)
             .thenComparingLong(ReceivedPayment::height)
             .thenComparingInt(ReceivedPayment::position)
             .thenComparing(payment -> payment.id().toHex());

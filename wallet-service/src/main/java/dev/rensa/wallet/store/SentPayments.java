@@ -160,6 +160,40 @@ final class SentPayments {
                 .max(Comparator.comparing(transfer -> Objects.requireNonNull(transfer.nonce()))));
     }
 
+    Map<PublicKey, FollowedBlock> lastFinalBlocks(BlockHash network, List<PublicKey> senders) {
+        List<Paid> found = new ArrayList<>();
+        for (List<String> chunk : Sql.chunks(senders.stream().map(PublicKey::toHex).toList())) {
+            found.addAll(database.inSnapshot(sql -> lastPaid(sql, network, chunk)));
+        }
+        return found.stream()
+                .sorted(Comparator.comparingLong(Paid::nonce))
+                .collect(Collectors.toMap(it -> PublicKey.fromHex(it.sender()), Paid::block, (_, later) -> later));
+    }
+
+    private record Paid(String sender, long nonce, FollowedBlock block) {
+
+        static Paid of(Row row) throws SQLException {
+            FollowedBlock block = new FollowedBlock(row.number("height"), BlockHash.fromHex(row.text("block")));
+            return new Paid(row.text("sender"), row.number("nonce"), block);
+        }
+    }
+
+    /** The last row of each sender, and its last packed transfer. */
+    private List<Paid> lastPaid(Sql sql, BlockHash network, List<String> senders) throws SQLException {
+        List<Paid> found = new ArrayList<>(sql.queryWithFreshPlan(
+                "SELECT sender, nonce, height, block FROM transfer WHERE id IN (SELECT (SELECT id FROM transfer"
+                        + " WHERE network = ? AND sender = wanted.column1 AND state = 'final' AND chain = 0"
+                        + " ORDER BY nonce DESC LIMIT 1) FROM (VALUES (?)" + ", (?)".repeat(senders.size() - 1)
+                        + ") AS wanted)",
+                row -> Paid.of(Row.of(row)),
+                network.toHex(),
+                senders));
+        for (Row row : packed(sql).lastOfEach(network.toHex(), senders)) {
+            found.add(Paid.of(row));
+        }
+        return found;
+    }
+
     List<Transfer> finalAbove(BlockHash network, long height) {
         return database.inSnapshot(sql -> Stream.concat(
                         withFormer(" WHERE network = ? AND state = 'final' AND height > ?", network.toHex(), height)

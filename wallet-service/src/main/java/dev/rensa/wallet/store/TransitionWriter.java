@@ -20,6 +20,12 @@ final class TransitionWriter {
     private TransitionWriter() {}
 
     static void write(Sql sql, Dialect dialect, List<Transition> transitions) throws SQLException {
+        writeRows(sql, dialect, transitions);
+        writeEvents(sql, transitions);
+    }
+
+    /** Everything except the events. */
+    static void writeRows(Sql sql, Dialect dialect, List<Transition> transitions) throws SQLException {
         List<TransferRows.Change> changes = TransferRows.changes(transitions);
         // Existing transfers are written first, because one may release a nonce that a new transfer uses.
         TransferUpdates.write(
@@ -40,6 +46,9 @@ final class TransitionWriter {
             UnpaidSaleSteps.follow(sql, change.after());
         }
         JdbcReconciliationStore.forgetRecognised(sql, transitions);
+    }
+
+    static void writeEvents(Sql sql, List<Transition> transitions) throws SQLException {
         JdbcTransferFeed.append(sql, INSERT_EVENT, transitions, TransitionWriter::event);
     }
 

@@ -9,6 +9,7 @@ import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -118,6 +119,9 @@ public interface TransferStore {
 
     /** A sender's final transfer on the current chain that has the highest nonce below a limit. */
     Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce);
+
+    /** For each sender that has one, the block of its final transfer on the current chain with the highest nonce. */
+    Map<PublicKey, FollowedBlock> lastFinalBlocks(BlockHash network, List<PublicKey> senders);
 
     /** Final transfers whose block is above a height. */
     List<Transfer> finalAbove(BlockHash network, long height);

@@ -74,6 +74,18 @@ public final class PackedTransfers {
         return rows(found, network, "sender", sender).stream().findFirst();
     }
 
+    /** The transfer with the highest nonce of each of at most {@link Sql#MAX_LIST} senders. */
+    public List<PackedRow> lastOfEach(String network, List<String> senders) throws SQLException {
+        String condition = "id IN (SELECT (SELECT id FROM packed_transfer WHERE account = wanted.column1"
+                + " AND network + 0 = ? ORDER BY nonce DESC LIMIT 1) FROM (VALUES (?)"
+                + ", (?)".repeat(senders.size() - 1) + ") AS wanted)";
+        List<Long> accounts = senders.stream().map(PackedPayment::fingerprint).toList();
+        return segments.select(TRANSFER, condition, fingerprint(network), accounts).stream()
+                .map(PackedPayment::row)
+                .filter(row -> row.text("network").equals(network) && senders.contains(row.text("sender")))
+                .toList();
+    }
+
     public boolean has(String network, Transaction transaction) throws SQLException {
         String sender = transaction.sender().toHex();
         List<PackedPayment> found =

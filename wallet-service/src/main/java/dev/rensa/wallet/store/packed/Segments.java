@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads, writes and unpacks segments, in the caller's transaction or snapshot. */
 public final class Segments {
@@ -52,10 +53,14 @@ public final class Segments {
     public List<PackedPayment> load(PaymentKind kind, List<Entry> entries) throws SQLException {
         Set<String> wanted = entries.stream().map(Entry::id).collect(Collectors.toSet());
         Map<String, PackedPayment> found = new HashMap<>();
-        for (int segment : entries.stream().map(Entry::segment).distinct().toList()) {
-            read(segment, id -> wanted.contains(id.substring(0, PackedPayment.INDEXED_DIGITS)))
-                    .forEach(payment ->
-                            found.put(segment + payment.id().substring(0, PackedPayment.INDEXED_DIGITS), payment));
+        Predicate<String> isWanted = id -> wanted.contains(id.substring(0, PackedPayment.INDEXED_DIGITS));
+        for (List<Integer> some :
+                Sql.chunks(entries.stream().map(Entry::segment).distinct().toList())) {
+            for (Map.Entry<Integer, List<PackedPayment>> segment : read(some, isWanted)) {
+                for (PackedPayment payment : segment.getValue()) {
+                    found.put(segment.getKey() + payment.id().substring(0, PackedPayment.INDEXED_DIGITS), payment);
+                }
+            }
         }
         List<PackedPayment> payments = new ArrayList<>();
         for (Entry entry : entries) {
@@ -108,11 +113,20 @@ public final class Segments {
     }
 
     List<PackedPayment> read(int segment, Predicate<String> wanted) throws SQLException {
-        return sql.first(
-                        "SELECT kind, data FROM packed_segment WHERE id = ?",
-                        row -> decode(segment, PaymentKind.valueOf(row.getString(1)), row.getBytes(2), wanted),
-                        segment)
-                .orElseThrow(() -> new SQLException("segment " + segment + " is missing"));
+        return read(List.of(segment), wanted).stream()
+                .findFirst()
+                .orElseThrow(() -> new SQLException("segment " + segment + " is missing"))
+                .getValue();
+    }
+
+    private List<Map.Entry<Integer, List<PackedPayment>>> read(List<Integer> segments, Predicate<String> wanted)
+            throws SQLException {
+        return sql.queryWithFreshPlan(
+                "SELECT id, kind, data FROM packed_segment WHERE id IN " + Sql.placeholders(segments.size()),
+                row -> Map.entry(
+                        row.getInt(1),
+                        decode(row.getInt(1), PaymentKind.valueOf(row.getString(2)), row.getBytes(3), wanted)),
+                segments);
     }
 
     /** Takes the lock for packing and unpacking until the transaction ends. SQLite has only one writer. */
@@ -126,6 +140,7 @@ public final class Segments {
     void write(List<PackedPayment> payments) throws SQLException {
         PaymentKind kind = payments.getFirst().kind();
         long segment = sql.number("SELECT MAX(id) FROM packed_segment");
+        List<List<@Nullable Object>> segments = new ArrayList<>();
         List<PackedRow> index = new ArrayList<>();
         List<PackedRow> spans = new ArrayList<>();
         for (int start = 0; start < payments.size(); start += PAYMENTS) {
@@ -135,10 +150,11 @@ public final class Segments {
                 throw new SQLException("payment " + some.getFirst().id() + " or a later one would change by packing");
             }
             long id = ++segment;
-            sql.update(Sql.insert("packed_segment", "id, kind, data"), id, kind.name(), data);
+            segments.add(Sql.values(id, kind.name(), data));
             some.forEach(payment -> index.add(payment.indexRow(id)));
             spansOf(some).forEach(span -> spans.add(new PackedRow(Map.of("span", span, "segment", id))));
         }
+        sql.batch(Sql.insert("packed_segment", "id, kind, data"), segments, row -> row);
         insert(kind.index(), index);
         insert("packed_span", spans);
     }

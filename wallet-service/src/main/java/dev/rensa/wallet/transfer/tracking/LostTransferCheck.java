@@ -15,8 +15,10 @@ import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
 /**
  * Reopens final transfers that the chain lost while another replica served their account. That replica may have stopped
@@ -25,6 +27,9 @@ import java.util.Optional;
 final class LostTransferCheck {
 
     private static final FailureLog FAILURES = new FailureLog(LostTransferCheck.class);
+
+    /** Senders that share the queries and the call of the writer. */
+    private static final int BATCH = 100;
 
     private final TransferStore store;
     private final TransferWriter writer;
@@ -48,8 +53,12 @@ final class LostTransferCheck {
         BlockHash network = follower.network();
         List<PublicKey> senders =
                 writer.call(network, state -> state.unchecked().senders());
+        List<PublicKey> doubtful = senders.stream()
+                .gather(Gatherers.windowFixed(BATCH))
+                .flatMap(some -> clearIntact(some, chain, follower).stream())
+                .toList();
         boolean isComplete = true;
-        for (PublicKey sender : senders) {
+        for (PublicKey sender : doubtful) {
             try {
                 isComplete &= lostOf(sender, chain, follower)
                         .map(lost -> writer.call(network, state -> reopen(state, sender, lost)))
@@ -61,6 +70,30 @@ final class LostTransferCheck {
             }
         }
         return isComplete;
+    }
+
+    /** Ends the check of the senders whose last final transfer is on the chain, and returns the others. */
+    private List<PublicKey> clearIntact(List<PublicKey> senders, CanonicalChain chain, ChainFollower follower) {
+        Map<PublicKey, FollowedBlock> lastBlocks = store.lastFinalBlocks(follower.network(), senders);
+        List<PublicKey> intact = new ArrayList<>();
+        List<PublicKey> doubtful = new ArrayList<>();
+        for (PublicKey sender : senders) {
+            monitor.report();
+            FollowedBlock block = lastBlocks.get(sender);
+            try {
+                (block == null || isOnChain(block, chain, follower) ? intact : doubtful).add(sender);
+            } catch (UndecidedBlockException _) {
+                doubtful.add(sender);
+            }
+        }
+        return writer.call(follower.network(), state -> {
+            intact.forEach(state.unchecked()::removeSender);
+            return doubtful;
+        });
+    }
+
+    private static boolean isOnChain(FollowedBlock block, CanonicalChain chain, ChainFollower follower) {
+        return follower.hasFollowed(block.height(), block.hash().toHex()) || chain.has(block);
     }
 
     /** Goes down from the highest nonce to the first transfer that the chain has. Absent if the node may just lag. */
@@ -77,7 +110,7 @@ final class LostTransferCheck {
             }
             long height = Objects.requireNonNull(transfer.height(), "a final transfer has a height");
             BlockHash block = Objects.requireNonNull(transfer.block(), "a final transfer has a block");
-            if (follower.hasFollowed(height, block.toHex()) || chain.has(new FollowedBlock(height, block))) {
+            if (isOnChain(new FollowedBlock(height, block), chain, follower)) {
                 return Optional.of(lost);
             }
             if ((chain.hashAt(height).isEmpty() || height > follower.height()) && !wentBackBelow(transfer, height)) {

@@ -104,6 +104,7 @@ final class HistoryAnswers {
                 "key among others");
         put(lists.transfers(any, key, true, null, PAGE), id, "list by key");
         put(store.lastFinal(network, transfer.sender(), transfer.nonce()), id, "last final");
+        put(store.lastFinalBlocks(network, List.of(transfer.sender())), id, "last block");
         put(store.finalAbove(network, height), id, "above");
         put(known.nonceAfterFinal(network, transfer.sender()), id, "nonce");
         put(known.unrecorded(network, transfer.transactions()), id, "unrecorded");

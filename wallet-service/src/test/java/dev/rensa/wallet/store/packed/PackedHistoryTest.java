@@ -13,6 +13,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.Packing;
 import dev.rensa.wallet.fixture.Rows;
+import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
@@ -28,9 +29,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.exception.FlywayValidateException;
@@ -148,6 +154,57 @@ class PackedHistoryTest {
         wallet.runUntil(() -> count("packed_transfer") + count("packed_received") == 10);
         assertThat(chain.balance(shop.key())).isEqualTo(15);
         assertThat(paid).allMatch(transfer -> wallet.current(transfer).height() > before + 20);
+    }
+
+    @Test
+    void shouldFindTheLastBlockOfEachSenderAmongRowsAndPackedTransfers() {
+        Transfer packed = wallet.pay(wallet.faucet(), shop.key(), 5, null).join().transfer();
+        pay(0, 1);
+        wallet.runUntil(() -> wallet.isIn(packed, TransferState.FINAL));
+        Packing.finish(database);
+        pay(1, 2);
+        Transfer last = pay(2, 3).getFirst();
+
+        assertThat(wallet.store().lastFinalBlocks(chain.network(), List.of(packed.sender(), shop.key(), last.sender())))
+                .isEqualTo(Map.of(packed.sender(), wallet.current(packed).minedIn(), last.sender(), last.minedIn()));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldPackFullBatchesBetweenPassesAndTheRestInTheNextPass() {
+        TestClock clock = new TestClock();
+        HistoryPacker packer = new HistoryPacker(database, Duration.ofHours(1), clock);
+        pay(0, PackingPass.BATCH + 3);
+        for (PaymentKind kind : PaymentKind.values()) {
+            database.update("UPDATE " + kind.table() + " SET updated_at = ?", clock.millis());
+        }
+
+        List<Long> left = new ArrayList<>();
+        for (int minutes : List.of(30, 29, 2, 28, 2)) {
+            clock.pass(Duration.ofMinutes(minutes));
+            packer.round();
+            left.add(count("transfer") + count("received_payment"));
+        }
+
+        long all = 2L * (PackingPass.BATCH + 3);
+        assertThat(left).containsExactly(all, all, 6L, 6L, 0L);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldPackBeyondItsTimeWhileManyPaymentsArrive() {
+        AtomicLong millis = new AtomicLong(Instant.now().plus(Duration.ofHours(1)).toEpochMilli());
+        InstantSource slowSteps = () -> Instant.ofEpochMilli(millis.addAndGet(200));
+        pay(0, 1);
+        HistoryPacker packer = new HistoryPacker(database, Duration.ofMillis(1), slowSteps.withZone(ZoneOffset.UTC));
+        packer.round();
+        assertThat(count("received_payment")).as("after one step").isOne();
+
+        pay(1, 2);
+        database.update("UPDATE event_counter SET last = last + ?", 20 * PackingPass.BATCH);
+        packer.round();
+
+        assertThat(count("transfer") + count("received_payment")).isZero();
     }
 
     @Test
