@@ -5,7 +5,9 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 
 /** What one request uses of a till's daily limits. What fails, or is undone on the sale's day, is free again. */
 final class DailyLimits {
@@ -53,9 +55,24 @@ final class DailyLimits {
 
     /** Counts the amounts in the transaction that accepts the request. */
     void count() {
-        for (Claim claim : claims) {
-            if (!store.use(claim.tally(), claim.units(), claim.limit() + claim.freed())) {
-                throw refusal(claim);
+        countAll(store, List.of(this), (refusal, _) -> {
+            throw refusal;
+        });
+    }
+
+    /** The same for several requests. Each refusal comes with the index of its request. */
+    static void countAll(SaleStore store, List<DailyLimits> all, ObjIntConsumer<TransferRefusedException> refused) {
+        Iterator<Boolean> counted = store.useAll(all.stream()
+                        .flatMap(limits -> limits.claims.stream())
+                        .map(claim -> new SaleStore.Use(claim.tally(), claim.units(), claim.limit() + claim.freed()))
+                        .toList())
+                .iterator();
+        for (int index = 0; index < all.size(); index++) {
+            DailyLimits limits = all.get(index);
+            for (Claim claim : limits.claims) {
+                if (!counted.next()) {
+                    refused.accept(limits.refusal(claim), index);
+                }
             }
         }
     }

@@ -22,7 +22,15 @@ public interface SaleStore {
      *
      * @param dueAtMillis when any replica may order the earned points; null if nothing is left to order
      */
-    boolean add(Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis);
+    default boolean add(Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis) {
+        return addAll(List.of(new NewSale(terms, first, dueAtMillis))).getFirst();
+    }
+
+    /** The arguments of {@link #add}. */
+    record NewSale(Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis) {}
+
+    /** Like {@link #add} for each, in one round trip. */
+    List<Boolean> addAll(List<NewSale> sales);
 
     /** Adds the transfers of a divided spending, in the transaction that adds its sale. */
     void addParts(String id, List<Sale.Part> parts);
@@ -56,7 +64,15 @@ public interface SaleStore {
     long used(Tally tally);
 
     /** Adds to a daily sum, unless it would then exceed the limit. */
-    boolean use(Tally tally, long units, long limit);
+    default boolean use(Tally tally, long units, long limit) {
+        return useAll(List.of(new Use(tally, units, limit))).getFirst();
+    }
+
+    /** The arguments of {@link #use}. */
+    record Use(Tally tally, long units, long limit) {}
+
+    /** Like {@link #use} for each in turn, in one round trip. */
+    List<Boolean> useAll(List<Use> uses);
 
     /** The last sales of a wallet's cards, newest first. */
     List<Sale> latest(BlockHash network, WalletId wallet, int limit);

@@ -32,12 +32,16 @@ import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -265,6 +269,26 @@ public final class Sales {
                 throw orderTaken(terms.order());
             }
             limits.count();
+        }
+
+        @Override
+        public void writeAll(List<Transition> steps, BiConsumer<Transfer, TransferRefusedException> refused) {
+            List<SaleStore.NewSale> sales = new ArrayList<>();
+            List<DailyLimits> used = new ArrayList<>();
+            for (Transition step : steps) {
+                Rows rows = (Rows) Objects.requireNonNull(step.companion());
+                sales.add(new SaleStore.NewSale(rows.terms, step.after().id(), rows.dueAtMillis));
+                used.add(rows.limits);
+            }
+            List<Boolean> added = store.addAll(sales);
+            for (int index = 0; index < steps.size(); index++) {
+                if (!added.get(index)) {
+                    String order = sales.get(index).terms().order();
+                    refused.accept(steps.get(index).after(), orderTaken(order));
+                }
+            }
+            DailyLimits.countAll(
+                    store, used, (why, index) -> refused.accept(steps.get(index).after(), why));
         }
 
         @Override

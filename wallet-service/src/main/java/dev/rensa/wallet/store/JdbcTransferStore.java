@@ -8,6 +8,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.store.search.LostRows;
+import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.LostTransfer;
@@ -70,13 +71,18 @@ public final class JdbcTransferStore implements TransferStore {
 
     /** Goes on after a refusal, so that one failed commit finds all of them. */
     private static void writeCompanions(List<Transition> transitions) {
-        SequencedMap<PublicKey, TransferRefusedException> refusals = new LinkedHashMap<>();
+        Map<Class<?>, List<Transition>> byKind = new LinkedHashMap<>();
         for (Transition transition : transitions) {
-            try {
-                Optional.ofNullable(transition.companion()).ifPresent(it -> it.write(transition.after()));
-            } catch (TransferRefusedException e) {
-                refusals.putIfAbsent(transition.after().sender(), e);
+            Companion companion = transition.companion();
+            if (companion != null) {
+                byKind.computeIfAbsent(companion.getClass(), _ -> new ArrayList<>())
+                        .add(transition);
             }
+        }
+        SequencedMap<PublicKey, TransferRefusedException> refusals = new LinkedHashMap<>();
+        for (List<Transition> alike : byKind.values()) {
+            Objects.requireNonNull(alike.getFirst().companion())
+                    .writeAll(alike, (transfer, refusal) -> refusals.putIfAbsent(transfer.sender(), refusal));
         }
         if (!refusals.isEmpty()) {
             throw refusals.firstEntry().getValue().concerning(refusals.keySet());

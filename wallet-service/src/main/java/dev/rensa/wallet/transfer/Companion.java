@@ -3,6 +3,8 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Rows that are stored in the transaction that accepts a transfer. Both are committed, or neither. */
@@ -17,6 +19,21 @@ public interface Companion {
      *     refusals before the request too
      */
     void write(Transfer accepted);
+
+    /**
+     * Writes all companions of a commit that have this one's class, so that they can share statements.
+     *
+     * @param refused gets each refusal. The caller then rolls the transaction back
+     */
+    default void writeAll(List<Transition> steps, BiConsumer<Transfer, TransferRefusedException> refused) {
+        for (Transition step : steps) {
+            try {
+                Objects.requireNonNull(step.companion()).write(step.after());
+            } catch (TransferRefusedException e) {
+                refused.accept(step.after(), e);
+            }
+        }
+    }
 
     /**
      * Runs on the writer thread before the request is accepted.

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,12 @@ class PostgresSaleReplicasTest {
             assertThat(other.cards.list(cafe.hanako.wallet()).getFirst().revokedAtMillis())
                     .isNull();
             assertRestoredOnSqlite(cafe, directory);
+
+            SaleStore.Tally tally = new SaleStore.Tally(till, cafe.points.id(), cafe.soon, LimitKind.CHARGE);
+            List<SaleStore.Use> oneCommit = Stream.of(11, 6, 5, 4)
+                    .map(units -> new SaleStore.Use(tally, units, 10))
+                    .toList();
+            assertThat(cafe.shop.store.useAll(oneCommit)).containsExactly(false, true, false, true);
         }
     }
 

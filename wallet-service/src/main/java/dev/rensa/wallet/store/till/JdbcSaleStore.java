@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Sales, refunds and daily sums in three tables. */
@@ -49,11 +50,22 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     @Override
-    public boolean add(Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis) {
-        String columns = "id, network, shop, till, order_number, wallet_id, holder, asset, day, at, spent, earned,"
-                + " due_at, " + (terms.spent() > 0 ? "spend_transfer" : "earn_transfer");
-        int added = database.update(
-                Sql.insert("sale", columns) + " ON CONFLICT DO NOTHING",
+    public List<Boolean> addAll(List<NewSale> sales) {
+        // PostgreSQL's driver would merge inserts with VALUES, and not tell which of them has added its row.
+        String insert = "INSERT INTO sale (id, network, shop, till, order_number, wallet_id, holder, asset, day, at,"
+                + " spent, earned, due_at, spend_transfer, earn_transfer)"
+                + " SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE TRUE ON CONFLICT DO NOTHING";
+        return changed(database.writeAndGet(sql -> sql.batch(insert, sales, JdbcSaleStore::values)));
+    }
+
+    private static List<Boolean> changed(int[] counts) {
+        return IntStream.of(counts).mapToObj(count -> count == 1).toList();
+    }
+
+    private static List<@Nullable Object> values(NewSale sale) {
+        Sale.Terms terms = sale.terms();
+        String first = sale.first().value();
+        return Sql.values(
                 terms.id(),
                 terms.network().toHex(),
                 terms.shop().toHex(),
@@ -66,9 +78,9 @@ public final class JdbcSaleStore implements SaleStore {
                 terms.atMillis(),
                 terms.spent(),
                 terms.earned(),
-                Sql.typed(dueAtMillis, JDBCType.BIGINT),
-                first.value());
-        return added == 1;
+                Sql.typed(sale.dueAtMillis(), JDBCType.BIGINT),
+                Sql.typed(terms.spent() > 0 ? first : null, JDBCType.VARCHAR),
+                Sql.typed(terms.spent() > 0 ? null : first, JDBCType.VARCHAR));
     }
 
     @Override
@@ -194,10 +206,13 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     @Override
-    public boolean use(Tally tally, long units, long limit) {
-        String upsert = Sql.insert("till_day", TALLY + ", units") + " ON CONFLICT (" + TALLY
-                + ") DO UPDATE SET units = till_day.units + excluded.units WHERE till_day.units <= ?";
-        return units <= limit && database.update(upsert, key(tally), units, limit - units) == 1;
+    public List<Boolean> useAll(List<Use> uses) {
+        String upsert = "INSERT INTO till_day (" + TALLY + ", units) SELECT ?, ?, ?, ?, ?, ? WHERE ? >= 0 ON CONFLICT ("
+                + TALLY + ") DO UPDATE SET units = till_day.units + excluded.units WHERE till_day.units <= ?";
+        return changed(database.writeAndGet(sql -> sql.batch(upsert, uses, use -> {
+            long room = use.limit() - use.units();
+            return Sql.values(key(use.tally()), use.units(), room, room);
+        })));
     }
 
     private static List<Object> key(Tally tally) {
