@@ -7,6 +7,7 @@ import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.policy.ApprovalStore;
+import dev.rensa.wallet.store.limit.SpentSums;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -48,7 +49,7 @@ public final class JdbcApprovalStore implements ApprovalStore {
     public boolean add(Approval approval, long sinceMillis) {
         return database.writeAndGet(sql -> {
             // Locking the policy makes concurrent requests count one after the other.
-            JdbcPolicyStore.lock(sql, approval.wallet());
+            SpentSums.lock(sql, approval.wallet());
             if (sql.number(COUNT_WAITING, approval.wallet(), Approval.WAITING, sinceMillis) >= Approval.MAX_WAITING) {
                 return false;
             }

@@ -9,6 +9,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.policy.PolicyStore.Claim;
+import dev.rensa.wallet.store.limit.SpentSums;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -81,51 +82,44 @@ public final class JdbcPolicyStore implements PolicyStore {
     @Override
     public Optional<Excess> count(String wallet, List<Claim> claims, long nowMillis, long sinceMillis) {
         return database.writeAndGet(sql -> {
-            lock(sql, wallet);
-            sql.update("DELETE FROM policy_spend WHERE wallet_id = ? AND at <= ?", wallet, sinceMillis);
-            long[] more = new long[claims.size()];
-            for (int i = 0; i < more.length; i++) {
-                Claim claim = claims.get(i);
-                Optional<Long> before = sql.first(
-                        "SELECT " + column(claim) + " FROM policy_spend WHERE id = ?",
-                        row -> row.getLong(1),
-                        claim.name());
-                more[i] = Math.max(0, claim.amount() - before.orElse(0L));
-                if (more[i] > 0 && more[i] > claim.maxDay() - spent(sql, wallet, claim.asset())) {
-                    return Optional.of(new Excess(claim, before.isPresent()));
-                }
-            }
-            for (int i = 0; i < more.length; i++) {
-                add(sql, wallet, claims.get(i), more[i], nowMillis);
-            }
-            return Optional.empty();
+            SpentSums sums = SpentSums.open(sql, wallet);
+            sums.delete("at <= ?", sinceMillis);
+            Optional<Excess> excess = addAll(sql, sums, wallet, claims, nowMillis);
+            sums.save();
+            return excess;
         });
+    }
+
+    private static Optional<Excess> addAll(Sql sql, SpentSums sums, String wallet, List<Claim> claims, long nowMillis)
+            throws SQLException {
+        long[] more = new long[claims.size()];
+        for (int i = 0; i < more.length; i++) {
+            Claim claim = claims.get(i);
+            Optional<Long> before = sql.first(
+                    "SELECT " + column(claim) + " FROM policy_spend WHERE id = ?", row -> row.getLong(1), claim.name());
+            more[i] = Math.max(0, claim.amount() - before.orElse(0L));
+            if (more[i] > 0 && more[i] > claim.maxDay() - sums.of(assetOf(claim))) {
+                return Optional.of(new Excess(claim, before.isPresent()));
+            }
+        }
+        for (int i = 0; i < more.length; i++) {
+            add(sql, wallet, claims.get(i), more[i], nowMillis);
+            sums.add(assetOf(claims.get(i)), more[i]);
+        }
+        return Optional.empty();
     }
 
     @Override
     public long counted(String wallet, @Nullable AssetId asset, long sinceMillis) {
-        if (asset == null) {
-            return database.number(
-                    "SELECT SUM(cost) FROM policy_spend WHERE wallet_id = ? AND at > ?", wallet, sinceMillis);
-        }
-        return database.number(
-                "SELECT SUM(units) FROM policy_spend WHERE wallet_id = ? AND asset = ? AND at > ?",
-                wallet,
-                asset.toHex(),
-                sinceMillis);
+        return SpentSums.read(database, wallet, asset, sinceMillis);
     }
 
     private static String column(Claim claim) {
         return claim.asset() == null ? "cost" : "units";
     }
 
-    private static long spent(Sql sql, String wallet, @Nullable AssetDefinition asset) throws SQLException {
-        return asset == null
-                ? sql.number("SELECT SUM(cost) FROM policy_spend WHERE wallet_id = ?", wallet)
-                : sql.number(
-                        "SELECT SUM(units) FROM policy_spend WHERE wallet_id = ? AND asset = ?",
-                        wallet,
-                        asset.id().toHex());
+    private static @Nullable AssetId assetOf(Claim claim) {
+        return claim.asset() == null ? null : claim.asset().id();
     }
 
     private static void add(Sql sql, String wallet, Claim claim, long more, long nowMillis) throws SQLException {
@@ -147,18 +141,15 @@ public final class JdbcPolicyStore implements PolicyStore {
     @Override
     public void release(String name) {
         database.write(sql -> {
-            sql.update(
-                    "UPDATE policy SET changes = changes + 1"
-                            + " WHERE wallet_id = (SELECT wallet_id FROM policy_spend WHERE id = ?)",
-                    name);
-            sql.update("UPDATE policy_spend SET holders = holders - 1 WHERE id = ?", name);
-            sql.update("DELETE FROM policy_spend WHERE id = ? AND holders <= 0", name);
+            Optional<String> wallet =
+                    sql.first("SELECT wallet_id FROM policy_spend WHERE id = ?", row -> row.getString(1), name);
+            if (wallet.isPresent()) {
+                SpentSums sums = SpentSums.open(sql, wallet.get());
+                sql.update("UPDATE policy_spend SET holders = holders - 1 WHERE id = ?", name);
+                sums.delete("id = ? AND holders <= 0", name);
+                sums.save();
+            }
         });
-    }
-
-    /** Locks the policy of a wallet until the end of the transaction. */
-    static void lock(Sql sql, String wallet) throws SQLException {
-        sql.update("UPDATE policy SET changes = changes + 1 WHERE wallet_id = ?", wallet);
     }
 
     /** A row has either the limits or one recipient. */

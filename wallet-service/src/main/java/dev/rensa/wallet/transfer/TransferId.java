@@ -16,6 +16,11 @@ public record TransferId(String value) implements Comparable<TransferId> {
         return new TransferId(HexFormat.of().toHexDigits(millis << Source.COUNTER_BITS) + "0".repeat(16));
     }
 
+    /** When it was generated. */
+    public long timeMillis() {
+        return HexFormat.fromHexDigitsToLong(value, 0, 16) >>> Source.COUNTER_BITS;
+    }
+
     @Override
     public int compareTo(TransferId other) {
         return value.compareTo(other.value);
