@@ -158,6 +158,12 @@ public interface WalletConfig {
         List<@DurationMin(message = "must not be negative") Duration> retries();
     }
 
+    /**
+     * Whether the earnings of one block share a transaction. Release 0.4 cannot use the database afterwards. The
+     * database remembers it. It is true for a new database, and false for one that an older version has used.
+     */
+    Optional<@Pattern(regexp = "(?i)true|false", message = "must be true or false") String> sharedEarnings();
+
     Packing packing();
 
     /** Compression of old payments. */

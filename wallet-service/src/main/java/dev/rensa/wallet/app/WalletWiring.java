@@ -27,6 +27,7 @@ import dev.rensa.wallet.store.JdbcArchive;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.store.packed.PackingSwitch;
+import dev.rensa.wallet.store.till.SharingSwitch;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -138,6 +139,9 @@ class WalletWiring {
 
     private void migrate(Flyway schema, String fresh) {
         WalletDatabase.migrate(schema, fresh);
+        config.sharedEarnings()
+                .map(Boolean::parseBoolean)
+                .ifPresent(shared -> SharingSwitch.set(schema.getConfiguration().getDataSource(), shared));
         config.packing()
                 .enabled()
                 .map(Boolean::parseBoolean)

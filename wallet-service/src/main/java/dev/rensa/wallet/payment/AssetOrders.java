@@ -16,6 +16,7 @@ import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,6 +79,12 @@ public final class AssetOrders {
     public Acceptance recognise(PreparedTransfer paid, Companion companion) {
         TransferRequest request = paid.withDeadline(_ -> 1).request().with(companion);
         return submitter.accept(new PreparedTransfer(request, paid.sender()), Optional.empty());
+    }
+
+    /** Reads the ledger for issues that share one transaction without a deadline, and succeed separately. */
+    public PreparedTransfer prepareLines(Account from, List<AssetOperation> issues, String key) {
+        return preparer.lines(from, assets.definition(issues.getFirst().asset()), issues, key, Transition.WALLET)
+                .withoutDeadline();
     }
 
     /** A refund as it is requested. The wallet chooses its lots. */

@@ -146,6 +146,19 @@ public final class AssetPreparer {
         return new PreparedPayout(new PayoutRequest(network.hash(), from, orders, key, hash, actor, planning), sender);
     }
 
+    /** Prepares one transfer whose lines succeed separately, as those of a payout do. They must fit into it. */
+    PreparedTransfer lines(Account from, AssetDefinition asset, List<AssetOperation> lines, String key, String actor) {
+        PreparedPayout prepared = payout(from, asset, lines, key, actor);
+        PayoutRequest all = prepared.request();
+        if (all.orders().size() != 1) {
+            throw new IllegalArgumentException("the lines need several transactions");
+        }
+        Order order = all.orders().getFirst();
+        return new PreparedTransfer(
+                new TransferRequest(all.network(), from, order, key, all.requestHash(), actor, null, all.planning()),
+                prepared.sender());
+    }
+
     /** Refuses an operation that came with later rules than the network has. */
     public void requireRules(OperationKind kind) {
         int needed = RulesVersion.of(kind);

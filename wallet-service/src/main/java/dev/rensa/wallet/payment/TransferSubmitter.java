@@ -1,12 +1,14 @@
 package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -100,20 +102,22 @@ public final class TransferSubmitter {
         TransferRequest request = transfer.request();
         wallets.prepareKey(request.from());
         boolean skipsPolicy = policy.isEmpty() || isRepeated(request);
-        List<String> counted = skipsPolicy
-                ? List.of()
-                : rules.pass(
-                        request.from().wallet().value(),
-                        policy.orElseThrow(),
-                        Spendings.of(request.order()),
-                        request.approval() != null,
-                        spendingName(request));
+        List<String> counted = skipsPolicy ? List.of() : pass(request, policy.orElseThrow());
         Acceptance acceptance =
                 DailyLimit.awaitOrRelease(rules, counted, () -> writer.accept(request, transfer.sender()));
         if (acceptance.replayed()) {
             rules.release(counted);
         }
         return acceptance;
+    }
+
+    /** The policy judges each of several shared earnings alone. */
+    private List<String> pass(TransferRequest request, Policy policy) {
+        String wallet = request.from().wallet().value();
+        Order order = request.order();
+        return EarningKeys.isShared(request.idempotencyKey())
+                ? rules.passAll(wallet, Spendings.ofLines(order).toList(), spendingName(request))
+                : rules.pass(wallet, policy, Spendings.of(order), request.approval() != null, spendingName(request));
     }
 
     /** The name under which the policy counts a request. */

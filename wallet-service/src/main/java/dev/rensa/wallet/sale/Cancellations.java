@@ -105,11 +105,12 @@ public final class Cancellations {
                 "the return of sale " + id, () -> refunds.refund(wallet, id, TillRefunds.Part.WHOLE, null));
     }
 
-    /** A refusal does no harm: a transfer that is not stopped expires, or is paid and then refunded. */
+    /** A transfer that is not stopped expires, or is paid and then refunded. A shared one must pay the other sales. */
     private void stopTransfers(Sale sale, String actor) {
         Stream.concat(sale.parts().reversed().stream().map(Sale.Part::step), Stream.of(sale.earning()))
                 .filter(SaleStep::isPending)
                 .flatMap(step -> Optional.ofNullable(step.transfer()).flatMap(transfers::find).stream())
+                .filter(transfer -> !transfer.isSharedEarning())
                 // Refunds may name a transfer that the chain has lost, so that one is paid again first.
                 .filter(transfer -> !transfer.isBeingCancelled() && !transfers.wasFinal(transfer.id()))
                 .forEach(transfer -> {

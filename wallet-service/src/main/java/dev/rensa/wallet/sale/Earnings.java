@@ -28,6 +28,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
 
@@ -43,7 +44,7 @@ public final class Earnings {
     private static final long MAX_PAUSE_MILLIS = 600_000;
 
     /** No backup brings back a sale of this age while the process runs, so the nodes are not asked for its refunds. */
-    private static final long NEW_FOR_MILLIS = 30_000;
+    static final long NEW_FOR_MILLIS = 30_000;
 
     /** A refused order waits for this fraction of its sale's age, so that lasting refusals cost little. */
     private static final long AGE_PER_PAUSE = 10;
@@ -55,6 +56,8 @@ public final class Earnings {
             new Transfer.Reason(WalletProblem.ORDER_UNDONE.code(), "the sale was undone before its points were given");
 
     private final SaleStore store;
+    private final EarningStore earnings;
+    private final SharedEarnings shared;
     private final LedgerRefunds ledger;
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
@@ -66,6 +69,7 @@ public final class Earnings {
 
     public Earnings(
             SaleStore store,
+            EarningStore earnings,
             LedgerRefunds ledger,
             AssetOrders orders,
             IssuerAccounts issuers,
@@ -74,6 +78,8 @@ public final class Earnings {
             Nodes nodes,
             Clock clock) {
         this.store = store;
+        this.earnings = earnings;
+        this.shared = new SharedEarnings(earnings, orders, issuers, assets, nodes, clock);
         this.ledger = ledger;
         this.orders = orders;
         this.issuers = issuers;
@@ -119,16 +125,32 @@ public final class Earnings {
         return Sale.EARNING_KEY + saleId + (attempt == 1 ? "" : " " + attempt);
     }
 
-    private static Issue issue(Sale.Terms terms) {
+    static Issue issue(Sale.Terms terms) {
         String memo = ShopMark.of(terms.shop(), terms.till()).on(terms.order());
         return new Issue(terms.asset(), terms.holder(), Placeholders.DEFAULT_LAST_DAY, terms.earned(), memo);
     }
 
+    /** Lets the points of a sale that was just accepted share a transaction with others. */
+    void expect(Sale.Terms accepted) {
+        shared.expect(accepted);
+    }
+
     /** Reads a sale again, and orders its points if their time has come. */
     public Sale advance(String id) {
+        shared.orderWith(id);
+        return orderIfOwed(id);
+    }
+
+    private Sale orderIfOwed(String id) {
+        boolean mayShare = shared.expects(id);
         Sale sale = store.find(id).orElseThrow();
         if (!sale.owesPoints()) {
             return sale;
+        }
+        if (mayShare) {
+            shared.orderWith(id);
+            shared.forget(id);
+            return orderIfOwed(id);
         }
         LaterOrders.refusal("the points of sale " + id, () -> give(sale)).ifPresent(refusal -> {
             if (refusal.code().equals(WalletProblem.OTHER_NETWORK.code())) {
@@ -149,7 +171,10 @@ public final class Earnings {
         Sale.Terms terms = sale.terms();
         CurrentNetwork.require(nodes, "the sale", terms.network());
         boolean isNew = terms.atMillis() >= Math.max(startedMillis, clock.millis() - NEW_FOR_MILLIS);
-        if (!ledger.isRefunded(sale, !isNew)) {
+        Optional<EarningStore.Found> found = earnings.found(terms).filter(line -> line.units() == terms.earned());
+        if (found.isPresent()) {
+            found.map(EarningStore.Found::transfer).ifPresent(transfer -> earnings.link(terms.id(), transfer));
+        } else if (!ledger.isRefunded(sale, !isNew)) {
             give(terms, orders::order);
         } else if (LaterOrders.refusal("the points of sale " + terms.id(), () -> give(terms, orders::recognise))
                 .isPresent()) {
@@ -173,7 +198,7 @@ public final class Earnings {
         Acceptance acceptance;
         try {
             acceptance = order.apply(
-                    prepare(terms, attempt, actor).withoutDeadline(), issue -> store.earn(terms.id(), issue.id()));
+                    prepare(terms, attempt, actor).withoutDeadline(), earnings.naming(List.of(terms.id())));
         } catch (TransferRefusedException e) {
             if (e.problem() != WalletProblem.IDEMPOTENCY_KEY_REUSED) {
                 throw e;
@@ -198,9 +223,10 @@ public final class Earnings {
 
     /** Continues the sales that no request waits for. */
     public void round() {
+        shared.orderAll();
         long now = clock.millis();
         store.claimDue(now, now + RETRY_MILLIS).stream()
-                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, this::advance))
+                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, this::orderIfOwed))
                 .filter(sale -> sale.spending().isFailed())
                 .forEach(sale -> store.giveUpEarning(
                         sale.terms().id(),

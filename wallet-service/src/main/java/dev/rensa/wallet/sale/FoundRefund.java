@@ -69,7 +69,7 @@ record FoundRefund(
                 .flatMap(first -> RefundMemo.in(first, sale));
     }
 
-    private static Optional<TransactionId> undoneBy(AssetOperation operation) {
+    static Optional<TransactionId> undoneBy(AssetOperation operation) {
         return operation instanceof Reversal it
                 ? Optional.of(it.sale())
                 : EmptyReversal.in(operation).map(EmptyReversal::sale);

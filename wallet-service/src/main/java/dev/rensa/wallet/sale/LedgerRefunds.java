@@ -8,6 +8,8 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.LotSums;
@@ -36,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a sale the refunds and revocations that blocks have and its record lacks. The issuer has ordered them as
@@ -92,14 +95,14 @@ public final class LedgerRefunds {
         List<ReversalView> mined = reconciliation.reversalsOf(terms.network(), asset.id(), own.ids());
         // A till's refund is stored before it is sent. So the sale, which is read last, has each one of those blocks.
         Sale sale = sales.find(terms.id()).orElseThrow();
-        for (ReversalView missing : missing(sale, mined)) {
+        for (ReversalView missing : missing(sale, own, mined)) {
             if (known.awaited().isPresent()
                     || sale.refunds().stream().anyMatch(each -> each.step().isPending())) {
                 // That transfer may come from a backup, and be this very transaction or one that it undoes.
                 throw TransferRefusedException.reconciling();
             }
             Holding holding = Holding.of(terms);
-            FoundRefund found = read(asset, missing);
+            FoundRefund found = read(sale, own, asset, missing);
             if (missing.height() > followed
                     && found.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
                 // These sums may include an earlier empty reversal. Nodes do not list those, so only blocks show them.
@@ -130,7 +133,7 @@ public final class LedgerRefunds {
     }
 
     /** Release 0.4 stored what it found without the transaction. Those amounts stand for the oldest ones. */
-    private List<ReversalView> missing(Sale sale, List<ReversalView> mined) {
+    private List<ReversalView> missing(Sale sale, SaleTransfers own, List<ReversalView> mined) {
         Set<TransactionId> ordered = new HashSet<>();
         Rest unnamed = Rest.NONE;
         for (SaleRefund refund : sale.refunds()) {
@@ -142,9 +145,10 @@ public final class LedgerRefunds {
             }
         }
         List<ReversalView> missing = new ArrayList<>();
-        for (ReversalView each : mined) {
-            TransactionId id = TransactionId.fromHex(each.transaction());
-            if (!ordered.contains(id)) {
+        for (ReversalView all : mined) {
+            TransactionId id = TransactionId.fromHex(all.transaction());
+            ReversalView each = ordered.contains(id) ? null : shareOf(sale, own, all);
+            if (each != null) {
                 Rest more = new Rest(each.refunded(), each.revoked()).minus(unnamed.spent(), unnamed.earned());
                 unnamed = unnamed.minus(each.refunded(), each.revoked());
                 // After a restore, the spending and the earning of a sale return one after the other.
@@ -164,16 +168,48 @@ public final class LedgerRefunds {
                 .anyMatch(each -> id.equals(each.origin().foundIn()) && amount.applyAsLong(each) > 0);
     }
 
-    /** Without its block, a transaction has only its sums, and counts today. */
-    private FoundRefund read(AssetDefinition asset, ReversalView sums) {
+    /**
+     * What a transaction has undone of this sale; null if it concerns only others. The sums for a shared earning are
+     * those of all its sales. Without the block, they count for the sale whose spending the transaction names too.
+     */
+    private @Nullable ReversalView shareOf(Sale sale, SaleTransfers own, ReversalView all) {
+        if (own.sharedIds().isEmpty()) {
+            return all;
+        }
+        Sale.Terms terms = sale.terms();
+        List<AssetOperation> operations = operationsIn(block(all.height()), all);
+        if (operations.isEmpty()) {
+            Set<TransactionId> spent = new SaleTransfers(own.spendings(), null).ids();
+            boolean namesSpending = reconciliation.reversalsOf(terms.network(), terms.asset(), spent).stream()
+                    .anyMatch(each -> each.transaction().equals(all.transaction()));
+            return namesSpending ? all : null;
+        }
+        Set<TransactionId> ids = own.ids();
+        List<AssetOperation> undoing = own.withoutOtherSales(operations, sale, accountsOf(Holding.of(terms))).stream()
+                .filter(each -> each.asset().equals(terms.asset()))
+                .filter(each -> FoundRefund.undoneBy(each).filter(ids::contains).isPresent())
+                .toList();
+        long refunded = LotSums.of(SaleTransfers.only(Refund.class, undoing)).total();
+        long revoked = LotSums.of(SaleTransfers.only(Revoke.class, undoing)).total();
+        return undoing.isEmpty() ? null : new ReversalView(all.transaction(), all.height(), refunded, revoked);
+    }
+
+    private static List<AssetOperation> operationsIn(Optional<Block> block, ReversalView sums) {
         TransactionId id = TransactionId.fromHex(sums.transaction());
-        Optional<Block> block = block(sums.height());
-        List<AssetOperation> operations = block.stream()
+        return block.stream()
                 .flatMap(it -> it.transactions().stream())
                 .flatMap(each -> each instanceof AssetTransaction it && it.id().equals(id)
                         ? it.operations().stream()
                         : Stream.empty())
                 .toList();
+    }
+
+    /** Without its block, a transaction has only its sums, and counts today. */
+    private FoundRefund read(Sale sale, SaleTransfers own, AssetDefinition asset, ReversalView sums) {
+        TransactionId id = TransactionId.fromHex(sums.transaction());
+        Optional<Block> block = block(sums.height());
+        List<AssetOperation> operations =
+                own.withoutOtherSales(operationsIn(block, sums), sale, accountsOf(Holding.of(sale.terms())));
         long millis = block.filter(_ -> !operations.isEmpty())
                 .map(it -> it.header().timestampMillis())
                 .orElseGet(() -> assets.lots(asset.creator(), asset.id()).timeMillis());
@@ -201,8 +237,26 @@ public final class LedgerRefunds {
         return all;
     }
 
+    /** The sales that a transaction undoes by naming another one. Only a shared earning has several. */
+    List<Sale> salesOf(RefundStore.Named named) {
+        Optional<Sale> first = saleOf(named);
+        if (first.isEmpty()
+                || !SaleTransfers.of(first.get(), transfers).sharedIds().contains(named.sale())) {
+            return first.stream().toList();
+        }
+        Holding holding = named.holding();
+        Stream<Sale> others = reconciliation.reversalsOf(holding.network(), holding.asset(), Set.of(named.sale())).stream()
+                .filter(each -> each.transaction().equals(named.reversal().toHex()))
+                .flatMap(each -> SaleTransfers.only(Revoke.class, operationsIn(block(each.height()), each)).stream())
+                .filter(each -> each.sale().equals(named.sale()) && !each.holder().equals(holding.account()))
+                .map(Revoke::holder)
+                .distinct()
+                .flatMap(holder -> saleWith(holding.in(holder), named.sale()).stream());
+        return Stream.concat(first.stream(), others).toList();
+    }
+
     /** The sale that a reversal names, if a till has made it. A refund can go to another account than the payer's. */
-    Optional<Sale> saleOf(RefundStore.Named named) {
+    private Optional<Sale> saleOf(RefundStore.Named named) {
         Holding holding = named.holding();
         return saleWith(holding, named.sale())
                 .or(() -> preparer.payer(assets.definition(holding.asset()), named.sale())

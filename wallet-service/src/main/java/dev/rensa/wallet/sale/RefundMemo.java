@@ -38,6 +38,12 @@ record RefundMemo(String id, boolean settles, @Nullable Sums sums) {
                 + next.requestId();
     }
 
+    /** Whether an operation has such a memo with this order number. */
+    static boolean isFor(String order, AssetOperation operation) {
+        String memo = ShopMark.plainMemo(operation);
+        return memo.startsWith(order + " ") && FORM.matcher(memo).matches();
+    }
+
     /** Empty unless a till has ordered the operation for this sale. */
     static Optional<RefundMemo> in(AssetOperation operation, Sale sale) {
         Matcher memo = FORM.matcher(ShopMark.plainMemo(operation));

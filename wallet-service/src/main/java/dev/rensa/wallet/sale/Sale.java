@@ -5,7 +5,11 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.ShopMark;
+import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
@@ -40,7 +44,7 @@ public record Sale(
     public static final String SPENDING_KEY = "sale ";
 
     /** The same for the earned points. Further attempts add their numbers. */
-    public static final String EARNING_KEY = "earn ";
+    public static final String EARNING_KEY = EarningKeys.SINGLE;
 
     /** A sale that spends with at most one transfer, and was not cancelled. */
     public Sale(Terms terms, SaleStep spending, SaleStep earning, List<SaleRefund> refunds) {
@@ -109,6 +113,13 @@ public record Sale(
     public static String id(BlockHash network, PublicKey shop, String order) {
         String text = String.join("\n", network.toHex(), shop.toHex(), order);
         return HexFormat.of().formatHex(Sha256.taggedHash("rensa/sale", text.getBytes(StandardCharsets.UTF_8)), 0, 16);
+    }
+
+    /** The id of the sale that the memo of an issue names. */
+    public static Optional<String> idIn(BlockHash network, AssetOperation line) {
+        return ShopMark.in(line)
+                .filter(_ -> line instanceof Issue)
+                .map(mark -> id(network, mark.shop(), ShopMark.plainMemo(line)));
     }
 
     /** The part that decides whether the sale took place. */

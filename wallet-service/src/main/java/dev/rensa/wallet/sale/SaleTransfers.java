@@ -1,21 +1,27 @@
 package dev.rensa.wallet.sale;
 
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.asset.LotSums;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +60,36 @@ record SaleTransfers(List<Transfer> spendings, @Nullable Transfer earning) {
                 .flatMap(each -> each.transactions().stream())
                 .map(Transaction::id)
                 .collect(Collectors.toSet());
+    }
+
+    /** Those of its ids that other sales have too. */
+    Set<TransactionId> sharedIds() {
+        return earning != null && earning.isSharedEarning() ? new SaleTransfers(List.of(), earning).ids() : Set.of();
+    }
+
+    /**
+     * Leaves out the operations that undo the lines of other sales in a shared earning.
+     *
+     * @param accounts those that count as the card's. After a recovery, one of them can have its own line
+     */
+    List<AssetOperation> withoutOtherSales(List<AssetOperation> operations, Sale sale, List<PublicKey> accounts) {
+        Set<TransactionId> shared = sharedIds();
+        Set<PublicKey> holders = new HashSet<>(accounts);
+        if (earning != null) {
+            Counterparties.of(earning).forEach(holders::remove);
+        }
+        holders.add(sale.terms().holder());
+        Predicate<AssetOperation> isOwn = each -> RefundMemo.in(each, sale).isPresent()
+                || (holders.contains(OperationList.counterparty(each, PublicKey.ZERO)) && !isUndoOfAnyLine(each));
+        return operations.stream()
+                .filter(each -> FoundRefund.undoneBy(each).filter(shared::contains).isEmpty() || isOwn.test(each))
+                .toList();
+    }
+
+    private boolean isUndoOfAnyLine(AssetOperation reversal) {
+        return Stream.ofNullable(earning)
+                .flatMap(each -> each.paidOperations().stream())
+                .anyMatch(line -> RefundMemo.isFor(ShopMark.plainMemo(line), reversal));
     }
 
     TransactionId earningId() {

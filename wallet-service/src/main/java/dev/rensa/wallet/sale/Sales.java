@@ -205,6 +205,9 @@ public final class Sales {
         if (rows.isDivided) {
             return new Charged(store.find(id).orElseThrow(), false);
         }
+        if (hasTwoParts) {
+            earnings.expect(terms);
+        }
         SaleStep earning = terms.earned() == 0 ? SaleStep.DONE : SaleStep.pending(hasTwoParts ? null : first);
         return new Charged(
                 new Sale(terms, terms.spent() > 0 ? SaleStep.pending(first) : SaleStep.DONE, earning, List.of()),

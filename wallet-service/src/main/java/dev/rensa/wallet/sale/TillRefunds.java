@@ -318,7 +318,7 @@ public final class TillRefunds {
         long now = clock.millis();
         for (RefundStore.Named named : refunds.claimNamed(network, now, now + CLAIM_MILLIS)) {
             attempt(named.holding(), () -> {
-                        ledger.saleOf(named).ifPresent(sale -> ledger.complete(sale, false));
+                        ledger.salesOf(named).forEach(sale -> ledger.complete(sale, false));
                         return Optional.of(named);
                     })
                     .ifPresent(refunds::markRead);

@@ -82,7 +82,7 @@ final class FormerChain {
         }
         // A packed transfer may have reused a key.
         unpack(sql, dialect, network);
-        ChangedSales.ofTransfers(sql, returned, parameters);
+        ChangedSales.ofTransfers(sql, returned, parameters, AssetColumns::operations);
         String payouts = "chain < 0 AND id IN (SELECT payout_id FROM payout_line WHERE transfer_id IN"
                 + " (SELECT id FROM transfer WHERE " + returned + "))";
         for (String step : List.of(

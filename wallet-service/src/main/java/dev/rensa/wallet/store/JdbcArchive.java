@@ -10,6 +10,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.store.till.ChangedSales;
+import dev.rensa.wallet.store.till.SharingSwitch;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
 import java.io.Reader;
@@ -65,11 +66,12 @@ public final class JdbcArchive implements Archive {
             "recovery",
             "sale_part",
             "card_due",
-            "till_hour");
+            "till_hour",
+            "found_earning");
 
     /** Older backups end with one of these tables. */
     private static final Set<String> EARLIER_ENDS =
-            Set.of("webhook_delivery", "divergence", "asset_validity", "recovery");
+            Set.of("webhook_delivery", "divergence", "asset_validity", "recovery", "till_hour");
 
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;
@@ -86,6 +88,7 @@ public final class JdbcArchive implements Archive {
             "book",
             "book_entry",
             "packing",
+            "earning_mode",
             "replica_format");
 
     /** Tables that are merged, so that existing administrators and audit entries are kept. */
@@ -109,7 +112,8 @@ public final class JdbcArchive implements Archive {
     @Override
     public String version() {
         return database.first(
-                        "SELECT version FROM flyway_schema_history WHERE success AND version IS NOT NULL"
+                        "SELECT version FROM flyway_schema_history WHERE success AND version <> "
+                                + SharingSwitch.MARK_VERSION
                                 + " ORDER BY installed_rank DESC LIMIT 1",
                         row -> row.getString(1))
                 .orElseThrow();
@@ -155,7 +159,7 @@ public final class JdbcArchive implements Archive {
                     source.giveTo(writer);
                     writer.end();
                     indexes.build();
-                    if (!PackingSwitch.protectRestored(sql)) {
+                    if (!PackingSwitch.protectRestored(sql) || !SharingSwitch.protectRestored(sql)) {
                         throw new BackupException(
                                 WalletProblem.WALLET_NOT_EMPTY,
                                 "an older version has used this database: restore the backup into a new one");

@@ -4,7 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Signal;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.store.packed.PackingSwitch;
+import dev.rensa.wallet.store.till.SharingSwitch;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -43,7 +43,7 @@ public final class JdbcLeaseStore implements LeaseStore {
             sql.update(
                     "INSERT INTO replica (format, id, lease_millis, expires_at) VALUES (?, ?, ?, ? + "
                             + database.dialect().nowMillis() + ")",
-                    PackingSwitch.REPLICA_FORMAT,
+                    SharingSwitch.REPLICA_FORMAT,
                     replica.value(),
                     lease.toMillis(),
                     lease.toMillis());

@@ -12,6 +12,7 @@ import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.store.refund.RefundRows;
 import dev.rensa.wallet.store.till.DueRows;
+import dev.rensa.wallet.store.till.FoundEarningRows;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
@@ -21,6 +22,7 @@ import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
 import jakarta.inject.Singleton;
@@ -70,6 +72,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
                         transaction.sender().toHex(),
                         Counterparties.first(transaction).toHex(),
                         TransferRows.encode(transaction)));
+        FoundEarningRows.ofUnknown(sql, network, findings.unknown());
         JdbcTransferFeed.append(
                 sql,
                 Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
@@ -90,11 +93,17 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
         for (Transition transition : transitions) {
             Transaction transaction = transition.after().transaction();
             if (transition.recognises() && transaction != null) {
+                FoundEarningRows.ofRecognised(sql, transition.after(), transaction);
                 sql.update(
                         "DELETE FROM unknown_transaction WHERE id = ?",
                         transaction.id().toHex());
             }
         }
+    }
+
+    @Override
+    public Set<TransferId> withFoundEarnings(List<Transfer> earnings) {
+        return FoundEarningRows.repeating(database, earnings);
     }
 
     @Override

@@ -92,7 +92,7 @@ final class TransferUpdates {
                 changes.stream().map(change -> change.after().id().value()).toList();
         SentPayments.unpack(sql, dialect, ids);
         for (List<String> some : Sql.chunks(ids)) {
-            ChangedSales.ofTransfers(sql, "id IN " + Sql.placeholders(some.size()), some);
+            ChangedSales.ofTransfers(sql, "id IN " + Sql.placeholders(some.size()), some, AssetColumns::operations);
         }
     }
 

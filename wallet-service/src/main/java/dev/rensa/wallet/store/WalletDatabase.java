@@ -6,6 +6,7 @@ import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Schema;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.packed.PackingSwitch;
+import dev.rensa.wallet.store.till.SharingSwitch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.flywaydb.core.api.pattern.ValidatePattern;
 import org.jboss.logging.Logger;
 
@@ -57,9 +59,22 @@ public final class WalletDatabase extends Database {
      */
     public static void migrate(Flyway flyway, String fresh) {
         choosePageSize(flyway.getConfiguration().getDataSource());
+        try {
+            migrate(flyway, fresh, List.of(PackingSwitch.MARK_PATTERN));
+        } catch (IllegalStateException e) {
+            // Without that mark, a missing migration means that an unknown version has made the database.
+            if (!(e.getCause() instanceof FlywayValidateException)
+                    || !SharingSwitch.isMarked(flyway.getConfiguration().getDataSource())) {
+                throw e;
+            }
+            migrate(flyway, fresh, List.of(PackingSwitch.MARK_PATTERN, SharingSwitch.MARK_PATTERN));
+        }
+    }
+
+    private static void migrate(Flyway flyway, String fresh, List<String> marks) {
         List<ValidatePattern> ignored =
                 new ArrayList<>(List.of(flyway.getConfiguration().getIgnoreMigrationPatterns()));
-        ignored.add(ValidatePattern.fromPattern(PackingSwitch.MARK_PATTERN));
+        marks.forEach(mark -> ignored.add(ValidatePattern.fromPattern(mark)));
         Schema.migrate(
                 Flyway.configure()
                         .configuration(flyway.getConfiguration())

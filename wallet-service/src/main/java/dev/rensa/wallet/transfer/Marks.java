@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.key.WalletId;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +22,9 @@ public final class Marks {
         return idempotencyKey == null ? hash(wallet, "id", id.value()) : ofKey(wallet, idempotencyKey);
     }
 
+    /** All shared earnings have one mark, because nobody can repeat the choice of their lines. */
     public static Hash ofKey(WalletId wallet, String idempotencyKey) {
-        return hash(wallet, "key", idempotencyKey);
+        return hash(wallet, "key", EarningKeys.isShared(idempotencyKey) ? EarningKeys.SHARED : idempotencyKey);
     }
 
     /** The mark of a payout's line, counted from 0. */

@@ -105,4 +105,7 @@ public interface ReconciliationStore {
 
     /** The final transfers of a former chain that has returned without them. It may read all transfers. */
     List<Transfer> missingAfterReturn(BlockHash network);
+
+    /** Those of these earnings that have a line of a shared transaction which the database had forgotten. */
+    Set<TransferId> withFoundEarnings(List<Transfer> earnings);
 }

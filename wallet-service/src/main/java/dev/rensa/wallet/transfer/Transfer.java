@@ -7,6 +7,7 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
@@ -376,6 +377,13 @@ public record Transfer(
                 && coins.expiresAtMillis() != Order.Coins.NO_EXPIRY
                 && now > coins.expiresAtMillis()
                 && !coins.isSelfPaymentOf(sender());
+    }
+
+    /** Whether it gives the points of several sales. It asks the mark, because a network reset removes the key. */
+    public boolean isSharedEarning() {
+        return order() instanceof Order.Assets assets
+                && assets.operations().isSeparable()
+                && Marks.ofKey(wallet(), EarningKeys.SHARED).equals(request.mark());
     }
 
     public boolean isGapFiller() {

@@ -94,6 +94,7 @@ class BackupStoryTest {
             "till_day",
             "card_due",
             "till_hour",
+            "found_earning",
             "recovery");
 
     private static final PublicKey WATCHED = PublicKey.fromHex("22".repeat(32));

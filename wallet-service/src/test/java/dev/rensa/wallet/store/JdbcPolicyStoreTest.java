@@ -34,6 +34,7 @@ class JdbcPolicyStoreTest {
     @TempDir
     Path directory;
 
+    private TestDatabase home;
     private PolicyStore store;
 
     /** The same, as another process has it. */
@@ -45,7 +46,7 @@ class JdbcPolicyStoreTest {
 
     @BeforeEach
     void open() {
-        TestDatabase home = database(directory);
+        home = database(directory);
         WalletDatabase database = home.open();
         WalletId id = new WalletId("till");
         new JdbcWalletStore(database)
@@ -186,6 +187,23 @@ class JdbcPolicyStoreTest {
         assertThat(store.count("till", List.of(new Claim("g", null, 40, 100), new Claim("h", POINT, 40, 100)), 1002, 0))
                 .isEmpty();
         assertThat(store.count("till", List.of(points), 1003, 0)).isPresent();
+    }
+
+    @Test
+    void shouldAddUpTheDayAgainOnlyAfterAnOlderVersionHasCounted() {
+        store.save("till", Policy.NONE.withMaxDay(100L));
+        store.count("till", List.of(new Claim("a", null, 10, 100), new Claim("b", POINT, 7, 100)), 1000, 0);
+        home.execute("INSERT INTO policy_spend (id, wallet_id, at, cost, holders) VALUES ('old', 'till', 1001, 50, 1)");
+        count(store, "c", 5, 1002, 0);
+        assertThat(store.counted("till", null, 0)).as("no row is read").isEqualTo(15);
+
+        home.execute("UPDATE policy SET changes = changes + 1");
+        assertThat(store.counted("till", null, 0)).isEqualTo(65);
+        assertThat(count(store, "d", 36, 1003, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
+        assertThat(store.counted("till", null, 1000)).isEqualTo(55);
+        assertThat(store.counted("till", POINT.id(), 0)).isEqualTo(7);
+        store.release("b");
+        assertThat(store.counted("till", POINT.id(), 0)).isZero();
     }
 
     /** Counts coins against a limit of 100 mon. */

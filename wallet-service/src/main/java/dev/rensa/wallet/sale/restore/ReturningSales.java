@@ -8,6 +8,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.Till;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.LaterOrders;
@@ -101,6 +102,15 @@ public final class ReturningSales {
     private boolean examine(BlockHash network, Transaction transaction, Map<PublicKey, Set<String>> tills) {
         AtomicBoolean isDone = new AtomicBoolean();
         Optional<Transfer.Reason> refusal = LaterOrders.attempt("the sale of transaction " + transaction.id(), () -> {
+            Optional<Account> sharer = evidence.sharer(network, transaction);
+            if (sharer.isPresent()) {
+                // Its sales wait for it, so it stays due until a transfer has taken it.
+                var _ = LaterOrders.refusal(
+                        "the earnings of transaction " + transaction.id(),
+                        () -> rebuilder.recogniseShared(sharer.get(), (AssetTransaction) transaction));
+                return;
+            }
+            rebuilder.dismiss(network, transaction);
             evidence.of(network, transaction, tills.keySet())
                     .ifPresent(trace -> rebuilder.rebuild(
                             network, trace, tills.getOrDefault(trace.first().shop(), Set.of())));
@@ -124,6 +134,9 @@ public final class ReturningSales {
 
     private void readRefunds(String id) {
         Sale sale = sales.find(id).orElseThrow();
+        if (rebuilder.addSharedEarning(sale)) {
+            return;
+        }
         if (!sale.spending().isPending() && !sale.earning().isPending() && refunds.reconcile(id)) {
             returns.markReconciled(id);
         }

@@ -9,6 +9,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.asset.PartMemo;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.key.Account;
@@ -129,6 +130,17 @@ public final class SaleEvidence {
             }
         }
         return Optional.empty();
+    }
+
+    /** The issuer that has signed a transaction as the earnings of several sales, if one has. */
+    Optional<Account> sharer(BlockHash network, Transaction transaction) {
+        if (!(transaction instanceof AssetTransaction signed)) {
+            return Optional.empty();
+        }
+        return first(signed)
+                .flatMap(line -> Sale.idIn(network, line))
+                .flatMap(_ -> payer(signed.sender()))
+                .filter(from -> signer.isSignedFor(from, EarningKeys.SHARED, signed, network));
     }
 
     /** An account from which this service can pay. */

@@ -2,8 +2,13 @@ package dev.rensa.wallet.sale.restore;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.ShopMark;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
@@ -12,6 +17,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.sale.EarningStore;
 import dev.rensa.wallet.sale.LimitKind;
 import dev.rensa.wallet.sale.Sale;
 import dev.rensa.wallet.sale.SaleStore;
@@ -23,7 +29,9 @@ import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -35,6 +43,7 @@ import java.util.Set;
 public final class SaleRebuilder {
 
     private final SaleStore store;
+    private final EarningStore earnings;
     private final ReturnStore returns;
     private final ReconciliationStore reconciliation;
     private final AssetOrders orders;
@@ -43,12 +52,14 @@ public final class SaleRebuilder {
 
     public SaleRebuilder(
             SaleStore store,
+            EarningStore earnings,
             ReturnStore returns,
             ReconciliationStore reconciliation,
             AssetOrders orders,
             Assets assets,
             Nodes nodes) {
         this.store = store;
+        this.earnings = earnings;
         this.returns = returns;
         this.reconciliation = reconciliation;
         this.orders = orders;
@@ -67,9 +78,11 @@ public final class SaleRebuilder {
         if (store.find(id).isEmpty()) {
             blockMillis(network, first).ifPresent(millis -> {
                 PreparedTransfer paid = prepare(first, trace.order());
+                Optional<ShopMark> shared =
+                        earnings.found(terms(network, trace, "", millis)).map(EarningStore.Found::mark);
                 var _ = orders.recognise(
                         trace.spending().isPresent() ? paid.forSale(PlanningInput.Division.FOUND) : paid,
-                        rowsOf(terms(network, trace, tillOf(trace, tills), millis)));
+                        rowsOf(terms(network, trace, tillOf(trace, shared, tills), millis)));
             });
         }
         trace.earning()
@@ -98,13 +111,14 @@ public final class SaleRebuilder {
     }
 
     /** Empty unless exactly one till fits. */
-    private static String tillOf(Trace trace, Set<String> tills) {
+    private static String tillOf(Trace trace, Optional<ShopMark> shared, Set<String> tills) {
         long deadline = trace.first().transaction().body().validUntilMillis();
         List<String> fitting = tills.stream()
                 .filter(till -> trace.earning()
                         .map(earning -> ShopMark.in(earning.request())
                                 .filter(mark -> mark.isOfTill(till))
                                 .isPresent())
+                        .or(() -> shared.map(mark -> mark.isOfTill(till)))
                         .orElseGet(() -> TillTag.isOn(deadline, till)))
                 .toList();
         return fitting.size() == 1 ? fitting.getFirst() : "";
@@ -137,15 +151,58 @@ public final class SaleRebuilder {
         return sale.earning().transfer() == null
                 && terms.holder().equals(holder.key())
                 && terms.asset().equals(issue.asset())
-                && (terms.earned() == issue.amount()
-                        || (terms.earned() == 0 && store.presence(terms.id()) != SaleStore.Presence.KEPT));
+                && mayHaveEarned(terms, issue.amount());
+    }
+
+    private boolean mayHaveEarned(Sale.Terms terms, long units) {
+        return terms.earned() == units
+                || (terms.earned() == 0 && store.presence(terms.id()) != SaleStore.Presence.KEPT);
+    }
+
+    /** Gives shared earnings their transfer, whether or not their sales are known. */
+    void recogniseShared(Account issuer, AssetTransaction shared) {
+        List<AssetOperation> lines =
+                shared.operations().stream().filter(Issue.class::isInstance).toList();
+        for (int attempt = 1; earnings.shutOutOlderVersions(); attempt++) {
+            String key = EarningKeys.SHARED + shared.id() + " " + attempt;
+            TransferState state = orders.recognise(orders.prepareLines(issuer, lines, key), _ -> {})
+                    .transfer()
+                    .state();
+            if (state.isOpen() || state == TransferState.FINAL) {
+                return;
+            }
+        }
+    }
+
+    /** Lets no sale wait for a transaction that only looks like shared earnings. */
+    void dismiss(BlockHash network, Transaction other) {
+        earnings.dismiss(network, other);
+    }
+
+    /** Gives a sale its line of a forgotten shared transaction. Returns whether the sale lacked such a line. */
+    boolean addSharedEarning(Sale sale) {
+        Sale.Terms terms = sale.terms();
+        TransferId named = sale.earning().transfer();
+        EarningStore.Found line = earnings.found(terms)
+                .filter(it -> named == null || !(sale.earning().isFinal() || named.equals(it.transfer())))
+                .filter(it -> mayHaveEarned(terms, it.units()))
+                .orElse(null);
+        if (line == null) {
+            return false;
+        }
+        TransferId transfer = line.transfer();
+        if (transfer != null) {
+            store.addEarned(terms.id(), line.units(), () -> count(terms, LimitKind.EARN, line.units()));
+            earnings.link(terms.id(), transfer);
+        }
+        return true;
     }
 
     private void addEarning(Sale.Terms terms, Signed earning) {
         long units = earning.request().amount();
         var _ = orders.recognise(prepare(earning, terms.order()), issue -> {
             store.addEarned(terms.id(), units, () -> count(terms, LimitKind.EARN, units));
-            store.earn(terms.id(), issue.id());
+            earnings.naming(List.of(terms.id())).write(issue);
             returns.requestRefunds(terms.wallet(), terms.order());
         });
     }

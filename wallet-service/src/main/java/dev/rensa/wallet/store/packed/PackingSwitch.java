@@ -15,9 +15,6 @@ import javax.sql.DataSource;
  * among the migrations makes it refuse to start, even if it ignores newer migrations.
  */
 public final class PackingSwitch {
-    /** The format of replicas that read packed payments. */
-    public static final int REPLICA_FORMAT = 2;
-
     /** Flyway takes the mark for a repeatable migration that is missing. */
     public static final String MARK_PATTERN = "repeatable:missing";
 

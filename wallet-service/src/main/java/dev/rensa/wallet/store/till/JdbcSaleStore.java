@@ -111,11 +111,7 @@ public final class JdbcSaleStore implements SaleStore {
 
     @Override
     public void earn(String id, TransferId transfer) {
-        database.update(
-                "UPDATE sale SET earn_transfer = ?, due_at = NULL, changes = changes + 1,"
-                        + " check_at = CASE WHEN cancelled_at IS NULL THEN check_at ELSE 0 END" + BY_ID,
-                transfer.value(),
-                id);
+        database.update(JdbcEarningStore.EARN + BY_ID, transfer.value(), id);
     }
 
     @Override
@@ -133,7 +129,8 @@ public final class JdbcSaleStore implements SaleStore {
     public void cancel(String id, long nowMillis) {
         database.update(
                 "UPDATE sale SET cancelled_at = COALESCE(cancelled_at, ?), earn_code = ?, earn_reason = ?,"
-                        + " due_at = NULL, check_at = 0" + BY_ID,
+                        + " due_at = NULL, check_at = 0, reconcile_at = COALESCE("
+                        + "(SELECT 0 FROM found_earning WHERE sale_id = sale.id LIMIT 1), reconcile_at)" + BY_ID,
                 nowMillis,
                 Sale.CANCELLED.code(),
                 Sale.CANCELLED.detail(),

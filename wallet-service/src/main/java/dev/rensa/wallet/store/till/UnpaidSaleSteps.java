@@ -1,11 +1,17 @@
 package dev.rensa.wallet.store.till;
 
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.sale.Earnings;
 import dev.rensa.wallet.sale.Sale;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.writer.TransferJournal;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
 
 /** Marks a sale for a check when one of its transfers ends unpaid. A sale that succeeds costs no statement. */
 public final class UnpaidSaleSteps {
@@ -14,6 +20,9 @@ public final class UnpaidSaleSteps {
 
     /** Runs in the transaction that stores a step of the transfer. */
     public static void follow(Sql sql, Transfer transfer) throws SQLException {
+        if (!transfer.state().isOpen() && transfer.isSharedEarning()) {
+            followLines(sql, transfer);
+        }
         String key = transfer.request().idempotencyKey();
         if (key == null || transfer.state().isOpen() || transfer.state() == TransferState.FINAL) {
             return;
@@ -29,6 +38,37 @@ public final class UnpaidSaleSteps {
                     saleIn(key),
                     transfer.id().value());
         }
+    }
+
+    /** Each unpaid line is ordered again alone, unless somebody has cancelled the transfer or the chain has lost it. */
+    private static void followLines(Sql sql, Transfer shared) throws SQLException {
+        boolean isFinal = shared.state() == TransferState.FINAL;
+        // After a restore, a forgotten transaction with some of these lines can use the nonce.
+        boolean isOwed = isFinal || Earnings.wasRefused(shared) || "nonce-used".equals(shared.reasonCode());
+        OperationList list = ((Order.Assets) shared.order()).operations();
+        List<List<AssetOperation>> paid = list.partsIn(isFinal ? shared.paidOperations() : List.of());
+        for (int line = 0; line < paid.size(); line++) {
+            if (paid.get(line).isEmpty()) {
+                String sale =
+                        Sale.idIn(shared.network(), list.requested().get(line)).orElseThrow();
+                List<String> key = List.of(sale, shared.id().value());
+                sql.update(
+                        "UPDATE sale SET " + (isOwed ? "earn_transfer = NULL, " : "") + "earn_code = ?, check_at = 0,"
+                                + " earn_reason = 'the shared transaction did not give these points',"
+                                + " changes = changes + 1 WHERE id = ? AND earn_transfer = ?",
+                        codeOf(shared, line),
+                        key);
+                sql.update("DELETE FROM found_earning WHERE sale_id = ? AND transfer_id = ?", key);
+            }
+        }
+    }
+
+    private static String codeOf(Transfer shared, int line) {
+        return shared.signing().obstacles().stream()
+                .filter(each -> each.index() == line)
+                .map(each -> each.reason().code())
+                .findFirst()
+                .orElse(Objects.requireNonNullElse(shared.reasonCode(), TransferJournal.ENDED_BEFORE));
     }
 
     private static String saleIn(String key) {

@@ -4,10 +4,12 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.wallet.asset.OpenOperations;
+import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.OperationPlanner;
 import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.key.VaultException;
@@ -232,10 +234,30 @@ final class Repayments {
                 .ifPresent(refusal -> writer.run(network, state -> {
                     Transfer current = state.open().current(seen.id());
                     if (current != null && current.state().isUnderWay() && isListed(current)) {
-                        giveUp(state, current, refusal.detail());
+                        if (!payOtherLines(state, current, now)) {
+                            giveUp(state, current, refusal.detail());
+                        }
                         state.journal().commit();
                     }
                 }));
+    }
+
+    /** One refused customer must not take the points of the others. False if nothing of the transfer can be paid. */
+    private static boolean payOtherLines(WriterState state, Transfer transfer, PlanningState now) {
+        if (!transfer.isSharedEarning()) {
+            return false;
+        }
+        Order.Assets offered = (Order.Assets) transfer.offeredOrder();
+        // A line that was left out earlier has had its own transfer since.
+        OperationList paid = OperationList.of(offered.operations().definitions(), transfer.paidOperations(), 0);
+        List<AssetOperation> rest = new OperationPlanner(now, new OpenOperations())
+                .plan(paid.asLinesFrom(0))
+                .operations();
+        if (!offered.operations().isPaidBy(rest)) {
+            return false;
+        }
+        sign(state, transfer, offered.withPlan(rest), "packed again without the lines that the ledger refuses");
+        return true;
     }
 
     /** The transfer ends when its nonce is used, or when all its transactions have expired. */

@@ -4,11 +4,13 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.node.CatchUp;
@@ -314,5 +316,64 @@ public final class Recognition {
                     "its transaction " + found.id() + " has the nonce of transfer "
                             + rival.get().id());
         }
+    }
+
+    /**
+     * Ends the earnings that a forgotten transaction has paid together with other lines, or of which it has paid a
+     * part. Their sales then look for their points one by one.
+     *
+     * @param unmatched the result of {@link #adopt(List)}
+     * @return the transfers that may get a nonce
+     */
+    List<Transfer> endRegrouped(List<Transfer> unmatched) {
+        List<Transfer> earnings = unmatched.stream()
+                .filter(each -> each.isSharedEarning()
+                        || EarningKeys.isSingle(each.request().idempotencyKey()))
+                .toList();
+        if (earnings.isEmpty()) {
+            return unmatched;
+        }
+        Set<TransferId> stopped = new HashSet<>(store.withFoundEarnings(earnings));
+        for (Transfer earning : earnings) {
+            try {
+                if (stopped.contains(earning.id()) || hasUnknownLine(earning)) {
+                    stopped.add(earning.id());
+                    // Its sales must name it before it ends, or they would not notice that end.
+                    journal.commit();
+                    journal.end(
+                            earning,
+                            TransferState.FAILED,
+                            TransferJournal.ENDED_BEFORE,
+                            "some of these points were given before the wallet's database went back");
+                }
+            } catch (VaultLockedException | VaultException e) {
+                stopped.add(earning.id());
+            }
+        }
+        return unmatched.stream().filter(each -> !stopped.contains(each.id())).toList();
+    }
+
+    /** Searches the unknown transactions with one issue, which are stored under its recipient. */
+    private boolean hasUnknownLine(Transfer earning) {
+        if (bySenderOfUnknown(List.of(earning)).isEmpty()) {
+            return false;
+        }
+        return store.unknown(network, earning.sender(), Set.copyOf(Counterparties.of(earning))).stream()
+                .anyMatch(each -> each instanceof AssetTransaction it
+                        && it.operations().stream().anyMatch(line -> hasLine(earning, line))
+                        && (earning.isSharedEarning() || signer.isSharedEarning(earning, it)));
+    }
+
+    /** The tags of tills are not compared, because a sale can return without its till. */
+    private static boolean hasLine(Transfer earning, AssetOperation line) {
+        Optional<PublicKey> shop = ShopMark.in(line).map(ShopMark::shop);
+        return line instanceof Issue paid
+                && earning.paidOperations().stream()
+                        .anyMatch(each -> each instanceof Issue own
+                                && own.recipient().equals(paid.recipient())
+                                && own.asset().equals(paid.asset())
+                                && own.amount() == paid.amount()
+                                && ShopMark.plainMemo(own).equals(ShopMark.plainMemo(paid))
+                                && (shop.isEmpty() || shop.equals(ShopMark.in(own).map(ShopMark::shop))));
     }
 }

@@ -62,7 +62,7 @@ public final class TransferSequencer {
         List<Transfer> reserved = new ArrayList<>();
         boolean isInDoubt = recognition.catchUp().isInDoubt();
         Map<PublicKey, Long> safeNonces = new HashMap<>();
-        for (Transfer transfer : recognition.adopt(ready)) {
+        for (Transfer transfer : recognition.endRegrouped(recognition.adopt(ready))) {
             if (isInDoubt
                     && !transfer.isGapFiller()
                     && journal.open().queue(transfer.sender()).peekNonce()

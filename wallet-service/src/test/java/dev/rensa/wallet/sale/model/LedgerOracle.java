@@ -11,7 +11,6 @@ import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
-import dev.rensa.protocol.transaction.AssetOperation.Reversal;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetTransaction;
@@ -32,7 +31,7 @@ final class LedgerOracle {
     /**
      * One change of a lot.
      *
-     * @param order the first word of the memo; for a reversal, that of the transaction which it names
+     * @param order the first word of the memo; for a reversal, that of its holder in the transaction which it names
      */
     record Line(
             long atMillis, TransactionId transaction, String order, PublicKey holder, Movement operation, long change) {
@@ -44,7 +43,7 @@ final class LedgerOracle {
 
     private final List<Line> lines = new ArrayList<>();
     private final Map<String, List<Line>> byOrder = new HashMap<>();
-    private final Map<TransactionId, String> orders = new HashMap<>();
+    private final Map<Map.Entry<TransactionId, PublicKey>, String> orders = new HashMap<>();
     private final Map<PublicKey, NavigableMap<Day, Long>> lots = new HashMap<>();
 
     /** Returns the block's lines. */
@@ -66,10 +65,15 @@ final class LedgerOracle {
 
     private void read(long atMillis, AssetTransaction transaction, Movement movement) {
         String word = movement.memo().split(" ", 2)[0];
-        String order = movement instanceof Reversal it ? orders.getOrDefault(it.sale(), word) : word;
+        String order =
+                switch (movement) {
+                    case Refund it -> orders.getOrDefault(Map.entry(it.sale(), it.recipient()), word);
+                    case Revoke it -> orders.getOrDefault(Map.entry(it.sale(), it.holder()), word);
+                    default -> word;
+                };
         TransactionId id = transaction.id();
-        orders.putIfAbsent(id, order);
         BiConsumer<PublicKey, Long> change = (holder, units) -> {
+            orders.putIfAbsent(Map.entry(id, holder), order);
             Line line = new Line(atMillis, id, order, holder, movement, units);
             lines.add(line);
             byOrder.computeIfAbsent(order, _ -> new ArrayList<>()).add(line);

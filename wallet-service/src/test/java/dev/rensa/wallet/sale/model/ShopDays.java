@@ -38,10 +38,36 @@ record ShopDays(Town town, Cashiers cashiers) {
 
     /** Purchases of up to three different customers. */
     List<Purchase> queue() {
+        if (town.oneIn(2)) {
+            return rush();
+        }
         return Stream.of(anybody(), anybody(), anybody())
                 .distinct()
                 .map(cashiers::anyPurchase)
                 .toList();
+    }
+
+    /** Each customer spends a little and earns, so that the earnings share a transaction. */
+    private List<Purchase> rush() {
+        List<Shopper> all = new ArrayList<>(cashiers.shoppers);
+        Collections.shuffle(all, town.random);
+        return all.stream()
+                .limit(3)
+                .map(each -> cashiers.purchase(
+                        town.pick(cashiers.tills), each, Math.min(9, town.balance(each)), town.random.nextLong(1, 500)))
+                .toList();
+    }
+
+    /** All customers have points on the first day. */
+    void open() {
+        List<Purchase> first = rush();
+        cashiers.sell(first);
+        long issues = first.stream()
+                .flatMap(each -> town.ledger.first(each, OperationKind.ISSUE).stream())
+                .map(LedgerOracle.Line::transaction)
+                .distinct()
+                .count();
+        town.require(BusinessRule.PROMISED_POINTS_ARRIVE, issues == 1, first, "earn with", issues, "transactions");
     }
 
     /** Half of them are among the latest, and the others may be years old. */
@@ -146,7 +172,8 @@ record ShopDays(Town town, Cashiers cashiers) {
         Shopper shopper = anybody();
         Purchase purchase =
                 cashiers.purchase(town.pick(cashiers.tills), shopper, Math.min(40, town.balance(shopper)), 30);
-        cashiers.sell(List.of(purchase));
+        Stream<Purchase> other = Stream.of(anybody()).filter(it -> !it.equals(shopper)).map(cashiers::anyPurchase);
+        cashiers.sell(Stream.concat(Stream.of(purchase), other).toList());
         Optional<LedgerOracle.Line> spending = town.ledger.first(purchase, OperationKind.REDEEM);
         Optional<LedgerOracle.Line> earning = town.ledger.first(purchase, OperationKind.ISSUE);
         if (spending.isEmpty() || earning.isEmpty()) {

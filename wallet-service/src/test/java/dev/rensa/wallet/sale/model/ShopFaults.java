@@ -84,6 +84,10 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
         cashiers.sentRefunds.clear();
         if (town.oneIn(3)) {
             days.queue().forEach(cashiers::charge);
+            if (town.oneIn(3)) {
+                town.mine();
+                town.work();
+            }
         }
         town.trace("a snapshot is taken");
         Path snapshot = town.snapshot();

@@ -70,8 +70,10 @@ final class ShopYears {
 
     private void play(long seed) {
         Day end = town.inDays(DAYS);
-        cashiers.enrol();
+        days.give(cashiers.enrol(), 2);
         days.give(cashiers.enrol(), town.oneIn(8) ? 150 : 2);
+        days.open();
+        cashiers.enrol();
         if (seed % 25 == 0) {
             saveDaily(seed % 500 == 0 ? DAYS : town.random.nextInt(110, 220));
         }
