@@ -5,6 +5,7 @@ import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.wallet.asset.EmptyReversal;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Order;
@@ -89,6 +90,8 @@ final class ReplayOrder {
         return transfer.paidOperations().stream().flatMap(each -> switch (each.kind()) {
             case RECLAIM, REVOKE, FREEZE ->
                 Stream.of(new StandingKey(OperationList.counterparty(each, transfer.sender()), each.asset()));
+            // Later refunds depend on whether a sale came before or after this undoing.
+            case ADMIT -> EmptyReversal.in(each).map(it -> new StandingKey(it.holder(), it.asset())).stream();
             case HAND_OVER -> Stream.of(new StandingKey(ISSUER, each.asset()));
             default -> Stream.empty();
         });
