@@ -6,12 +6,16 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
 
 /** Runs the transactions and queries of a service's stores. Failures are {@link DatabaseException}s. Thread-safe. */
 public class Database {
@@ -212,9 +216,19 @@ public class Database {
         return enclosing.isBound();
     }
 
-    /** A connection for reading, which the caller closes. */
-    Connection connection() throws SQLException {
-        return source.getConnection();
+    /** A session on PostgreSQL with the pool's settings, but outside the pool. The caller closes it. */
+    Connection ownSession() throws SQLException {
+        if (!(source instanceof AgroalDataSource pool)) {
+            return source.getConnection();
+        }
+        var settings = pool.getConfiguration().connectionPoolConfiguration().connectionFactoryConfiguration();
+        Properties properties = new Properties();
+        properties.putAll(settings.jdbcProperties());
+        Stream.concat(Stream.ofNullable(settings.principal()), settings.credentials().stream())
+                .flatMap(secret -> settings.securityProviders().stream()
+                        .flatMap(provider -> Stream.ofNullable(provider.getSecurityProperties(secret))))
+                .forEach(properties::putAll);
+        return Objects.requireNonNull(new Driver().connect(settings.jdbcUrl(), properties));
     }
 
     /** Runs queries without starting a transaction. */

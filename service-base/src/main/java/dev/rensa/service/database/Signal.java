@@ -49,7 +49,7 @@ public final class Signal {
 
     private void run(Runnable action) {
         while (true) {
-            try (Connection connection = database.connection()) {
+            try (Connection connection = database.ownSession()) {
                 if (!PoolerCheck.leadsToPooler(connection)) {
                     receive(connection, action);
                 }
@@ -65,7 +65,7 @@ public final class Signal {
         }
     }
 
-    /** Closes the session at the end, because it would collect signals in the pool. */
+    /** Closes the session at the end, because it would go on collecting signals. */
     private void receive(Connection borrowed, Runnable action) throws SQLException {
         try (Connection session = borrowed.unwrap(Connection.class)) {
             PGConnection driver = session.unwrap(PGConnection.class);
