@@ -25,10 +25,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts transactions from clients and passes them to the mempool. */
 public class SubmissionResource implements SubmissionApi {
+
+    /** About a hundred sales. Longer batches would hold up an event loop. */
+    private static final int MAX_SHORT_BYTES = 32 * 1024;
 
     private final Submissions submissions;
     private final MempoolResource mempool;
@@ -64,17 +68,27 @@ public class SubmissionResource implements SubmissionApi {
     @Override
     @Blocking
     public CompletionStage<BatchView> submitLines(byte[] lines) {
-        return submit(SubmittedBatch.ofLines(lines, settings.maxBatch(), prefix(), json));
+        return submit(SubmittedBatch.ofLines(lines, settings.maxBatch(), prefix(), json), ForkJoinPool.commonPool());
     }
 
     @Override
     @Blocking
     public CompletionStage<BatchView> submitPacked(byte[] packed) {
-        return submit(SubmittedBatch.ofPacked(packed, settings.maxBatch()));
+        return submit(SubmittedBatch.ofPacked(packed, settings.maxBatch()), ForkJoinPool.commonPool());
     }
 
-    private CompletionStage<BatchView> submit(SubmittedBatch batch) {
-        return submissions.submitAll(batch.transactions()).thenApply(admissions -> view(batch, admissions));
+    /** The limit for {@link #submitShort}. The budget of request bodies does not count such a batch. */
+    long maxShortBytes() {
+        return Math.min(MAX_SHORT_BYTES, settings.maxTransactionBodyBytes());
+    }
+
+    /** Decodes and answers on the caller's event loop. */
+    CompletionStage<BatchView> submitShort(byte[] packed) {
+        return submit(SubmittedBatch.ofPacked(packed, settings.maxBatch()), eventLoop());
+    }
+
+    private CompletionStage<BatchView> submit(SubmittedBatch batch, Executor answering) {
+        return submissions.submitAll(batch.transactions(), answering).thenApply(admissions -> view(batch, admissions));
     }
 
     private CompletionStage<SubmissionView> submit(Transaction transaction, boolean dryRun) {

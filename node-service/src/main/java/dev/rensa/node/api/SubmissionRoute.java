@@ -1,10 +1,13 @@
 package dev.rensa.node.api;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.Problem;
-import dev.rensa.protocol.api.SubmissionView;
 import dev.rensa.protocol.api.TransactionRequest;
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.service.http.BodySizeGuard;
 import dev.rensa.service.http.ProblemMappers;
 import dev.rensa.service.http.ProblemResponses;
@@ -19,12 +22,14 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the usual form of {@code POST /transactions} without Jakarta REST, whose filters and content negotiation cost
- * more than parsing and admitting the transaction. Every other form, and every invalid body, continues to
- * {@link SubmissionResource} through Jakarta REST. The guards for size, method and origin have run before both.
+ * Serves the usual form of {@code POST /transactions} and short packed batches without Jakarta REST, whose filters and
+ * content negotiation cost more than parsing and admitting a transaction. Every other form, and every invalid body,
+ * continues to {@link SubmissionResource} through Jakarta REST. The guards for size, method and origin have run before
+ * both.
  */
 @ApplicationScoped
 class SubmissionRoute {
@@ -43,17 +48,30 @@ class SubmissionRoute {
     private final SubmissionResource submissions;
     private final ProblemMappers problems;
     private final ObjectReader requests;
+    private final ObjectWriter batches;
+
+    /** Submits a body, and gives the body of the response. It has submitted nothing if it throws. */
+    @FunctionalInterface
+    private interface Call {
+        CompletionStage<byte[]> submit(byte[] body) throws IOException;
+    }
 
     SubmissionRoute(SubmissionResource submissions, ProblemMappers problems, ObjectMapper json) {
         this.submissions = submissions;
         this.problems = problems;
         this.requests = json.readerFor(TransactionRequest.class);
+        this.batches = json.writerFor(BatchView.class);
     }
 
     void register(@Observes Router router) {
-        router.post(PATH).order(ORDER).handler(routing -> {
-            if (isUsual(routing)) {
-                routing.request().body().onSuccess(body -> submit(routing, body));
+        serve(router, PATH, JSON_TYPES, Long.MAX_VALUE, this::submitOne);
+        serve(router, PATH + "/batch", Set.of(NodeApi.PACKED), submissions.maxShortBytes(), this::submitBatch);
+    }
+
+    private void serve(Router router, String path, Set<String> types, long maxBytes, Call call) {
+        router.post(path).order(ORDER).handler(routing -> {
+            if (isUsual(routing, path, types) && BodySizeGuard.declaredBytes(routing) <= maxBytes) {
+                routing.request().body().onSuccess(body -> submit(routing, body, call));
                 routing.request().resume();
             } else {
                 routing.next();
@@ -61,28 +79,28 @@ class SubmissionRoute {
         });
     }
 
-    private static boolean isUsual(RoutingContext routing) {
+    private static boolean isUsual(RoutingContext routing, String path, Set<String> types) {
         HttpServerRequest request = routing.request();
         String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
         String accept = request.getHeader(HttpHeaders.ACCEPT);
         // The router also matches other spellings of the path. Each would become a label of the HTTP metrics.
-        return request.uri().equals(PATH)
+        return request.uri().equals(path)
                 && BodySizeGuard.declaredBytes(routing) > 0
                 && !routing.body().available()
                 && !request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
                 && !request.headers().contains(HttpHeaders.CONTENT_ENCODING)
                 && !request.headers().contains(HttpHeaders.EXPECT)
                 && type != null
-                && JSON_TYPES.contains(type.toLowerCase(Locale.ROOT))
+                && types.contains(type.toLowerCase(Locale.ROOT))
                 && (accept == null || ACCEPTS.contains(accept));
     }
 
     @SuppressWarnings("deprecation") // Vert.x has no other public way to pass on a body that was read.
-    private void submit(RoutingContext routing, Buffer body) {
+    private void submit(RoutingContext routing, Buffer body, Call call) {
         try {
-            var _ = submissions.submit(read(body.getBytes()), false).whenComplete((view, failure) -> {
+            var _ = call.submit(body.getBytes()).whenComplete((json, failure) -> {
                 if (failure == null) {
-                    respond(routing, view);
+                    respond(routing, json);
                 } else {
                     ProblemResponses.send(routing, problems.problem(failure));
                 }
@@ -94,14 +112,26 @@ class SubmissionRoute {
         }
     }
 
+    private CompletionStage<byte[]> submitOne(byte[] body) throws IOException {
+        return submissions.submit(read(body), false).thenApply(PlainSubmission::write);
+    }
+
+    private CompletionStage<byte[]> submitBatch(byte[] body) {
+        return submissions.submitShort(body).thenApply(view -> {
+            try {
+                return batches.writeValueAsBytes(view);
+            } catch (JsonProcessingException e) {
+                throw new IllegalStateException("could not write the answer to a batch", e);
+            }
+        });
+    }
+
     private @Nullable TransactionRequest read(byte[] body) throws IOException {
         Optional<TransactionRequest> plain = PlainSubmission.read(body);
         return plain.isPresent() ? plain.get() : requests.readValue(body);
     }
 
-    private static void respond(RoutingContext routing, SubmissionView view) {
-        routing.response()
-                .putHeader(HttpHeaders.CONTENT_TYPE, RESPONSE_TYPE)
-                .end(Buffer.buffer(PlainSubmission.write(view)));
+    private static void respond(RoutingContext routing, byte[] json) {
+        routing.response().putHeader(HttpHeaders.CONTENT_TYPE, RESPONSE_TYPE).end(Buffer.buffer(json));
     }
 }

@@ -22,9 +22,10 @@ public interface Submissions {
     /**
      * Offers a batch.
      *
+     * @param answering where the result completes, so that the writer does not build the response
      * @return one answer per transaction, in order; fails with a {@link ProblemException} when too many wait
      */
-    CompletionStage<List<Admission>> submitAll(List<Transaction> transactions);
+    CompletionStage<List<Admission>> submitAll(List<Transaction> transactions, Executor answering);
 
     /**
      * Performs a dry run of a submission.

@@ -68,6 +68,8 @@ final class NodeLogic implements AutoCloseable {
                 NodeSettings.history(config, chain.genesis(), self.key()),
                 book::isProved,
                 events);
+        store.consensus.ifPresent(
+                votes -> core.pushAmong(() -> votes.state().validators().keys(), self.key()));
         this.quorum = store.consensus.map(votes -> new QuorumNode(
                 chain,
                 votes,

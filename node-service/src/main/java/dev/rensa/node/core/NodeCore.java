@@ -35,6 +35,7 @@ import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -133,6 +135,11 @@ public final class NodeCore implements PeerEvents {
         this.exchange = new PeerExchange(random, timers, clock, proved);
         this.nearBlocks = NEAR.blocksAt(chain.genesis().spacingMillis());
         this.clockWatch = new ClockWatch(chain, clock);
+    }
+
+    /** See {@link TransactionRelay#pushAmong}. Call it before {@link #start}. */
+    public void pushAmong(Supplier<List<PublicKey>> validators, PublicKey self) {
+        relay.pushAmong(validators, self);
     }
 
     /** Starts the periodic work. Call it once. */
@@ -283,6 +290,11 @@ public final class NodeCore implements PeerEvents {
             case Message.Transactions(var transactions) -> {
                 if (Inability.of(chain).isEmpty()) {
                     relay.received(link, transactions);
+                }
+            }
+            case Message.PushedTransactions(var transactions) -> {
+                if (Inability.of(chain).isEmpty()) {
+                    relay.pushed(link, transactions);
                 }
             }
             case Message.GetBase _, Message.GetPast _, Message.GetStateRoots _, Message.GetStateChunk _ ->

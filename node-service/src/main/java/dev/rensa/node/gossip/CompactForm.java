@@ -18,6 +18,7 @@ final class CompactForm {
     private final ChainHead head;
     private final Block block;
     private final long salt;
+    private final TransactionRelay relay;
     private final long[] shortIds;
 
     /** Indexes of transactions that are so new that a peer may lack them. */
@@ -27,6 +28,7 @@ final class CompactForm {
         this.head = head;
         this.block = block;
         this.salt = salt;
+        this.relay = relay;
         this.shortIds = new long[block.transactions().size()];
         ShortIdKey key = ShortIdKey.of(block.hash(), salt);
         for (int place = 0; place < shortIds.length; place++) {
@@ -49,7 +51,8 @@ final class CompactForm {
         for (int place : young) {
             Transaction transaction = block.transactions().get(place);
             int needed = Integer.BYTES + transaction.size();
-            if (!peer.has(transaction.id().prefix()) && bytes + needed <= MessageLimits.MAX_PREFILLED_BYTES) {
+            if (!relay.isKnownTo(peer, transaction.id().prefix())
+                    && bytes + needed <= MessageLimits.MAX_PREFILLED_BYTES) {
                 bytes += needed;
                 prefilled.add(new Message.Prefilled(place, transaction));
             }

@@ -80,6 +80,11 @@ final class RelayPeer {
         near = true;
     }
 
+    /** Whether it knows pushed transactions, and its link is fast enough that they delay no votes. */
+    boolean takesPush() {
+        return near && link.info().knowsPush() && link.queuedBytes() <= MessageLimits.MAX_PUSHED_BYTES;
+    }
+
     /** Whether we chose this link to relay on. */
     boolean isChosen() {
         return chosen;

@@ -12,6 +12,7 @@ import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -24,13 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Announces new transactions on relay links by eight bytes of their ids, and fetches those that peers announce. Pushing
  * whole transactions would save a round trip. In a mesh, however, a neighbour's announcement often arrives before the
- * push, and the transaction would be transferred twice. Writer thread only.
+ * push, and the transaction would be transferred twice. {@link ValidatorPush} is the exception. Writer thread only.
  */
 public final class TransactionRelay {
 
@@ -59,6 +61,7 @@ public final class TransactionRelay {
     private final ReceivedTransactions received;
     private final Offers offers;
     private final RecentTransactions young;
+    private final ValidatorPush push;
 
     private long flushedMillis;
     private boolean flushing;
@@ -84,6 +87,12 @@ public final class TransactionRelay {
                 new ReceivedTransactions(intake, clock, requests, admissionListener(), mempool.mayHaveAssets(), secret);
         this.offers = new Offers(mempool, secret);
         this.young = new RecentTransactions(secret);
+        this.push = new ValidatorPush(peers.values(), clock, timers, listener, this::announceIfWaiting);
+    }
+
+    /** Names the present validators of a quorum network, and this node. */
+    public void pushAmong(Supplier<List<PublicKey>> validators, PublicKey self) {
+        push.among(validators, self);
     }
 
     public void connected(PeerLink link) {
@@ -137,12 +146,15 @@ public final class TransactionRelay {
         intake.offer(transactions, admissions -> {
             // No other node can tell the leader of these, so they wait only for the rest of the last batch's pause.
             long delayMillis = Math.clamp(flushedMillis + COALESCE_MILLIS - clock.millis(), 0, COALESCE_MILLIS);
+            List<Transaction> accepted = new ArrayList<>(admissions.size());
             for (int i = 0; i < admissions.size(); i++) {
                 if (admissions.get(i) instanceof Admission.Pending || admissions.get(i) instanceof Admission.Queued) {
                     requests.settled(transactions.get(i).id().prefix());
-                    announceToAll(transactions.get(i), delayMillis);
+                    accepted.add(transactions.get(i));
                 }
             }
+            push.submitted(accepted);
+            accepted.forEach(transaction -> announceToAll(transaction, delayMillis));
             whenDone.accept(admissions);
         });
     }
@@ -183,6 +195,15 @@ public final class TransactionRelay {
         if (peers.containsKey(link.key())) {
             ids.forEach(id -> requests.gone(link.key(), id, now, outgoing));
             send(outgoing);
+        }
+    }
+
+    /** A peer sends transactions that it also sends to all validators. */
+    public void pushed(PeerLink link, List<Transaction> transactions) {
+        RelayPeer peer = peers.get(link.key());
+        if (peer != null) {
+            push.received(peer, transactions);
+            received(link, transactions);
         }
     }
 
@@ -235,6 +256,11 @@ public final class TransactionRelay {
     /** Whether the transaction is so new that peers may not have it. */
     boolean isRecent(long id) {
         return young.contains(id, clock.millis());
+    }
+
+    /** Whether the peer probably has the transaction. */
+    boolean isKnownTo(RelayPeer peer, long id) {
+        return peer.has(id) || push.covers(peer, id);
     }
 
     /** Visits all known transactions, including recently mined ones, until the visitor stops. */
@@ -300,11 +326,18 @@ public final class TransactionRelay {
         offers.add(transaction);
         young.add(id, clock.millis());
         for (RelayPeer peer : peers.values()) {
-            if (peer.relays()) {
+            if (peer.relays() && !push.covers(peer, id)) {
                 peer.announce(id);
+                flushIn(delayMillis);
             }
         }
-        flushIn(delayMillis);
+    }
+
+    private void announceIfWaiting(long id) {
+        if (offers.isWaiting(id)) {
+            peers.values().stream().filter(RelayPeer::relays).forEach(peer -> peer.announce(id));
+            flushIn(0);
+        }
     }
 
     /** Applies a change to the links, and starts or stops announcing on those that it affects. */

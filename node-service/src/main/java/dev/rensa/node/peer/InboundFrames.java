@@ -197,13 +197,16 @@ final class InboundFrames implements FrameGate {
     }
 
     private void drain() {
+        // The writer can make room at any time. A second look could leave whole frames unread until more bytes come.
+        boolean hasRoom = inFlight.hasRoom();
         try {
-            while (isOpen() && inFlight.hasRoom()) {
+            while (isOpen() && hasRoom) {
                 byte[] payload = frames.next();
                 if (payload == null) {
                     break;
                 }
                 hand(payload);
+                hasRoom = inFlight.hasRoom();
             }
         } catch (MalformedException e) {
             misbehaved.accept(e.rejection());
@@ -212,7 +215,7 @@ final class InboundFrames implements FrameGate {
         if (!isOpen() || paused) {
             return;
         }
-        if (!inFlight.hasRoom()) {
+        if (!hasRoom) {
             pause();
             inFlight.whenDrained(() -> context.runOnContext(_ -> resume()));
         } else if (share != null && !share.isGranted()) {

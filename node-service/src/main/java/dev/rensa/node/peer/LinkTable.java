@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jboss.logging.Logger;
 
 /**
@@ -25,6 +26,8 @@ import org.jboss.logging.Logger;
  * <p>Thread-safe.
  */
 public final class LinkTable {
+    /** A small share of the places that the writer's queue keeps for peers. */
+    private static final int FEW_TASKS = 1_024;
 
     /** Maximum number of unfinished inbound handshakes, in total and per remote address. */
     static final int MAX_HANDSHAKES = 128;
@@ -39,6 +42,7 @@ public final class LinkTable {
     private final LinkRule rule;
     private final PeerEvents events;
     private final Executor writer;
+    private final AtomicInteger untaken = new AtomicInteger();
 
     private final Map<NodeKey, PeerConnection> links = new ConcurrentHashMap<>();
     private final Map<NodeKey, PeerConnection> dials = new HashMap<>();
@@ -256,10 +260,19 @@ public final class LinkTable {
         });
     }
 
+    /** Whether so few tasks of peers wait that {@link #tell} will not block. */
+    boolean isWriterKeepingUp() {
+        return untaken.get() < FEW_TASKS;
+    }
+
     /** Passes a task to the writer, or drops it if the writer has stopped. */
     void tell(Runnable task) {
+        untaken.incrementAndGet();
         try {
-            writer.execute(task);
+            writer.execute(() -> {
+                untaken.decrementAndGet();
+                task.run();
+            });
         } catch (RejectedExecutionException e) {
             LOG.debug("the writer has stopped; an event is dropped", e);
         }

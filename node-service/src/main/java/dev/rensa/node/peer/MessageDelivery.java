@@ -8,8 +8,9 @@ import dev.rensa.protocol.verdict.Rejection;
 import java.util.function.BooleanSupplier;
 
 /**
- * Takes the frames of one connection from its event loop to the writer. They are decoded in order on shared threads, and
- * wait there for the peer's rate limit. Thread-safe.
+ * Takes the frames of one connection from its event loop to the writer. They are decoded in order, and wait for the
+ * peer's rate limit. Shared threads decode long frames. The event loop decodes short ones, which costs less than waking
+ * a thread. Thread-safe.
  */
 final class MessageDelivery {
 
@@ -19,10 +20,10 @@ final class MessageDelivery {
         /** Runs on the writer thread. */
         void received(Message message);
 
-        /** Runs on a decoder's thread. */
+        /** Runs on the thread that decodes. */
         void saidGoodbye(Message goodbye);
 
-        /** Runs on a decoder's thread. Nothing is delivered afterwards. */
+        /** Runs on the thread that decodes. Nothing is delivered afterwards. */
         void sentMalformed(Rejection rejection);
     }
 
@@ -49,7 +50,11 @@ final class MessageDelivery {
     }
 
     void accept(InboundFrames.Incoming frame) {
-        decoding.execute(() -> decode(frame));
+        if (frame.payload().length <= InboundFrames.SHORT_BYTES && scope.links().isWriterKeepingUp()) {
+            decoding.executeHereIfIdle(() -> decode(frame));
+        } else {
+            decoding.execute(() -> decode(frame));
+        }
     }
 
     /** Drops the messages in flight, and all later ones. */

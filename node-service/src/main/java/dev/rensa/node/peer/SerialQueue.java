@@ -20,14 +20,26 @@ final class SerialQueue {
     }
 
     void execute(Runnable task) {
+        if (add(task)) {
+            schedule();
+        }
+    }
+
+    /** Runs a short task on the calling thread, unless earlier tasks are unfinished. */
+    void executeHereIfIdle(Runnable task) {
+        if (add(task)) {
+            runOne();
+        }
+    }
+
+    /** Returns whether the queue was idle. The caller must then get the task run. */
+    private boolean add(Runnable task) {
         synchronized (tasks) {
             tasks.add(task);
-            if (running) {
-                return;
-            }
+            boolean wasIdle = !running;
             running = true;
+            return wasIdle;
         }
-        schedule();
     }
 
     private void schedule() {

@@ -5,18 +5,22 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
 import java.util.List;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * P-21: sends certificates before the headers that they prove, so code that sends headers needs no special case for
- * quorum networks. Thread-safe, like the underlying link.
+ * quorum networks. Only the writer thread may send tips, and any thread other messages.
  */
 final class CertifiedLink extends ForwardingLink {
     private final VotingConsensus consensus;
     private final IntSupplier rules;
     private final int knownRules;
+    private BlockHash notUrgent = BlockHash.ZERO;
+    private Message.@Nullable AnnounceTip postponed;
 
     /**
      * Wraps a link.
@@ -34,15 +38,34 @@ final class CertifiedLink extends ForwardingLink {
     public boolean send(Message message) {
         return switch (message) {
             case Message.Headers(var headers) when !headers.isEmpty() -> sendHeaders(headers);
-            case Message.AnnounceTip(BlockHeader header, var work) -> sendProven(List.of(header), message);
+            case Message.AnnounceTip tip -> sendTip(tip, message);
             // P-22: of later rules, a peer gets only the headers. They tell it to stop.
             case Message.CompactBlock compact
             when compact.header().version() > knownRules ->
                 send(new Message.AnnounceTip(compact.header(), compact.work()));
-            case Message.AnnounceTransactions _, Message.Transactions _ when rules.getAsInt() > knownRules -> true;
-            case Message.CompactBlock compact -> sendProven(List.of(compact.header()), message);
+            case Message.AnnounceTransactions _, Message.Transactions _, Message.PushedTransactions _
+            when rules.getAsInt() > knownRules -> true;
+            case Message.CompactBlock compact ->
+                sendTip(new Message.AnnounceTip(compact.header(), compact.work()), message);
             default -> link.send(message);
         };
+    }
+
+    /** Lets the announcement of this block wait for {@link #sendPostponedTip}. A later tip replaces it. */
+    void postponeTip(BlockHash block) {
+        notUrgent = block;
+    }
+
+    void sendPostponedTip() {
+        Message.AnnounceTip tip = postponed;
+        if (tip != null && sendProven(List.of(tip.header()), tip)) {
+            postponed = null;
+        }
+    }
+
+    private boolean sendTip(Message.AnnounceTip tip, Message message) {
+        postponed = tip.header().hash().equals(notUrgent) ? tip : null;
+        return postponed != null || sendProven(List.of(tip.header()), message);
     }
 
     /** The last header of a response needs a certificate, so the response ends at the last certified header. */

@@ -44,14 +44,16 @@ final class ConsensusInbox {
         this.random = random;
     }
 
-    void received(PeerLink link, QuorumPeer peer, Message.Consensus message, long nowMillis) {
+    /** Returns whether the validator may have something to do now. */
+    boolean received(PeerLink link, QuorumPeer peer, Message.Consensus message, long nowMillis) {
         QuorumMessage content;
         try {
             content = QuorumMessage.of(message);
         } catch (MalformedException e) {
             link.penalise(100, e.rejection());
-            return;
+            return false;
         }
+        long milestones = validator.slots().milestones();
         switch (content) {
             case QuorumMessage.Votes(var votes) ->
                 requireSigned(link, votes.stream().allMatch(validator::received));
@@ -77,6 +79,8 @@ final class ConsensusInbox {
                 }
             }
         }
+        boolean isTallied = content instanceof QuorumMessage.Votes || content instanceof QuorumMessage.Certificates;
+        return !isTallied || !validator.isVoting() || validator.slots().milestones() != milestones;
     }
 
     private boolean isValidator(PeerLink link) {

@@ -117,9 +117,12 @@ final class OwnVotes {
     }
 
     boolean has(long slot, VoteKind kind) {
-        return votes.stream()
-                .anyMatch(vote ->
-                        vote.statement().slot() == slot && vote.statement().kind() == kind);
+        for (Vote vote : votes) {
+            if (vote.statement().slot() == slot && vote.statement().kind() == kind) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The highest slot of a vote since the newest final block, or 0. */

@@ -114,6 +114,11 @@ final class Proposals {
         }
     }
 
+    /** Whether a vote or a certificate has named a block that was missing at the last {@link #fetch}. */
+    boolean isSearching() {
+        return !searches.isEmpty();
+    }
+
     /** Returns whether the block has arrived. */
     private boolean takeOffers(BlockHash hash, BlockHash head, Search search) {
         for (PeerLink link : List.copyOf(offers.keySet())) {

@@ -28,6 +28,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -178,12 +179,14 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     private void tick() {
         timers.after(TICK_MILLIS, this::tick);
-        ClockComparison clocks =
-                ClockComparison.of(peers.validators(), consensus.state().validators());
         rules.tick();
-        labClock.ifPresent(lab -> lab.tick(nowMillis(), clocks.isConfirmed()));
+        labClock.ifPresent(lab -> lab.tick(
+                nowMillis(),
+                ClockComparison.of(peers.validators(), consensus.state().validators())
+                        .isConfirmed()));
         step();
         inbox.askQuietValidators(peers, nowMillis());
+        peers.sendPostponedTips(nowMillis());
         updateRole();
     }
 
@@ -416,7 +419,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public void finalized(Block block, Certificate certificate) {
-        consensus.offer(List.of(certificate));
+        long slot = certificate.statement().slot();
+        if (own.has(slot, VoteKind.FINALIZE)) {
+            peers.postponeTip(block.hash(), validator.slots().at(slot));
+        }
+        consensus.offerCounted(certificate);
         finalBlocks.accept(block);
         followChain();
     }

@@ -6,6 +6,7 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.LinkedHashMap;
@@ -17,9 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections of a node of a quorum network, and which of them lead to validators. Writer thread only. */
 final class QuorumPeers {
+    private static final long TIP_PAUSE_MILLIS = 500;
+
     private final Map<PeerLink, QuorumPeer> peers = new LinkedHashMap<>();
     private final ChainView chain;
     private final VotingConsensus consensus;
+    private long nextTipsMillis = Long.MIN_VALUE;
 
     QuorumPeers(ChainView chain, VotingConsensus consensus) {
         this.chain = chain;
@@ -56,6 +60,23 @@ final class QuorumPeers {
 
     void sendToValidators(Message message) {
         validators().forEach(link -> link.send(message));
+    }
+
+    /** P-29: validators that voted for a block have it, and normally get the same votes as this node. */
+    void postponeTip(BlockHash block, SlotVotes votes) {
+        peers.forEach((link, peer) -> {
+            if (votes.hasNotarized(link.key().key(), block)) {
+                peer.certified().postponeTip(block);
+            }
+        });
+    }
+
+    /** Call it at each tick. */
+    void sendPostponedTips(long nowMillis) {
+        if (nowMillis >= nextTipsMillis) {
+            nextTipsMillis = nowMillis + TIP_PAUSE_MILLIS;
+            List.copyOf(peers.values()).forEach(peer -> peer.certified().sendPostponedTip());
+        }
     }
 
     /** Sends to the peers that know rules 2. Released nodes ban the sender of a message that they do not know. */

@@ -45,11 +45,16 @@ final class QuorumRouter {
     boolean received(PeerLink link, QuorumPeer peer, Message message, long nowMillis) {
         switch (message) {
             // These are most of the messages. The pacemaker hears of a transaction once the mempool has taken it.
-            case Message.AnnounceTransactions _, Message.GetTransactions _, Message.Transactions _ -> {
+            case Message.AnnounceTransactions _,
+                    Message.GetTransactions _,
+                    Message.Transactions _,
+                    Message.PushedTransactions _ -> {
                 node.received(peer.certified(), message);
                 return false;
             }
-            case Message.Consensus content -> inbox.received(link, peer, content, nowMillis);
+            case Message.Consensus content -> {
+                return inbox.received(link, peer, content, nowMillis);
+            }
             // A stopped node takes no further block of any history.
             case Message.AnnounceTip _, Message.CompactBlock _
             when restores.isAbandoned() || chain.needsNewerRules() -> {}
@@ -59,6 +64,7 @@ final class QuorumRouter {
                 if (peers.isValidator(link) && isReadable(compact)) {
                     proposals.received(link, compact);
                 }
+                return proposals.isSearching();
             }
             // This program cannot judge the body, and must not blame its sender.
             case Message.CompactBlock compact

@@ -31,17 +31,26 @@ final class SlotVotes {
         return Optional.ofNullable(of(kind).get(validator));
     }
 
-    /** Counts a valid vote, unless its validator has cast one of this kind before. */
-    void add(Vote vote) {
+    boolean hasNotarized(PublicKey validator, BlockHash block) {
+        Vote vote = of(VoteKind.NOTARIZE).get(validator);
+        return vote != null && vote.statement().block().equals(block);
+    }
+
+    /** Counts a valid vote, unless its validator has cast one of this kind. Returns whether it completes a quorum. */
+    boolean add(Vote vote) {
         VoteKind kind = vote.statement().kind();
-        if (of(kind).putIfAbsent(vote.validator(), vote) == null && !certificates.containsKey(kind)) {
+        if (of(kind).putIfAbsent(vote.validator(), vote) == null
+                && !certificates.containsKey(kind)
+                && count(kind) >= validators.quorum()) {
             List<Vote> equal = of(kind).values().stream()
                     .filter(other -> other.statement().equals(vote.statement()))
                     .toList();
             if (equal.size() >= validators.quorum()) {
                 certificates.put(kind, Certificate.of(equal, validators));
+                return true;
             }
         }
+        return false;
     }
 
     /** Records a valid certificate. */

@@ -32,6 +32,7 @@ final class Slots {
     private final BlockHash head;
     private final long finalSlot;
     private long current;
+    private long milestones;
 
     /**
      * Begins after a final block.
@@ -54,6 +55,11 @@ final class Slots {
         return current;
     }
 
+    /** Counts certificates, proposals and votes to skip. No other vote lets a voting validator act. */
+    long milestones() {
+        return milestones;
+    }
+
     boolean isOpen(long slot) {
         return slot > finalSlot && slot <= current + AHEAD;
     }
@@ -64,13 +70,20 @@ final class Slots {
 
     /** Counts a valid vote of an open slot. */
     void add(Vote vote) {
-        at(vote.statement().slot()).add(vote);
-        moveOn(vote.statement().slot());
+        long slot = vote.statement().slot();
+        boolean completesCertificate = at(slot).add(vote);
+        boolean isProposal = vote.statement().kind() == VoteKind.NOTARIZE
+                && validators.leader(slot).equals(vote.validator());
+        if (completesCertificate || isProposal || vote.statement().kind() == VoteKind.SKIP) {
+            milestones++;
+        }
+        moveOn(slot);
     }
 
     /** Records a valid certificate of an open slot. */
     void add(Certificate certificate) {
         at(certificate.statement().slot()).add(certificate);
+        milestones++;
         moveOn(certificate.statement().slot());
     }
 
@@ -167,10 +180,13 @@ final class Slots {
 
     /** The first certificate that a block is final, if there is one. */
     Optional<Certificate> finalization() {
-        return slots.values().stream()
-                .flatMap(slot -> slot.certificate(VoteKind.FINALIZE).stream())
-                .filter(certificate -> !certificate.statement().block().equals(head))
-                .findFirst();
+        for (SlotVotes votes : slots.values()) {
+            Optional<Certificate> certificate = votes.certificate(VoteKind.FINALIZE);
+            if (certificate.isPresent() && !finalizesHead(certificate.get().statement())) {
+                return certificate;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Notarized blocks by slot. */

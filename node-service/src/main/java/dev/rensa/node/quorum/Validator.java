@@ -228,7 +228,9 @@ final class Validator {
     private void collectBlocks() {
         Set<BlockHash> needed = isActive() ? slots().openBlocks(self) : Set.of();
         candidates.keepOnly(needed, head());
-        node.fetch(needed.stream().filter(hash -> !candidates.contains(hash)).toList());
+        List<BlockHash> missing = new ArrayList<>(needed);
+        missing.removeIf(candidates::contains);
+        node.fetch(missing);
     }
 
     /** Passes a final block to the chain once the block is available. */

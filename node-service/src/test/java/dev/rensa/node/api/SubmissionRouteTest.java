@@ -1,13 +1,17 @@
 package dev.rensa.node.api;
 
+import static io.restassured.RestAssured.config;
 import static io.restassured.RestAssured.given;
+import static io.restassured.config.EncoderConfig.encoderConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.RejectionStatus;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
+import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +41,27 @@ class SubmissionRouteTest {
         assertSameResponse(400, "{\"sender\": }", Map.of());
         assertSameResponse(400, "null", Map.of());
         assertSameResponse(403, forged, Map.of("Origin", "https://shop.example"));
+    }
+
+    @Test
+    void shouldAnswerAShortBatchAsJakartaRestDoes() {
+        byte[] forged = TestNetwork.transfer(SENDER, 1, 1, 10).toBytes();
+        forged[forged.length - 1] ^= 1;
+        byte[] batch = Arrays.copyOf(forged, forged.length + 3);
+
+        Response direct = given().contentType(NodeApi.PACKED)
+                .config(config().encoderConfig(
+                                encoderConfig().appendDefaultContentCharsetToContentTypeIfUndefined(false)))
+                .body(batch)
+                .post("/transactions/batch");
+        Response general = given().contentType(NodeApi.PACKED)
+                .accept("application/*")
+                .body(batch)
+                .post("/transactions/batch");
+
+        assertThat(direct.jsonPath().getInt("rejected")).isEqualTo(2);
+        assertThat(direct.contentType()).isEqualTo(general.contentType());
+        assertThat(direct.asString()).isEqualTo(general.asString());
     }
 
     private static void assertSameResponse(int status, Object body, Map<String, String> headers) {

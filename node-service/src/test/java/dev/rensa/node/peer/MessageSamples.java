@@ -52,6 +52,9 @@ public final class MessageSamples {
         samples.put("announce-transactions", new Message.AnnounceTransactions(ShortIds.of(List.of(id("a"), id("b")))));
         samples.put("get-transactions", new Message.GetTransactions(ShortIds.of(List.of(id("c")))));
         samples.put("transactions", new Message.Transactions(List.of(transaction(0, ""), transaction(1, "連鎖"))));
+        samples.put(
+                "pushed-transactions",
+                new Message.PushedTransactions(List.of(transaction(0, ""), transaction(1, "連鎖"))));
         samples.put("transactions-gone", new Message.TransactionsGone(ShortIds.of(-1, 0)));
         samples.put("want-relay", new Message.WantRelay(true));
         samples.put("announce-tip", new Message.AnnounceTip(header(3), new Work(BigInteger.TWO.pow(255))));

@@ -101,6 +101,7 @@ final class SimulatedNode implements NodeListener {
     private NodeCore core;
     private Lab lab;
     private int life;
+    private String agent = PeerInfo.agentOf("simulation");
     private int signatureChecks;
 
     /** How many names it has gone by, if it changes them. */
@@ -211,6 +212,7 @@ final class SimulatedNode implements NodeListener {
     }
 
     private QuorumNode takePart(VotingConsensus consensus, Timers timers) {
+        core.pushAmong(() -> consensus.state().validators().keys(), secret.publicKey());
         return new QuorumNode(
                 chain,
                 consensus,
@@ -269,6 +271,13 @@ final class SimulatedNode implements NodeListener {
 
     void trust(TrustedBlock block) {
         votes.orElseThrow().trust(block);
+    }
+
+    /** Starts it with another agent in its hello. */
+    void restartAs(String newAgent) {
+        kill();
+        agent = newAgent;
+        start();
     }
 
     /** Starts it with a setting that stays on. */
@@ -567,7 +576,7 @@ final class SimulatedNode implements NodeListener {
                                 Money.key(1_000_000L + names++ * 1_000 + index).publicKey())
                         : key,
                 toString(),
-                PeerInfo.agentOf("simulation"),
+                agent,
                 outbound,
                 address,
                 Optional.of(address),

@@ -64,6 +64,11 @@ public final class AssetAnswers {
     private final long height;
     private final long timeMillis;
 
+    /** One request can ask for the lots of many holders. These two maps save reading the asset for each. */
+    private final Map<String, AssetId> ids = new HashMap<>();
+
+    private final Map<AssetId, Day> todays = new HashMap<>();
+
     /**
      * Prepares answers.
      *
@@ -304,15 +309,16 @@ public final class AssetAnswers {
      * @param after hexadecimal digits
      */
     public LotsView lots(PublicKey holder, @Nullable String name, @Nullable String after, int limit) {
-        AssetId only = name == null ? null : require(name).id();
+        AssetId only = name == null
+                ? null
+                : ids.computeIfAbsent(name, it -> require(it).id());
         List<HashedEntry> found =
                 state.holdings(holder, only, HexFormat.of().parseHex(after == null ? "" : after), limit + 1);
-        Map<AssetId, Day> today = new HashMap<>();
         List<LotsView.LotView> lots = new ArrayList<>();
         List<LotsView.StandingView> standings = new ArrayList<>();
         for (HashedEntry entry : found.subList(0, Math.min(limit, found.size()))) {
             if (entry instanceof Lot(LotKey key, long amount)) {
-                Day day = today.computeIfAbsent(key.asset(), asset -> today(state.requireAsset(asset)));
+                Day day = todays.computeIfAbsent(key.asset(), asset -> today(state.requireAsset(asset)));
                 lots.add(new LotsView.LotView(
                         key.asset().toHex(),
                         key.lastDay().toText(),

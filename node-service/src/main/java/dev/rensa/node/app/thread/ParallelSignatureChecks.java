@@ -4,6 +4,7 @@ import dev.rensa.node.chain.block.SignatureChecks;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.SignatureVerifier;
 import dev.rensa.protocol.transaction.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -83,7 +84,7 @@ public final class ParallelSignatureChecks implements SignatureChecks, AutoClose
     @Override
     public void check(List<Transaction> transactions, Consumer<boolean[]> whenDone) {
         singlesNanos = System.nanoTime();
-        check(transactions, whenDone, ofTransactions);
+        share(chunksOf(transactions, whenDone), ofTransactions);
     }
 
     @Override
@@ -99,33 +100,43 @@ public final class ParallelSignatureChecks implements SignatureChecks, AutoClose
                 fail("blocks cannot be checked", e);
                 return;
             }
-            check(transactions, valid -> whenDone.accept(prepared, valid), ofBlocks);
+            List<Runnable> chunks = chunksOf(transactions, valid -> whenDone.accept(prepared, valid));
+            share(chunks.subList(1, chunks.size()), ofBlocks);
+            chunks.getFirst().run();
         });
         workers.execute(this::runNext);
     }
 
-    private void check(List<Transaction> transactions, Consumer<boolean[]> whenDone, Queue<Runnable> lane) {
+    private void share(List<Runnable> chunks, Queue<Runnable> lane) {
+        for (Runnable chunk : chunks) {
+            lane.add(chunk);
+            workers.execute(this::runNext);
+        }
+    }
+
+    /** Returns at least one task. The last one to end reports the result. */
+    private List<Runnable> chunksOf(List<Transaction> transactions, Consumer<boolean[]> whenDone) {
         boolean[] valid = new boolean[transactions.size()];
         int size = Math.clamp(Math.ceilDiv(valid.length, workers.getCorePoolSize()), MIN_CHUNK, CHUNK);
         int chunks = Math.ceilDiv(valid.length, size);
         if (chunks == 0) {
-            writer.execute(() -> whenDone.accept(valid));
-            return;
+            return List.of(() -> writer.execute(() -> whenDone.accept(valid)));
         }
         boolean mayRepeat = System.nanoTime() - singlesNanos < QUIET_NANOS;
         AtomicInteger left = new AtomicInteger(chunks);
+        List<Runnable> tasks = new ArrayList<>(chunks);
         for (int start = 0; start < valid.length; start += size) {
             int from = start;
             int to = Math.min(start + size, valid.length);
-            lane.add(() -> {
+            tasks.add(() -> {
                 if (checkRange(transactions, valid, from, to, mayRepeat)
                         // The counter's memory effects publish what each worker wrote to the array.
                         && left.decrementAndGet() == 0) {
                     writer.execute(() -> whenDone.accept(valid));
                 }
             });
-            workers.execute(this::runNext);
         }
+        return tasks;
     }
 
     /** Called once per queued chunk. It runs whichever chunk is next at that time. */

@@ -98,7 +98,7 @@ public final class SubmissionQueue implements Submissions {
     }
 
     @Override
-    public CompletionStage<List<Admission>> submitAll(List<Transaction> transactions) {
+    public CompletionStage<List<Admission>> submitAll(List<Transaction> transactions, Executor answering) {
         if (transactions.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
@@ -107,8 +107,7 @@ public final class SubmissionQueue implements Submissions {
         Handover handover = new Handover(
                 transactions,
                 transactions.size(),
-                // Complete on another thread, so that the writer does not build the response.
-                admissions -> answer.completeAsync(() -> admissions),
+                admissions -> answer.completeAsync(() -> admissions, answering),
                 answer::completeExceptionally);
         if (!writer.offer(handover::begin)) {
             handover.fail(cannotTake());

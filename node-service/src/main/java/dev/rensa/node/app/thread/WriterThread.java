@@ -5,18 +5,20 @@ import dev.rensa.node.peer.link.Timers;
 import dev.rensa.service.limit.RateLimitedLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
@@ -52,8 +54,10 @@ public final class WriterThread implements Executor, Timers {
     /** Tasks that the writer submits itself. It must never block on its own queue. Writer thread only. */
     private final ArrayDeque<Runnable> own = new ArrayDeque<>();
 
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("rensa-timers").daemon().factory());
+    /** The writer watches these itself, because a thread for timers would double the wake-ups. */
+    private final NavigableMap<Deadline, Runnable> delayed = new ConcurrentSkipListMap<>();
+
+    private final AtomicLong timersSet = new AtomicLong();
     private final Thread thread;
     private final Consumer<Throwable> onFailure;
 
@@ -65,6 +69,13 @@ public final class WriterThread implements Executor, Timers {
 
     private volatile boolean stopped;
     private volatile @Nullable Throwable failure;
+
+    private record Deadline(long nanos, long number) implements Comparable<Deadline> {
+        @Override
+        public int compareTo(Deadline other) {
+            return nanos == other.nanos ? Long.compare(number, other.number) : Long.signum(nanos - other.nanos);
+        }
+    }
 
     /**
      * Accepts tasks, and runs none before {@link #start}.
@@ -140,8 +151,7 @@ public final class WriterThread implements Executor, Timers {
         }
         CompletableFuture<T> result = new CompletableFuture<>();
         soon.add(completing(result, task));
-        // Wake an idle writer. If the queue is full, the writer is not idle.
-        waiting.offer(() -> {});
+        wake();
         return result;
     }
 
@@ -160,9 +170,13 @@ public final class WriterThread implements Executor, Timers {
 
     @Override
     public Cancellable after(long delayMillis, Runnable task) {
-        ScheduledFuture<?> scheduled =
-                clock.schedule(() -> executeUnlessStopped(task), delayMillis, TimeUnit.MILLISECONDS);
-        return () -> scheduled.cancel(false);
+        long delayNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(delayMillis), Long.MAX_VALUE / 2);
+        Deadline deadline = new Deadline(System.nanoTime() + delayNanos, timersSet.incrementAndGet());
+        delayed.put(deadline, task);
+        if (!thread.equals(Thread.currentThread())) {
+            wake();
+        }
+        return () -> delayed.remove(deadline);
     }
 
     /** How long the task in progress has been running, in milliseconds; 0 when none is. From any thread. */
@@ -199,10 +213,8 @@ public final class WriterThread implements Executor, Timers {
      * @param bound how long to wait for that
      */
     public void stop(Runnable last, Duration bound) {
-        clock.shutdownNow();
         lastTask = last;
-        // Wake an idle writer. If the queue is full, the writer is not idle.
-        waiting.offer(() -> {});
+        wake();
         join(bound);
         stopped = true;
         if (thread.isAlive()) {
@@ -218,10 +230,28 @@ public final class WriterThread implements Executor, Timers {
         }
     }
 
-    private void executeUnlessStopped(Runnable task) {
-        if (!stopped) {
-            execute(task);
+    /** If the queue is full, the writer is not idle. */
+    private void wake() {
+        waiting.offer(() -> {});
+    }
+
+    /** Due timers join the end of the queue, so that a timeout does not overtake the answer that has arrived. */
+    private Runnable awaitTask() throws InterruptedException {
+        Runnable task = null;
+        while (task == null) {
+            Map.Entry<Deadline, Runnable> first = delayed.firstEntry();
+            long leftNanos = first == null ? Long.MAX_VALUE : first.getKey().nanos() - System.nanoTime();
+            if (first == null || leftNanos > 0) {
+                task = waiting.poll(leftNanos, TimeUnit.NANOSECONDS);
+            } else if (waiting.offer(first.getValue())) {
+                delayed.remove(first.getKey());
+            } else {
+                // Blocked producers take each free place, so the timer could wait for as long as a flood lasts.
+                Optional.ofNullable(delayed.remove(first.getKey())).ifPresent(own::add);
+                task = waiting.poll();
+            }
         }
+        return task;
     }
 
     private void run() {
@@ -236,7 +266,7 @@ public final class WriterThread implements Executor, Timers {
                 if (next == null) {
                     next = own.poll();
                 }
-                runGuarded(next == null ? waiting.take() : next);
+                runGuarded(next == null ? awaitTask() : next);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

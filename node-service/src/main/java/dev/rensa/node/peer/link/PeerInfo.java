@@ -31,18 +31,24 @@ public record PeerInfo(
     /** P-26: the agent of a program that only fetches the genesis. */
     public static final String VISITOR_AGENT = "rensa-join";
 
+    private static final String PUSH = " push/1";
     private static final String INVITES = " join/1";
     private static final String RULES = " rules/";
     private static final Pattern VERSION = Pattern.compile("[1-9][0-9]{0,8}");
 
     /** The agent of this program. It names the known rules, because released nodes accept no new field in a hello. */
     public static String agentOf(String software) {
-        return software + INVITES + RULES + RulesVersion.NEWEST;
+        return software + PUSH + INVITES + RULES + RulesVersion.NEWEST;
     }
 
     /** P-26: whether the peer answers the requests of a node that joins. */
     public boolean canInvite() {
         return agent.contains(INVITES + " ");
+    }
+
+    /** P-28: whether the peer accepts transactions that it has not requested. */
+    public boolean knowsPush() {
+        return agent.contains(PUSH + " ");
     }
 
     /** Whether the peer has no chain yet, and only fetches the genesis. */

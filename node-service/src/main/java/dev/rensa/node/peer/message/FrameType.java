@@ -63,6 +63,7 @@ public enum FrameType {
             answerTo(GET_TRANSACTIONS)),
     TRANSACTIONS_GONE(35, TransactionMessages.GONE, list(MAX_TRANSACTIONS, ShortIds.BYTES), NOTICE),
     WANT_RELAY(36, TransactionMessages.WANT_RELAY, bytes(Byte.BYTES), NOTICE),
+    PUSHED_TRANSACTIONS(37, TransactionMessages.PUSH, bytes(Integer.BYTES + MessageLimits.MAX_PUSHED_BYTES), NOTICE),
 
     ANNOUNCE_TIP(48, ChainMessages.TIP, bytes(BlockHeader.BYTES + Work.LENGTH), NOTICE),
     /** Up to 2,000 headers are read from disk. */

@@ -50,6 +50,13 @@ public sealed interface Message {
      */
     record TransactionsGone(ShortIds ids) implements Message {}
 
+    /** Transactions of a validator's clients, which it sends to all other validators without a request. */
+    record PushedTransactions(List<Transaction> transactions) implements Message {
+        public PushedTransactions {
+            transactions = List.copyOf(transactions);
+        }
+    }
+
     /** Whether the sender wants transaction announcements and compact blocks on this link. */
     record WantRelay(boolean wanted) implements Message {}
 

@@ -12,6 +12,9 @@ public final class MessageLimits {
     /** Maximum number of ids or transactions in a message. */
     public static final int MAX_TRANSACTIONS = 5_000;
 
+    /** Maximum number of bytes of the transactions in {@link Message.PushedTransactions}. */
+    public static final int MAX_PUSHED_BYTES = 32 * 1024;
+
     /** Maximum number of hashes in a locator: one per doubling of the distance covers any chain. */
     public static final int MAX_LOCATOR = 64;
 

@@ -2,6 +2,7 @@ package dev.rensa.node.peer.message;
 
 import dev.rensa.node.peer.message.Message.AnnounceTransactions;
 import dev.rensa.node.peer.message.Message.GetTransactions;
+import dev.rensa.node.peer.message.Message.PushedTransactions;
 import dev.rensa.node.peer.message.Message.Transactions;
 import dev.rensa.node.peer.message.Message.TransactionsGone;
 import dev.rensa.node.peer.message.Message.WantRelay;
@@ -24,14 +25,11 @@ final class TransactionMessages {
     static final BodyCodec<TransactionsGone> GONE =
             ofIds(TransactionsGone.class, TransactionsGone::ids, TransactionsGone::new);
 
-    static final BodyCodec<Transactions> ANSWER = new BodyCodec<>(
-            Transactions.class,
-            (writer, message) -> writer.writeList(
-                    BodyCodec.within(MessageLimits.MAX_TRANSACTIONS, message.transactions()),
-                    (w, transaction) -> transaction.write(w)),
-            reader -> new Transactions(
-                    reader.readList(MessageLimits.MAX_TRANSACTIONS, Transaction.SMALLEST_BYTES, Transaction::read)),
-            message -> sizeOf(message.transactions()));
+    static final BodyCodec<Transactions> ANSWER =
+            ofTransactions(Transactions.class, Transactions::transactions, Transactions::new);
+
+    static final BodyCodec<PushedTransactions> PUSH =
+            ofTransactions(PushedTransactions.class, PushedTransactions::transactions, PushedTransactions::new);
 
     static final BodyCodec<WantRelay> WANT_RELAY = new BodyCodec<>(
             WantRelay.class,
@@ -48,6 +46,18 @@ final class TransactionMessages {
                 (writer, body) -> ids.apply(body).write(writer, MessageLimits.MAX_TRANSACTIONS),
                 reader -> constructor.apply(ShortIds.read(reader, MessageLimits.MAX_TRANSACTIONS)),
                 body -> ids.apply(body).size() * ShortIds.BYTES);
+    }
+
+    private static <M extends Message> BodyCodec<M> ofTransactions(
+            Class<M> message, Function<M, List<Transaction>> transactions, Function<List<Transaction>, M> constructor) {
+        return new BodyCodec<>(
+                message,
+                (writer, body) -> writer.writeList(
+                        BodyCodec.within(MessageLimits.MAX_TRANSACTIONS, transactions.apply(body)),
+                        (w, transaction) -> transaction.write(w)),
+                reader -> constructor.apply(
+                        reader.readList(MessageLimits.MAX_TRANSACTIONS, Transaction.SMALLEST_BYTES, Transaction::read)),
+                body -> sizeOf(transactions.apply(body)));
     }
 
     /** The total encoded size of these transactions in bytes. */

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * R-Q3: accepts headers that a quorum of validators has finalized, and no others. The chain of such a network therefore
@@ -57,6 +58,8 @@ public final class VotingConsensus extends FinalHeaderRules {
 
     /** By block; replaced with each offer. */
     private Map<BlockHash, Certificate> offered = Map.of();
+
+    private @Nullable Certificate counted;
 
     /**
      * Reads where the stored headers end, or begins with the validators of the genesis.
@@ -206,6 +209,12 @@ public final class VotingConsensus extends FinalHeaderRules {
                 .filter(certificate -> certificate.statement().kind() == VoteKind.FINALIZE)
                 .forEach(certificate -> byBlock.put(certificate.statement().block(), certificate));
         offer(byBlock);
+    }
+
+    /** The same for one whose signatures this node has verified against the validators of the epoch that it names. */
+    public void offerCounted(Certificate certificate) {
+        counted = certificate;
+        offer(List.of(certificate));
     }
 
     /** The same for finalize certificates by their blocks. The map is not copied. */
@@ -359,7 +368,7 @@ public final class VotingConsensus extends FinalHeaderRules {
     private Optional<Rejection> verify(Certificate certificate, Validators validators, long epoch, BlockHeader header) {
         boolean holds = certificate.statement().epoch().equals(validators.epochId(epoch))
                 && certificate.statement().slot() >= Proposal.of(header).slot()
-                && certificate.isValid(validators, networkHash);
+                && (certificate.equals(counted) || certificate.isValid(validators, networkHash));
         return holds
                 ? Optional.empty()
                 : rejected(

@@ -48,7 +48,7 @@ class SubmissionQueueTest {
                 (offered, whenDone) -> whenDone.accept(Collections.nCopies(offered.size(), new Admission.Pending())));
 
         assertThat(await(queue.submit(TRANSFER, Runnable::run))).isEqualTo(new Admission.Pending());
-        assertThat(await(queue.submitAll(List.of(TRANSFER, TRANSFER)))).hasSize(2);
+        assertThat(await(queue.submitAll(List.of(TRANSFER, TRANSFER), Runnable::run))).hasSize(2);
 
         assertThat(queue.waiting()).isZero();
     }
@@ -88,7 +88,7 @@ class SubmissionQueueTest {
 
         assertThatThrownBy(() -> await(queue.submit(TRANSFER, Runnable::run)))
                 .hasRootCauseMessage("a mistake in the mempool");
-        assertThatThrownBy(() -> await(queue.submitAll(List.of(TRANSFER))))
+        assertThatThrownBy(() -> await(queue.submitAll(List.of(TRANSFER), Runnable::run)))
                 .hasRootCauseMessage("a mistake in the mempool");
         assertThatThrownBy(() -> await(queue.tryOut(TRANSFER))).hasRootCauseMessage("nobody can try anything out");
         assertThat(await(queue.submit(TRANSFER, Runnable::run))).isEqualTo(new Admission.Known());
@@ -113,7 +113,7 @@ class SubmissionQueueTest {
         }
 
         CompletionStage<Admission> single = queue.submit(TRANSFER, Runnable::run);
-        CompletionStage<List<Admission>> batch = queue.submitAll(List.of(TRANSFER));
+        CompletionStage<List<Admission>> batch = queue.submitAll(List.of(TRANSFER), Runnable::run);
         CompletionStage<Trial> trial = queue.tryOut(TRANSFER);
 
         assertRefused(single, RejectionReason.NOT_READY);
@@ -132,7 +132,7 @@ class SubmissionQueueTest {
         writer.stop(() -> {}, STOP_BOUND);
 
         assertRefused(queue.submit(TRANSFER, Runnable::run), RejectionReason.SHUTTING_DOWN);
-        assertRefused(queue.submitAll(List.of(TRANSFER)), RejectionReason.SHUTTING_DOWN);
+        assertRefused(queue.submitAll(List.of(TRANSFER), Runnable::run), RejectionReason.SHUTTING_DOWN);
         assertThat(queue.waiting()).isZero();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -96,6 +97,39 @@ class WriterThreadTest {
         assertThat(offered).isPositive();
         assertThat(fromPeer.toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS))
                 .isEqualTo("heard");
+    }
+
+    @Test
+    void shouldRunDueTimersAfterWaitingTasksUnlessCancelled() throws Exception {
+        CountDownLatch gate = new CountDownLatch(1);
+        CompletableFuture<Boolean> last = new CompletableFuture<>();
+        List<String> order = new ArrayList<>();
+        writer.execute(() -> {
+            await(gate);
+            writer.after(Long.MAX_VALUE, () -> order.add("never"));
+            writer.after(0, () -> order.add("cancelled")).cancel();
+            writer.after(0, () -> order.add("timeout"));
+            writer.after(5, () -> last.complete(true));
+        });
+        writer.execute(() -> order.add("answer"));
+
+        gate.countDown();
+        last.get(BOUND_SECONDS, TimeUnit.SECONDS);
+
+        assertThat(order).containsExactly("answer", "timeout");
+    }
+
+    @Test
+    void shouldWakeForATimerOfAnotherThread() throws Exception {
+        Thread thread = writer.call(Thread::currentThread).toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+        while (thread.getState() == Thread.State.RUNNABLE) {
+            Thread.onSpinWait();
+        }
+        CountDownLatch ran = new CountDownLatch(1);
+
+        writer.after(1, ran::countDown);
+
+        assertThat(ran.await(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     private static void await(CountDownLatch gate) {
