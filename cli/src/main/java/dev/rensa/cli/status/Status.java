@@ -121,9 +121,10 @@ public final class Status {
                     List.of(program + " " + StandstillView.RESTORE),
                     terminal);
         }
-        String condition = down.isEmpty() ? "To end the standstill:" : "If that is not possible, or does not help:";
+        String condition = down.isEmpty() ? "To end the standstill" : "If that is not possible, or does not help";
+        String heading = isResume && mayBeLost ? "If it has never made a block" : condition;
         printStep(
-                isResume && mayBeLost ? "If it has never made a block:" : condition,
+                heading + (isResume ? " (the command explains its risk and asks first):" : ":"),
                 standstills.command().stream()
                         .map(command -> program + " " + command)
                         .toList(),

@@ -79,6 +79,7 @@ public final class WalletStatusReport {
         report.lines().forEach(terminal::say);
         report.command().ifPresent(command -> {
             if (command.equals(StandstillView.RESUME)) {
+                terminal.say("The following command explains its risk and asks first.");
                 terminal.say("Run this where the nodes can be reached, with their admin key in RENSA_ADMIN_KEY:");
                 terminal.say("  " + terminal.program() + " " + command + " --node-url '"
                         + String.join(",", urls).replace("'", "%27") + "'");

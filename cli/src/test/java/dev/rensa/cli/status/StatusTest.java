@@ -42,7 +42,7 @@ class StatusTest {
 
     @ParameterizedTest
     @CsvSource({
-        "votes-lost, validators resume, rensa validators resume",
+        "votes-lost, validators resume, 'explains its risk and asks first):\n    rensa validators resume'",
         "ledger-lost, restore FOLDER, rensa restore FOLDER",
         "certificate-expired, reset --yes, rensa kill node-1 && rensa start node-1"
     })
