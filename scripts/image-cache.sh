@@ -38,11 +38,17 @@ image_cache_add() {
 # The containers share one loopback interface and have no other network.
 image_cache_train() {
     local network=--network=container:$prefix-peer url=http://127.0.0.1
-    local node="-Drensa.data-dir=/tmp/data -Drensa.mining.mode=manual -Drensa.peer.host=127.0.0.1"
+    local node="-Drensa.data-dir=/tmp/data -Drensa.genesis-file=/load/genesis.json -Drensa.peer.host=127.0.0.1"
     say "Recording AOT caches under load …"
+    mkdir -p "$work/load"
+    cp -R "$root/cli/target/rensa-cli/lib" "$work/load"
+    chmod -R a+rX "$work/load"
+    # The image's user writes the genesis and the keys there.
+    chmod 777 "$work/load"
+    image_cache_java --network=none TrainingGenesis /load
     image_cache_start peer node --network=none \
-        "$node -Dquarkus.http.port=8081 -Dquarkus.management.port=9001 -Drensa.peer.port=7401"
-    image_cache_start node node "$network" "$node -Drensa.discovery.static=127.0.0.1:7401"
+        "$node -Drensa.key-file=/load/peer.key -Dquarkus.http.port=8081 -Dquarkus.management.port=9001 -Drensa.peer.port=7401"
+    image_cache_start node node "$network" "$node -Drensa.key-file=/load/node.key -Drensa.discovery.static=127.0.0.1:7401"
     image_cache_start wallet wallet "$network" "-Drensa.wallet.data-dir=/tmp/data -Drensa.wallet.nodes=$url:8080"
     image_cache_start explorer explorer "$network" \
         "-Drensa.explorer.data-dir=/tmp/data -Drensa.explorer.nodes=$url:8080,$url:8081"
@@ -50,13 +56,15 @@ image_cache_train() {
     image_cache_await node 9000
     image_cache_await wallet 9010
     image_cache_await explorer 9020
-    mkdir -p "$work/load"
-    cp -R "$root/cli/target/rensa-cli/lib" "$work/load"
-    chmod -R a+rX "$work/load"
-    "$container_program" run --name "$prefix-load" --pull=never "$network" --volume "$work/load:/load:ro,z" \
+    image_cache_java "$network" TrainingLoad "$url":{8080,8081,8090,8070}
+}
+
+# Takes a network option, a program of the training, and its arguments.
+image_cache_java() {
+    "$container_program" run --rm --name "$prefix-load" --pull=never "$1" --volume "$work/load:/load:z" \
         --entrypoint java "rensa/node:$(images_tag)" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
-        -cp '/load/lib/*' dev.rensa.cli.training.TrainingLoad "$url":{8080,8081,8090,8070} \
-        || fail "The load for the AOT caches failed. The reason is above."
+        -cp '/load/lib/*' "dev.rensa.cli.training.$2" "${@:3}" \
+        || fail "The training for the AOT caches failed. The reason is above."
 }
 
 # Takes the container's name, its service, its network option and its settings.
@@ -70,7 +78,8 @@ image_cache_start() {
     chmod a+r "$work/$1/app.args"
     # Native libraries are unpacked to /tmp and loaded there, which Docker forbids without exec.
     "$container_program" run --detach --name "$prefix-$1" --pull=never "$3" --read-only --tmpfs /tmp:exec \
-        --volume "$work/$1:/recorded:z" --env JAVA_TOOL_OPTIONS="$(image_cache_chart_flags "$2") -Xmx1g" \
+        --volume "$work/$1:/recorded:z" --volume "$work/load:/load:ro,z" \
+        --env JAVA_TOOL_OPTIONS="$(image_cache_chart_flags "$2") -Xmx1g" \
         --entrypoint java "rensa/$2:$(images_tag)" @/recorded/app.args >/dev/null \
         || fail "The $1 that records the caches could not be started."
 }

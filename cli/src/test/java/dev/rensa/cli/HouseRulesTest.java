@@ -28,6 +28,6 @@ class HouseRulesTest extends PackageRules {
                         "status",
                         Set.of("rest", "local", "terminal", "session"),
                         "training",
-                        Set.of("rest")));
+                        Set.of("rest", "local")));
     }
 }

@@ -2,6 +2,7 @@ package dev.rensa.bench.start;
 
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
+import dev.rensa.cli.training.TrainingGenesis;
 import dev.rensa.cli.training.TrainingLoad;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
@@ -10,35 +11,29 @@ import dev.rensa.network.cluster.LocalService;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.Packaging;
 import dev.rensa.network.cluster.ServiceProcess;
-import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.network.cluster.ValidatorKeys;
+import dev.rensa.protocol.genesis.Genesis;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /** (e) Start time and memory of each service on the JVM, with an AOT cache, and as a native program if one is built. */
 public final class StartBench {
 
     private static final int RUNS = 3;
 
-    /** A recording process writes its cache when it ends. */
-    private static final Duration STOP_BOUND = Duration.ofMinutes(3);
-
     private static final List<String> NAMES = List.of("node", "wallet", "explorer");
-    private static final Map<String, String> SETTINGS = Map.of("rensa.mining.mode", "manual");
 
     private StartBench() {}
 
     public static void run(Report report, Path directory) {
-        measure(Packaging.RECORDING, directory, _ -> {});
-        measure(Packaging.JVM, directory, report::add);
-        measure(Packaging.CACHE, directory, report::add);
+        measure(Packaging.JVM, directory, report);
+        measure(Packaging.CACHE, directory, report);
         if (NAMES.stream().allMatch(name -> Packaging.hasNativeProgram(name + "-service"))) {
-            measure(Packaging.NATIVE, directory, report::add);
+            measure(Packaging.NATIVE, directory, report);
         } else {
             System.out.println("Native programs are not measured. Build them with ./rensa native.");
         }
@@ -48,8 +43,9 @@ public final class StartBench {
     public static double median(LocalService service, Packaging packaging) {
         double[] millis = new double[RUNS];
         for (int i = 0; i < RUNS; i++) {
-            long began = System.nanoTime();
+            // This may first record a cache.
             ServiceProcess process = service.start(packaging);
+            long began = System.nanoTime();
             service.awaitReady();
             millis[i] = (System.nanoTime() - began) / 1e6;
             process.stop();
@@ -58,9 +54,10 @@ public final class StartBench {
         return millis[RUNS / 2];
     }
 
-    private static void measure(Packaging packaging, Path directory, Consumer<Figure> report) {
+    private static void measure(Packaging packaging, Path directory, Report report) {
         String form = packaging.name().toLowerCase(Locale.ROOT);
-        try (LocalNetwork network = new LocalNetwork(directory.resolve(form), 2, DevelopmentGenesis.get(), SETTINGS);
+        Genesis genesis = TrainingGenesis.of(ValidatorKeys.first(2));
+        try (LocalNetwork network = LocalNetwork.ofValidators(directory.resolve(form), 2, 2, genesis, Map.of());
                 LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
                 LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of())) {
             LocalNode node = network.nodes().getFirst();
@@ -72,26 +69,24 @@ public final class StartBench {
             for (int i = 0; i < services.size(); i++) {
                 String name = NAMES.get(i) + ", " + form;
                 LocalService service = services.get(i);
-                if (packaging != Packaging.RECORDING) {
-                    report.accept(Figure.of(
-                            "e", "start to ready, " + name, median(service, packaging), "ms", "median of " + RUNS));
-                }
+                report.add(
+                        Figure.of("e", "start to ready, " + name, median(service, packaging), "ms", "median of " + RUNS));
                 ServiceProcess process = service.start(packaging);
                 service.awaitReady();
                 processes.put(name, process);
-                report.accept(Figure.of("e", "memory when ready, " + name, process.residentMebibytes(), "MiB", ""));
+                report.add(Figure.of("e", "memory when ready, " + name, process.residentMebibytes(), "MiB", ""));
             }
-            new TrainingLoad(List.of(node.client(), peer.client()), wallet.client(), explorer.client()).run();
+            new TrainingLoad(List.of(node.client(), peer.client()), wallet.client(), explorer.client())
+                    .run(TrainingLoad.Extent.FULL);
             processes.forEach((name, process) -> {
-                report.accept(Figure.of("e", "memory after the load, " + name, process.residentMebibytes(), "MiB", ""));
-                report.accept(Figure.of(
+                report.add(Figure.of("e", "memory after the load, " + name, process.residentMebibytes(), "MiB", ""));
+                report.add(Figure.of(
                         "e",
                         "CPU time of start and load, " + name,
                         process.cpuTime().toMillis() / 1e3,
                         "s",
                         ""));
             });
-            processes.values().forEach(process -> process.terminate(STOP_BOUND));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.protocol.member.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,10 +30,12 @@ public final class HomeProcesses {
 
     private final NetworkHome home;
     private final Terminal terminal;
+    private final AotCache cache;
 
     public HomeProcesses(NetworkHome home, Terminal terminal) {
         this.home = home;
         this.terminal = terminal;
+        this.cache = new AotCache(home.aotCache(), home.root());
     }
 
     /** Whether any service runs. Refuses those of another user. */
@@ -158,12 +161,41 @@ public final class HomeProcesses {
         Map<String, String> settings =
                 LaunchSettings.ofService(name, home, network).toMap();
         ServiceCommand command = new ServiceCommand(name.kind(), settings, home.environment());
-        String packaging = terminal.variable("RENSA_PACKAGING").orElse("jvm");
-        return switch (packaging.toLowerCase(Locale.ROOT)) {
+        return switch (packaging()) {
+            case "cache" -> cache.arguments(name.kind()).map(command::ofJava).orElseGet(() -> command.ofJar(home.root()));
             case "jvm" -> command.ofJar(home.root());
             case "native" -> command.ofNative(home.root());
-            default -> throw CommandFailure.usage("RENSA_PACKAGING takes jvm or native, not '" + packaging + "'.");
+            default ->
+                throw CommandFailure.usage("RENSA_PACKAGING takes cache, jvm or native, not '" + packaging() + "'.");
         };
+    }
+
+    /** A job of a CI service seldom starts its network twice. */
+    private String packaging() {
+        boolean isCi = !terminal.variable("CI").orElse("false").equals("false");
+        return terminal.variable("RENSA_PACKAGING")
+                .orElse(isCi || !ServiceEnvironment.allowsCache(home.environment()) ? "jvm" : "cache")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /** Records missing AOT caches in the background. The network does not need them, so a failure is only noted. */
+    public void prepareNextStart() {
+        if (!packaging().equals("cache") || cache.isComplete()) {
+            return;
+        }
+        BackgroundTraining training = new BackgroundTraining(home);
+        try (var _ = HomeAccess.lock(home, terminal)) {
+            if (training.start()) {
+                terminal.note("For a few minutes, a background job records a cache that shortens later starts.");
+            }
+            // The command down does not wait for the lock.
+            if (!anyRuns()) {
+                training.stop();
+            }
+        } catch (IOException e) {
+            terminal.note("The cache for faster starts cannot be recorded in " + home.aotCache() + ": "
+                    + UserFiles.reason(e) + ".");
+        }
     }
 
     private void prepareFiles(ProcessName name) throws IOException {
@@ -212,6 +244,7 @@ public final class HomeProcesses {
     public List<ProcessName> stopAll(Consumer<String> report) throws IOException {
         List<RunningProcess> running = running();
         stop(running, report);
+        new BackgroundTraining(home).stop();
         Files.deleteIfExists(home.restartMark());
         return running.stream().map(RunningProcess::name).toList();
     }

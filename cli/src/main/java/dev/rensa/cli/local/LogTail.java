@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The end of a service's log, to be shown to a person. */
-record LogTail(List<String> lines) {
+public record LogTail(List<String> lines) {
 
     private static final int READ_BYTES = 64 << 10;
     private static final int SHOWN_LINES = 20;
     private static final Pattern ERROR_LEVEL = Pattern.compile("[ \"](ERROR|FATAL)[ \"]");
 
     /** A log that cannot be read has no lines. */
-    static LogTail of(Path log) {
+    public static LogTail of(Path log) {
         try (InputStream in = Files.newInputStream(log)) {
             in.skipNBytes(Math.max(0, Files.size(log) - READ_BYTES));
             String text = new String(in.readNBytes(READ_BYTES), StandardCharsets.UTF_8);

@@ -124,6 +124,11 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         return run().resolve("stopped-for-restore");
     }
 
+    /** It holds nothing of the ledger, so it outlasts a reset. */
+    public Path aotCache() {
+        return folder.resolve("aot-cache");
+    }
+
     Path peerGroupFile() {
         return folder.resolve("peer-group");
     }

@@ -55,7 +55,7 @@ public record RunningProcess(ProcessName name, ProcessHandle handle, boolean was
         }
     }
 
-    private static Optional<Long> number(Path pidFile) throws IOException {
+    static Optional<Long> number(Path pidFile) throws IOException {
         return DurableFiles.readValue(pidFile)
                 .filter(text -> text.matches("[1-9][0-9]{0,8}"))
                 .map(Long::valueOf);

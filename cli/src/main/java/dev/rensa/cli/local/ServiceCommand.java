@@ -70,7 +70,7 @@ public final class ServiceCommand {
     /** Runs this JVM's Java. The arguments name the program. */
     public List<String> ofJava(List<String> program) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(java());
         command.add("--enable-native-access=ALL-UNNAMED");
         Set<String> chosen = Stream.concat(inheritedOptions.stream(), options.stream())
                 .map(ServiceCommand::purpose)
@@ -101,6 +101,10 @@ public final class ServiceCommand {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .redirectInput(new File("/dev/null"));
+    }
+
+    static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     private List<String> defaults() {

@@ -18,12 +18,16 @@ public enum ServiceKind {
         return valueOf(module.replace("-service", "").toUpperCase(Locale.ROOT));
     }
 
-    String word() {
+    public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     String module() {
         return word() + "-service";
+    }
+
+    String mainClass() {
+        return "dev.rensa." + word() + ".app." + name().charAt(0) + word().substring(1) + "Main";
     }
 
     public String dataSetting() {

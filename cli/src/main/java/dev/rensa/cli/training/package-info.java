@@ -1,4 +1,4 @@
-/// The load under which the services record their AOT caches.
+/// The network and the load with which the services record their AOT caches.
 @NullMarked
 package dev.rensa.cli.training;
 

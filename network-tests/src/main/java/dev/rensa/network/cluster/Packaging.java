@@ -2,26 +2,19 @@ package dev.rensa.network.cluster;
 
 import dev.rensa.cli.local.ServiceCommand;
 import dev.rensa.cli.local.ServiceKind;
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The form in which a service runs. The variable {@code RENSA_PACKAGING} selects it for tests and benchmarks. */
 public enum Packaging {
     /** The jar that Maven builds. */
     JVM,
-    /** The same jars on the class path. The JVM writes an AOT cache when it ends. */
-    RECORDING,
-    /** The same with the recorded cache, as in the images of {@code ./rensa images}. */
+    /** The same jars with an AOT cache, as in the images and in a second {@code ./rensa up}. */
     CACHE,
     /** The program that {@code ./rensa native} builds. */
     NATIVE;
@@ -32,11 +25,7 @@ public enum Packaging {
         if (name != null) {
             return valueOf(name.toUpperCase(Locale.ROOT));
         }
-        if (!Boolean.getBoolean("service.cache")) {
-            return JVM;
-        }
-        AotCaches.provide();
-        return CACHE;
+        return Boolean.getBoolean("service.cache") ? CACHE : JVM;
     }
 
     /** Whether the native program of a module such as {@code node-service} is built. */
@@ -49,9 +38,9 @@ public enum Packaging {
         ServiceCommand command = asUpDoes(module, settings).with(jvmOptions);
         return switch (this) {
             case JVM -> command.ofJar(root(module));
-            case RECORDING -> command.ofJava(onClassPath(module, "-XX:AOTCacheOutput=" + cache(module)));
-            // In this mode the JVM refuses a missing or outdated cache instead of running without it.
-            case CACHE -> command.ofJava(onClassPath(module, "-XX:AOTMode=on", "-XX:AOTCache=" + cache(module)));
+            // In this mode the JVM refuses a cache that does not fit, instead of running without it.
+            case CACHE ->
+                command.with(List.of("-XX:AOTMode=on")).ofJava(AotCaches.arguments(ServiceKind.ofModule(module)));
             case NATIVE -> command.ofNative(root(module));
         };
     }
@@ -69,45 +58,11 @@ public enum Packaging {
                         .toList());
     }
 
-    /** Mirrors {@code image_cache_arguments} in scripts/image-cache.sh. */
-    private static List<String> onClassPath(String module, String... options) {
-        Path app = target(module).resolve("quarkus-app");
-        String jars = Stream.of("quarkus", "app", "lib/boot", "lib/main")
-                .flatMap(folder -> files(app.resolve(folder), ".jar").stream())
-                .collect(Collectors.joining(File.pathSeparator));
-        String service = module.replace("-service", "");
-        String main = "dev.rensa.%s.app.%C%sMain".formatted(service, service.charAt(0), service.substring(1));
-        List<String> arguments = new ArrayList<>(List.of(options));
-        Stream.of("java.lang", "java.nio", "jdk.internal.misc")
-                .forEach(name -> arguments.add("--add-opens=java.base/" + name + "=ALL-UNNAMED"));
-        arguments.addAll(List.of("-Djava.util.logging.manager=org.jboss.logmanager.LogManager", "-cp", jars, main));
-        return arguments;
-    }
-
-    static Path cache(String module) {
-        return target(module).resolve("app.aot");
-    }
-
-    static Path target(String module) {
-        return root(module).resolve(module, "target");
-    }
-
-    private static Path root(String module) {
+    static Path root(String module) {
         return Stream.of("..", ".")
                 .map(root -> Path.of(root).toAbsolutePath().normalize())
                 .filter(root -> Files.exists(ServiceKind.ofModule(module).jar(root)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(module + " is not packaged; run ./mvnw package first"));
-    }
-
-    private static List<String> files(Path folder, String suffix) {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.map(Path::toString)
-                    .filter(file -> file.endsWith(suffix))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -25,9 +25,10 @@ public final class RensaScript {
         this.environment = Map.copyOf(environment);
     }
 
-    /** The script in its own environment, which is this process's. */
+    /** The script in this process's environment. Its networks record no AOT cache, which would take minutes each. */
     public static RensaScript at(Path script) {
-        return new RensaScript(script, System.getenv());
+        return new RensaScript(script, System.getenv())
+                .with("RENSA_PACKAGING", System.getenv().getOrDefault("RENSA_PACKAGING", "jvm"));
     }
 
     /** The same script with one more variable set. */

@@ -60,6 +60,7 @@ final class Computer {
                         "PATH=" + System.getenv("PATH"),
                         "JAVA_HOME=" + System.getProperty("java.home"),
                         "RENSA_SERVICE_JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1",
+                        "RENSA_PACKAGING=jvm",
                         "nsenter",
                         "--net=/run/netns/" + machine.namespace(),
                         "unshare",
