@@ -6,7 +6,7 @@ bench_help() {
 Usage: ./rensa bench [PART…] [options]
        ./rensa bench jmh [options of JMH]      single steps, such as decoding a block
 
-Measures the named parts, by default all but soak, history and backup. docs/benchmarks.md has the figures.
+Measures the named parts, by default all but soak, history, backup and up. docs/benchmarks.md has the figures.
 "bench wallet books", "bench wallet,books" and "bench ik" are the same. Letters that look like a word need commas.
 
   a  throughput    transfers that a network confirms per second
@@ -29,6 +29,7 @@ Measures the named parts, by default all but soak, history and backup. docs/benc
   r  history       joining, backing up and restoring on a young and an old chain
   s  backup        the wallet's backup and restore with a long history
   t  sales         many tills that spend and earn points, in turn with release 0.4
+  u  up            ./rensa up and status, in turn with release 0.4
 
 Options, with the parts that they apply to:
   --quick               small sizes, some minutes for everything
@@ -51,8 +52,8 @@ Options, with the parts that they apply to:
   --databases NAMES     t: databases of the wallet (default sqlite,postgresql)
   --rows NAMES          t: what is measured (default main,spend,latency,blocks); also redemption, replicas and long
   --sales N             t: sales of the row long (default 200000)
-  --against FOLDER      t: a packaged checkout of 0.4, or none (default: 0.4 is built once; none with --quick)
-  --checkout FOLDER     t: a packaged checkout to measure instead of this one
+  --against FOLDER      t, u: a packaged checkout of 0.4, or none (default: 0.4 is built once; none with --quick)
+  --checkout FOLDER     t, u: a packaged checkout to measure instead of this one
   --jfr FOLDER          t: write flight recordings of the wallet and a node, for each row
   --markdown FILE       also write the figures as a table; it replaces only such a table
 TEXT
@@ -78,6 +79,8 @@ bench_command() {
     say "Building release 0.4 for the comparison."
     upgrade_build "$CLUSTER_RELEASED_SALES" node-service
     upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
+    upgrade_build "$CLUSTER_RELEASED_SALES" explorer-service
+    upgrade_build "$CLUSTER_RELEASED_SALES" cli
     bench_java "$@"
 }
 

@@ -73,11 +73,11 @@ upgrade_test() {
     test_named MixedReplicasIT -Dit.tags=cluster "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" "$@"
 }
 
-# Takes a commit and a service, and builds it once.
+# Takes a commit and a module, and builds it once.
 upgrade_build() {
     local folder=$home/released/$1
     cluster_unpack "$1" "$folder"
-    [ -f "$folder/$2/target/quarkus-app/quarkus-run.jar" ] \
+    [ -f "$(root=$folder build_artifact "$2")" ] \
         || root=$folder build_maven -Dunchecked -Dmaven.test.skip -pl "$2" -am package \
         || fail "The release $1 could not be built."
 }

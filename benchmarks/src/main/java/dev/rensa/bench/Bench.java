@@ -19,6 +19,7 @@ import dev.rensa.bench.report.Report;
 import dev.rensa.bench.sales.SalesBench;
 import dev.rensa.bench.soak.SoakBench;
 import dev.rensa.bench.start.StartBench;
+import dev.rensa.bench.start.UpBench;
 import dev.rensa.bench.store.ChainFiles;
 import dev.rensa.bench.store.StoreBench;
 import dev.rensa.bench.submission.SingleRequestBench;
@@ -62,7 +63,7 @@ public final class Bench {
             System.exit(2);
             return;
         }
-        if (options.parts().contains("t") && options.sales().lacksRelease()) {
+        if (lacksRelease(options)) {
             System.exit(NEEDS_RELEASE);
         }
         NODES.setLevel(Level.WARNING);
@@ -87,6 +88,13 @@ public final class Bench {
         }
         // Vert.x and the clients keep threads of their own.
         System.exit(status);
+    }
+
+    private static boolean lacksRelease(BenchOptions options) {
+        boolean isIncomplete =
+                !options.sales().release().map(UpBench::isPackaged).orElse(true);
+        return (options.parts().contains("t") && options.sales().lacksRelease())
+                || (options.parts().contains("u") && isIncomplete);
     }
 
     private static void run(char part, Report report, Path work, BenchOptions options) {
@@ -127,6 +135,12 @@ public final class Bench {
             case 'r' -> new AgeBench(report, work, run).run(options.ages());
             case 's' -> new BackupBench(report, run, options.payments()).run();
             case 't' -> SalesBench.run(report, run, options.sales());
+            case 'u' ->
+                UpBench.run(
+                        report,
+                        work.resolve("up"),
+                        options.sales().checkout().orElse(Path.of("")),
+                        options.sales().release());
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.rensa.bench.age.AgeBench;
 import dev.rensa.bench.sales.SalesPlan;
 import dev.rensa.bench.soak.SoakBench;
+import dev.rensa.bench.start.UpBench;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -192,6 +193,10 @@ final class BenchArguments {
     /** The script names the folder for release 0.4 if the repository has its commit. */
     private Optional<Path> release() {
         if (against != null) {
+            if (letters().contains("u") && !against.equals("none") && !UpBench.isPackaged(Path.of(against))) {
+                throw new IllegalArgumentException(
+                        against + " is not packaged completely. Run ./mvnw package -DskipTests there.");
+            }
             return against.equals("none") ? Optional.empty() : Optional.of(packaged(Path.of(against)));
         }
         String folder = System.getProperty("bench.release", "");

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /** The names and letters of the parts. */
 final class BenchParts {
 
-    /** The soak takes two hours, and the history and the backup need gigabytes. So they run only when they are named. */
+    /** The other parts take long even with {@code --quick}, or need gigabytes. They run only when they are named. */
     static final String USUAL = "abcdefghijklmnpqt";
 
     /** The name of each part, from a on. A name is never taken for a row of letters. */
@@ -30,7 +30,8 @@ final class BenchParts {
             "finality",
             "history",
             "backup",
-            "sales");
+            "sales",
+            "up");
 
     private BenchParts() {}
 
@@ -46,7 +47,7 @@ final class BenchParts {
         if (NAMES.contains(word)) {
             return Character.toString('a' + NAMES.indexOf(word));
         }
-        if (!word.matches("[a-t]+")) {
+        if (!word.matches("[a-u]+")) {
             throw new IllegalArgumentException("bench has no part '" + word + "'.");
         }
         if (mayBeMisspelt(word)) {
