@@ -62,6 +62,9 @@ public final class UpBench {
         Thread cleanUp = new Thread(() -> versions.forEach(version -> version.script.run("down")));
         Runtime.getRuntime().addShutdownHook(cleanUp);
         versions.forEach(version -> version.startFirst(report));
+        if (!Files.exists(own.network().aotCache())) {
+            report.progress("up has recorded no AOT cache; memory or disk space may be short");
+        }
         for (int round = 0; round < ROUNDS; round++) {
             versions.forEach(UpBench::startAgain);
         }
@@ -79,19 +82,22 @@ public final class UpBench {
     private void startFirst(Report report) {
         call("reset", "--yes");
         up("first up");
-        NetworkHome network = new NetworkHome(home, checkout, Map.of());
-        BackgroundTraining training = new BackgroundTraining(network);
+        BackgroundTraining training = new BackgroundTraining(network());
         if (isRunning(training)) {
             report.progress("waiting for the AOT cache");
             Await.until("the training has ended", TRAINING_BOUND, training.log()::toString, () -> !isRunning(training));
-            if (training.hasFailed()) {
-                throw new IllegalStateException("The training has failed. See " + training.log());
-            }
-        } else if (Files.exists(network.aotCache())) {
+        } else if (Files.exists(network().aotCache())) {
             // It had the cache of an earlier run, which a user's first start lacks.
             millis.clear();
         }
+        if (training.hasFailed()) {
+            throw new IllegalStateException("The training has failed. See " + training.log());
+        }
         call("down");
+    }
+
+    private NetworkHome network() {
+        return new NetworkHome(home, checkout, Map.of());
     }
 
     private void startAgain() {
