@@ -15,9 +15,11 @@ class RetryAdvice {
     /** The till's page repeats its requests at the same pace. */
     private static final int SECONDS = 1;
 
+    /** Under overload, calls to a healthy node fail too. */
     private static final Set<String> OVERLOAD = Set.of(
             WalletProblem.BUSY.code(),
             WalletProblem.NO_ANSWER_IN_TIME.code(),
+            WalletProblem.NO_NODE.code(),
             WalletProblem.TOO_MANY_OPEN_TRANSFERS.code());
 
     @ServerResponseFilter
