@@ -132,7 +132,7 @@ final class ShopNetwork implements AutoCloseable {
 
     /** Fails unless the ledger has exactly the sales of the tills. Returns a sentence with the totals. */
     String checkLedger() {
-        return LedgerCheck.require(leadingNode(), firstHeight, shops, tills.sales());
+        return SalesOnLedger.require(leadingNode(), firstHeight, shops, tills.sales());
     }
 
     /** Takes all CPU time from its processes, so that they neither disturb another version nor work ahead. */

@@ -11,8 +11,8 @@ import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
-import dev.rensa.wallet.api.load.Admission;
 import dev.rensa.wallet.api.load.AdmissionPlaces;
+import dev.rensa.wallet.api.load.RequestAdmission;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
@@ -56,7 +56,7 @@ class TillApiTest {
     Nodes nodes;
 
     @Inject
-    Admission admission;
+    RequestAdmission admission;
 
     @Inject
     TlsConfigurationRegistry certificates;

@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The calls of this resource need a place in {@link Admission}. Administration needs none, so it stays possible. */
+/** Its calls need a place in {@link RequestAdmission}. Administration needs none, so it stays possible. */
 @InterceptorBinding
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -2,7 +2,7 @@ package dev.rensa.wallet.api.waiting;
 
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.PreferHeader;
-import dev.rensa.wallet.api.load.Admission;
+import dev.rensa.wallet.api.load.RequestAdmission;
 import dev.rensa.wallet.transfer.TransferId;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.inject.Singleton;
@@ -25,9 +25,9 @@ public final class Waits {
 
     private final EndWatch watch;
     private final WaitDeadlines deadlines;
-    private final Admission admission;
+    private final RequestAdmission admission;
 
-    Waits(EndWatch watch, WaitDeadlines deadlines, Admission admission) {
+    Waits(EndWatch watch, WaitDeadlines deadlines, RequestAdmission admission) {
         this.watch = watch;
         this.deadlines = deadlines;
         this.admission = admission;

@@ -1,10 +1,10 @@
 package dev.rensa.wallet.api.load;
 
 /** Lets a test overload the wallet without a thousand requests. */
-public record AdmissionPlaces(Admission admission) {
+public record AdmissionPlaces(RequestAdmission admission) {
 
     public boolean areAllFree() {
-        return admission.places.availablePermits() == Admission.PLACES;
+        return admission.places.availablePermits() == RequestAdmission.PLACES;
     }
 
     public void whileAllAreTaken(Runnable requests) {

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * together. A request keeps its place even if its client leaves, because its work goes on. Thread-safe.
  */
 @Singleton
-public final class Admission {
+public final class RequestAdmission {
 
     /** Two batches of the transfer writer. More requests would only queue. */
     static final int PLACES = 1_024;
@@ -62,10 +62,10 @@ public final class Admission {
     @Priority(Interceptor.Priority.APPLICATION)
     static class AroundCalls {
 
-        private final Admission admission;
+        private final RequestAdmission admission;
 
         @Inject
-        AroundCalls(Admission admission) {
+        AroundCalls(RequestAdmission admission) {
             this.admission = admission;
         }
 

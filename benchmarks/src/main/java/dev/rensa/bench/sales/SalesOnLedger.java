@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Compares the blocks with the sales that the tills have made. */
-final class LedgerCheck {
+final class SalesOnLedger {
 
-    private LedgerCheck() {}
+    private SalesOnLedger() {}
 
     /**
      * Fails unless each order has spent its amount, and each customer has got exactly the earned points.
