@@ -26,7 +26,8 @@ public final class BenchPostgres implements AutoCloseable {
                     .setServerConfig("fsync", "on")
                     .setServerConfig("synchronous_commit", "on")
                     .start();
-            String id = Files.readAllLines(directory.resolve("postgresql/postmaster.pid")).getFirst();
+            String id = Files.readAllLines(directory.resolve("postgresql/postmaster.pid"))
+                    .getFirst();
             postmaster = ProcessHandle.of(Long.parseLong(id)).orElseThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

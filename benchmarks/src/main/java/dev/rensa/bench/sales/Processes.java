@@ -18,8 +18,9 @@ record Processes(List<Long> ids) {
     double cpuMillis() {
         return ids.stream()
                 .flatMap(id -> ProcessHandle.of(id).stream())
-                .mapToLong(process -> process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis()
-                        - compilerMillis(process.pid()))
+                .mapToLong(process ->
+                        process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis()
+                                - compilerMillis(process.pid()))
                 .sum();
     }
 
@@ -43,7 +44,9 @@ record Processes(List<Long> ids) {
 
     /** Sends a signal such as {@code STOP}. A process that has just ended is no error. */
     void signal(String name) {
-        run(Stream.concat(Stream.of("sh", "-c", "kill -" + name + " \"$@\"", "sh"), ids.stream().map(String::valueOf)));
+        run(Stream.concat(
+                Stream.of("sh", "-c", "kill -" + name + " \"$@\"", "sh"),
+                ids.stream().map(String::valueOf)));
     }
 
     /** Runs a diagnostic command in each JVM. */

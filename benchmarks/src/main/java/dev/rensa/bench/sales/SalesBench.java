@@ -107,7 +107,10 @@ public final class SalesBench {
     }
 
     private void memoryAndBacklog(Turns turns) {
-        add("resident memory, wallet", "MiB", turns.each(network -> network.wallet().residentMebibytes()));
+        add(
+                "resident memory, wallet",
+                "MiB",
+                turns.each(network -> network.wallet().residentMebibytes()));
         add("resident memory, validator", "MiB", turns.each(SalesBench::nodeMebibytes));
         add("not packed after the main row", "payments", turns.each(network -> (double) network.unpacked()));
     }
@@ -196,7 +199,9 @@ public final class SalesBench {
                         round.perSale(Usage::bytes) / 1e3,
                         round.perSale(Usage::walletMillis),
                         round.perSale(Usage::nodesMillis),
-                        database == Store.SQLITE ? "" : ", server %.2f ms".formatted(round.perSale(Usage::serverMillis)));
+                        database == Store.SQLITE
+                                ? ""
+                                : ", server %.2f ms".formatted(round.perSale(Usage::serverMillis)));
     }
 
     private void addMedian(

@@ -44,7 +44,9 @@ final class SalesOnLedger {
         missing.values().removeIf(points -> points == 0);
         if (!missing.isEmpty()) {
             throw new IllegalStateException("the ledger differs in %,d orders and customers; it lacks these points: %s"
-                    .formatted(missing.size(), missing.entrySet().stream().limit(10).toList()));
+                    .formatted(
+                            missing.size(),
+                            missing.entrySet().stream().limit(10).toList()));
         }
         return "the ledger has each of %,d sales once: %,d points spent from %,d lots, and %,d earned"
                 .formatted(

@@ -12,7 +12,12 @@ record SalesRound(int sales, double seconds, double p50Millis, Usage before, Usa
      * @param diskBytes the same as the system counts it for the disk
      */
     record Usage(
-            double walletMillis, double serverMillis, double nodesMillis, double bytes, double diskBytes, long blocks) {}
+            double walletMillis,
+            double serverMillis,
+            double nodesMillis,
+            double bytes,
+            double diskBytes,
+            long blocks) {}
 
     double perSecond() {
         return sales / seconds;

@@ -47,10 +47,11 @@ final class TillConnection implements AutoCloseable {
     /** A request that gets 503 is repeated after a second, as a till would do. */
     String send(String method, Post post) {
         String body = post.body().replace('\'', '"');
-        String request = method + " " + post.path() + " HTTP/1.1\r\nHost: " + host + "\r\nX-Rensa-Api-Key: " + post.key()
-                + "\r\nIdempotency-Key: " + UUID.randomUUID()
-                + "\r\nPrefer: wait=50\r\nContent-Type: application/json\r\nContent-Length: "
-                + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
+        String request =
+                method + " " + post.path() + " HTTP/1.1\r\nHost: " + host + "\r\nX-Rensa-Api-Key: " + post.key()
+                        + "\r\nIdempotency-Key: " + UUID.randomUUID()
+                        + "\r\nPrefer: wait=50\r\nContent-Type: application/json\r\nContent-Length: "
+                        + body.getBytes(UTF_8).length + "\r\n\r\n" + body;
         try {
             for (int attempt = 1; ; attempt++) {
                 socket.getOutputStream().write(request.getBytes(UTF_8));

@@ -33,7 +33,8 @@ final class Turns implements AutoCloseable {
     <T> List<Rounds<T>> rounds(int count, Function<ShopNetwork, T> turn) {
         List<List<T>> results = Stream.generate(() -> each(turn)).limit(count).toList();
         return IntStream.range(0, networks.size())
-                .mapToObj(version -> new Rounds<>(results.stream().map(round -> round.get(version)).toList()))
+                .mapToObj(version -> new Rounds<>(
+                        results.stream().map(round -> round.get(version)).toList()))
                 .toList();
     }
 

@@ -69,8 +69,8 @@ public final class StartBench {
             for (int i = 0; i < services.size(); i++) {
                 String name = NAMES.get(i) + ", " + form;
                 LocalService service = services.get(i);
-                report.add(
-                        Figure.of("e", "start to ready, " + name, median(service, packaging), "ms", "median of " + RUNS));
+                report.add(Figure.of(
+                        "e", "start to ready, " + name, median(service, packaging), "ms", "median of " + RUNS));
                 ServiceProcess process = service.start(packaging);
                 service.awaitReady();
                 processes.put(name, process);

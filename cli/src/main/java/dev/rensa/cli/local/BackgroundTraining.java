@@ -121,7 +121,8 @@ public final class BackgroundTraining {
             List<ProcessHandle> group =
                     Stream.concat(leader.stream(), leader.get().descendants()).toList();
             // Java cannot signal a group.
-            if (run(new ProcessBuilder("bash", "-c", "kill -KILL -- -" + leader.get().pid()))) {
+            if (run(new ProcessBuilder(
+                    "bash", "-c", "kill -KILL -- -" + leader.get().pid()))) {
                 group.forEach(SystemProcesses::kill);
             }
         }

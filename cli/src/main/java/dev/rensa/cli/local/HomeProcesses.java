@@ -162,7 +162,8 @@ public final class HomeProcesses {
                 LaunchSettings.ofService(name, home, network).toMap();
         ServiceCommand command = new ServiceCommand(name.kind(), settings, home.environment());
         return switch (packaging()) {
-            case "cache" -> cache.arguments(name.kind()).map(command::ofJava).orElseGet(() -> command.ofJar(home.root()));
+            case "cache" ->
+                cache.arguments(name.kind()).map(command::ofJava).orElseGet(() -> command.ofJar(home.root()));
             case "jvm" -> command.ofJar(home.root());
             case "native" -> command.ofNative(home.root());
             default ->

@@ -102,11 +102,16 @@ public final class AotTraining {
                 name,
                 ServiceKind.NODE,
                 Map.of(
-                        "rensa.genesis-file", "../genesis.json",
-                        "rensa.key-file", "../" + name + ".key",
-                        "rensa.peer.host", NetworkSettings.HOST,
-                        "rensa.peer.port", Integer.toString(port),
-                        "rensa.discovery.static", NetworkSettings.HOST + ":" + portOfOther));
+                        "rensa.genesis-file",
+                        "../genesis.json",
+                        "rensa.key-file",
+                        "../" + name + ".key",
+                        "rensa.peer.host",
+                        NetworkSettings.HOST,
+                        "rensa.peer.port",
+                        Integer.toString(port),
+                        "rensa.discovery.static",
+                        NetworkSettings.HOST + ":" + portOfOther));
     }
 
     private URI start(String name, ServiceKind kind, Map<String, String> own) throws IOException {

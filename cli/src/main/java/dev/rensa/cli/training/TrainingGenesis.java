@@ -40,7 +40,8 @@ public final class TrainingGenesis {
             validators.add(PrivateKey.of(secret).publicKey());
         }
         Genesis genesis = of(new Validators(validators));
-        Files.writeString(folder.resolve("genesis.json"), GenesisDocument.of(genesis).toJson());
+        Files.writeString(
+                folder.resolve("genesis.json"), GenesisDocument.of(genesis).toJson());
     }
 
     /** A test network of these validators, with the faucet of the development network. */

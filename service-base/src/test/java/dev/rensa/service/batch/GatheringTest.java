@@ -20,7 +20,10 @@ class GatheringTest {
     private final Queue<String> later = new ArrayDeque<>();
 
     private final Gathering<String> gathering = new Gathering<>(
-            queue, 100, item -> !item.equals("!"), () -> Optional.ofNullable(later.poll()).ifPresent(queue::add));
+            queue,
+            100,
+            item -> !item.equals("!"),
+            () -> Optional.ofNullable(later.poll()).ifPresent(queue::add));
 
     @ParameterizedTest
     @CsvSource({"a, bc, a", "abc, de, abcde", "abc, d!e, abcd!", "abc, defghijk, abcdefgh"})

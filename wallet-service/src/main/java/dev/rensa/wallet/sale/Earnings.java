@@ -197,8 +197,8 @@ public final class Earnings {
         String actor = terms.till().isEmpty() ? Transition.WALLET : "key:" + terms.till();
         Acceptance acceptance;
         try {
-            acceptance = order.apply(
-                    prepare(terms, attempt, actor).withoutDeadline(), earnings.naming(List.of(terms.id())));
+            acceptance =
+                    order.apply(prepare(terms, attempt, actor).withoutDeadline(), earnings.naming(List.of(terms.id())));
         } catch (TransferRefusedException e) {
             if (e.problem() != WalletProblem.IDEMPOTENCY_KEY_REUSED) {
                 throw e;

@@ -91,7 +91,8 @@ public final class ExpiredLots {
         return Optional.ofNullable(refund.step().transfer())
                 .flatMap(transfers::find)
                 .map(transfer -> SaleTransfers.only(Refund.class, transfer.paidOperations()).stream()
-                        .filter(it -> it.recipient().equals(account) && it.lastDay().equals(lot))
+                        .filter(it ->
+                                it.recipient().equals(account) && it.lastDay().equals(lot))
                         .mapToLong(Refund::amount)
                         .sum())
                 .orElse(refund.refunded());

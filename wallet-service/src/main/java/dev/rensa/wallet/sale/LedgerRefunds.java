@@ -245,13 +245,17 @@ public final class LedgerRefunds {
             return first.stream().toList();
         }
         Holding holding = named.holding();
-        Stream<Sale> others = reconciliation.reversalsOf(holding.network(), holding.asset(), Set.of(named.sale())).stream()
-                .filter(each -> each.transaction().equals(named.reversal().toHex()))
-                .flatMap(each -> SaleTransfers.only(Revoke.class, operationsIn(block(each.height()), each)).stream())
-                .filter(each -> each.sale().equals(named.sale()) && !each.holder().equals(holding.account()))
-                .map(Revoke::holder)
-                .distinct()
-                .flatMap(holder -> saleWith(holding.in(holder), named.sale()).stream());
+        Stream<Sale> others =
+                reconciliation.reversalsOf(holding.network(), holding.asset(), Set.of(named.sale())).stream()
+                        .filter(each ->
+                                each.transaction().equals(named.reversal().toHex()))
+                        .flatMap(each ->
+                                SaleTransfers.only(Revoke.class, operationsIn(block(each.height()), each)).stream())
+                        .filter(each -> each.sale().equals(named.sale())
+                                && !each.holder().equals(holding.account()))
+                        .map(Revoke::holder)
+                        .distinct()
+                        .flatMap(holder -> saleWith(holding.in(holder), named.sale()).stream());
         return Stream.concat(first.stream(), others).toList();
     }
 

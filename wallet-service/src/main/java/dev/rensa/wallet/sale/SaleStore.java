@@ -27,7 +27,8 @@ public interface SaleStore {
     }
 
     /** The arguments of {@link #add}. */
-    record NewSale(Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis) {}
+    record NewSale(
+            Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis) {}
 
     /** Like {@link #add} for each, in one round trip. */
     List<Boolean> addAll(List<NewSale> sales);

@@ -82,7 +82,8 @@ record SaleTransfers(List<Transfer> spendings, @Nullable Transfer earning) {
         Predicate<AssetOperation> isOwn = each -> RefundMemo.in(each, sale).isPresent()
                 || (holders.contains(OperationList.counterparty(each, PublicKey.ZERO)) && !isUndoOfAnyLine(each));
         return operations.stream()
-                .filter(each -> FoundRefund.undoneBy(each).filter(shared::contains).isEmpty() || isOwn.test(each))
+                .filter(each ->
+                        FoundRefund.undoneBy(each).filter(shared::contains).isEmpty() || isOwn.test(each))
                 .toList();
     }
 

@@ -16,8 +16,10 @@
 /// sale orders the issue. Otherwise, or after a crash, any replica finds the sale by its `due_at`.
 /// That issue has no deadline, and a refused one is ordered again.
 ///
-/// **The earnings of one block share a transfer** (`SharedEarnings`). A sale that only earns does not take part, because
-/// its receipt would show the others to its till. The commit that accepts any earning requires that its sales have none.
+/// **The earnings of one block share a transfer** (`SharedEarnings`). A sale that only earns does not take part,
+/// because
+/// its receipt would show the others to its till. The commit that accepts any earning requires that its sales have
+/// none.
 /// After a restore the lines meet in other groups, so the writer compares each line with the forgotten transactions.
 ///
 /// **Idempotency keys follow from shop and order number.** They contain a space, so no client can use them. If the

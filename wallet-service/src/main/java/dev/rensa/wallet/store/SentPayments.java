@@ -162,7 +162,8 @@ final class SentPayments {
 
     Map<PublicKey, FollowedBlock> lastFinalBlocks(BlockHash network, List<PublicKey> senders) {
         List<Paid> found = new ArrayList<>();
-        for (List<String> chunk : Sql.chunks(senders.stream().map(PublicKey::toHex).toList())) {
+        for (List<String> chunk :
+                Sql.chunks(senders.stream().map(PublicKey::toHex).toList())) {
             found.addAll(database.inSnapshot(sql -> lastPaid(sql, network, chunk)));
         }
         return found.stream()

@@ -92,7 +92,8 @@ public final class WalletDatabase extends Database {
         try (Connection connection = source.getConnection()) {
             Sql sql = new Sql(connection);
             if (Dialect.of(connection) == Dialect.SQLITE && sql.number("PRAGMA page_count") <= 1) {
-                String mode = sql.first("PRAGMA journal_mode", row -> row.getString(1)).orElseThrow();
+                String mode = sql.first("PRAGMA journal_mode", row -> row.getString(1))
+                        .orElseThrow();
                 sql.execute("PRAGMA journal_mode = DELETE");
                 sql.execute("PRAGMA page_size = " + PAGE_BYTES);
                 sql.execute("VACUUM");

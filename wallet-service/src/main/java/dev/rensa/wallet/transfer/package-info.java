@@ -67,7 +67,8 @@
 /// counts. The same statement counts the replica's commits, so a replica notices when a failover loses some.
 ///
 /// **Requests for an account that another replica serves are stored, not forwarded.** Any replica checks the
-/// request, stores it as `requested` and responds. A notification of PostgreSQL wakes the serving replica. That one also
+/// request, stores it as `requested` and responds. A notification of PostgreSQL wakes the serving replica. That one
+/// also
 /// looks every 200 ms, for payouts and because a pooler passes no notification on. Two replicas may
 /// reserve the same last coin at the same moment. The later transfer then waits for funds, can be cancelled,
 /// and expires by itself.

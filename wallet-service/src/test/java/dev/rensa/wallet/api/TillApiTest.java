@@ -281,8 +281,8 @@ class TillApiTest {
                 () -> json(till, sale).header("Prefer", "wait=50").post("/sales"));
         Awaitility.await("a waiting request has no place")
                 .atMost(Duration.ofSeconds(40))
-                .until(() -> as(till).get("/sales/cash").statusCode() == 200
-                        && new AdmissionPlaces(admission).areAllFree());
+                .until(() ->
+                        as(till).get("/sales/cash").statusCode() == 200 && new AdmissionPlaces(admission).areAllFree());
         post(till, "/sales", sale).body("state", equalTo("pending"), "cancelled", equalTo(false));
 
         network.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "One is missing."));

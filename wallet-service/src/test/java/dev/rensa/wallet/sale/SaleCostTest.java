@@ -121,7 +121,8 @@ class SaleCostTest {
         List<Issue> lots = new ArrayList<>();
         for (int number = 0; number <= SALES; number++) {
             Account customer = account(cafe, "customer " + number);
-            CardCode card = cafe.shop.cards.create(customer.wallet(), "local").secret().code();
+            CardCode card =
+                    cafe.shop.cards.create(customer.wallet(), "local").secret().code();
             charges.add(new Sales.Charge(till, "order-" + number, card, cafe.points, spent, earned));
             lots.add(new Issue(cafe.points.id(), customer.key(), new Day(cafe.soon.number() + 30), 1, ""));
             lots.add(new Issue(cafe.points.id(), customer.key(), Day.NEVER, 100, ""));
@@ -129,7 +130,9 @@ class SaleCostTest {
         cafe.shop.carryOut(cafe.issuer, lots.toArray(Issue[]::new));
         AssetLimits limits = new AssetLimits(cafe.points, null, 1_000L, null);
         new JdbcPolicyStore(cafe.shop.wallet.database())
-                .save(cafe.issuer.wallet().value(), new Policy(null, null, null, Set.of(), Map.of(cafe.points.id(), limits)));
+                .save(
+                        cafe.issuer.wallet().value(),
+                        new Policy(null, null, null, Set.of(), Map.of(cafe.points.id(), limits)));
         return charges;
     }
 
@@ -155,14 +158,20 @@ class SaleCostTest {
                     .until(() -> chain.mempoolSize() == sent.size());
             return sale;
         };
-        List<Sale> sales = charges.stream().map(charge -> onceSent.apply(shop.sales.charge(charge).sale())).toList();
+        List<Sale> sales = charges.stream()
+                .map(charge -> onceSent.apply(shop.sales.charge(charge).sale()))
+                .toList();
         while (!sent.isEmpty()) {
             sent.clear();
             chain.mine();
             shop.wallet.round();
-            sales = sales.stream().map(sale -> onceSent.apply(shop.progress.advance(sale.terms().id()))).toList();
+            sales = sales.stream()
+                    .map(sale ->
+                            onceSent.apply(shop.progress.advance(sale.terms().id())))
+                    .toList();
         }
-        assertThat(sales).allMatch(sale -> sale.spending().isFinal() && sale.earning().isFinal());
+        assertThat(sales)
+                .allMatch(sale -> sale.spending().isFinal() && sale.earning().isFinal());
         shop.pass(Duration.ofSeconds(5));
         books.round();
         shop.runJobs();

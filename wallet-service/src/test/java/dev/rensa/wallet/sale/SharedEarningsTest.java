@@ -158,7 +158,8 @@ class SharedEarningsTest {
     @Test
     void shouldRefuseASecondTransferForASale() {
         pay(0, 1);
-        Transfer shared = cafe.shop.wallet.store().find(transfersOf(0, 1).getFirst()).orElseThrow();
+        Transfer shared =
+                cafe.shop.wallet.store().find(transfersOf(0, 1).getFirst()).orElseThrow();
         Companion second = new JdbcEarningStore(cafe.shop.wallet.database())
                 .naming(List.of(cafe.sale("1").terms().id()));
 
@@ -235,7 +236,9 @@ class SharedEarningsTest {
         cafe.shop
                 .wallet
                 .database()
-                .update("INSERT INTO replica (format, id, lease_millis, expires_at) VALUES (2, 'old', 1, ?)", Long.MAX_VALUE);
+                .update(
+                        "INSERT INTO replica (format, id, lease_millis, expires_at) VALUES (2, 'old', 1, ?)",
+                        Long.MAX_VALUE);
     }
 
     private void restore(byte[] backup) throws IOException {
@@ -258,7 +261,8 @@ class SharedEarningsTest {
     private List<TransferId> transfersOf(int... orders) {
         cafe.shop.progress.advance(cafe.sale("" + orders[0]).terms().id());
         return IntStream.of(orders)
-                .mapToObj(order -> Objects.requireNonNull(cafe.settled("" + order).earning().transfer()))
+                .mapToObj(order -> Objects.requireNonNull(
+                        cafe.settled("" + order).earning().transfer()))
                 .distinct()
                 .toList();
     }

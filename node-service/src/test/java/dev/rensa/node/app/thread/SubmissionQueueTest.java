@@ -48,7 +48,8 @@ class SubmissionQueueTest {
                 (offered, whenDone) -> whenDone.accept(Collections.nCopies(offered.size(), new Admission.Pending())));
 
         assertThat(await(queue.submit(TRANSFER, Runnable::run))).isEqualTo(new Admission.Pending());
-        assertThat(await(queue.submitAll(List.of(TRANSFER, TRANSFER), Runnable::run))).hasSize(2);
+        assertThat(await(queue.submitAll(List.of(TRANSFER, TRANSFER), Runnable::run)))
+                .hasSize(2);
 
         assertThat(queue.waiting()).isZero();
     }

@@ -30,7 +30,8 @@ public final class SpentSums {
 
     /** Locks a policy until the transaction ends. Returns its stored sums if they are valid. */
     public static Optional<String> lock(Sql sql, String wallet) throws SQLException {
-        return sql.query(
+        return sql
+                .query(
                         "UPDATE policy SET changes = changes + 1, summed_changes = summed_changes + 1"
                                 + " WHERE wallet_id = ? RETURNING CASE WHEN summed_changes = changes THEN sums END",
                         row -> Optional.ofNullable(row.getString(1)),

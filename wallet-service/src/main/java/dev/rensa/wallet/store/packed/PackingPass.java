@@ -60,7 +60,8 @@ final class PackingPass {
 
     /** Its parameter is the time before which a payment must have become final. */
     private String due() {
-        return "state = 'final' AND chain = 0 AND updated_at < ?" + (kind == PaymentKind.TRANSFER ? UNREFERENCED : ALIKE);
+        return "state = 'final' AND chain = 0 AND updated_at < ?"
+                + (kind == PaymentKind.TRANSFER ? UNREFERENCED : ALIKE);
     }
 
     /** The condition that these operations, if there are any, fit into one row of the index. */
@@ -121,7 +122,8 @@ final class PackingPass {
     /** Waits until a whole batch is old enough, because a few payments compress badly. */
     private List<Candidate> follow(Sql sql, long beforeMillis) throws SQLException {
         List<Candidate> rows = page(sql, beforeMillis);
-        long newest = rows.size() < BATCH ? beforeMillis + ageMillis : rows.getLast().updatedAtMillis();
+        long newest =
+                rows.size() < BATCH ? beforeMillis + ageMillis : rows.getLast().updatedAtMillis();
         nextBatchMillis = newest + ageMillis;
         List<Candidate> due = new ArrayList<>();
         if (newest < beforeMillis) {
@@ -152,7 +154,8 @@ final class PackingPass {
                     for (String column : order) {
                         key.add(row.getObject(column));
                     }
-                    return new Candidate(key, row.getString(1), (String) key.getLast(), row.getLong(2), row.getInt(3) == 1);
+                    return new Candidate(
+                            key, row.getString(1), (String) key.getLast(), row.getLong(2), row.getInt(3) == 1);
                 },
                 beforeMillis,
                 cursor);

@@ -23,7 +23,8 @@ public final class ChangedSales {
      * @param decoder reads the operations of shared earnings, whose memos name their sales
      */
     public static void ofTransfers(
-            Sql sql, String condition, List<?> parameters, Function<String, OperationList> decoder) throws SQLException {
+            Sql sql, String condition, List<?> parameters, Function<String, OperationList> decoder)
+            throws SQLException {
         List<String> sales = new ArrayList<>();
         List<String> others = new ArrayList<>();
         sql.forEach(

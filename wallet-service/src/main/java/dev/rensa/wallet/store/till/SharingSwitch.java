@@ -62,7 +62,8 @@ public final class SharingSwitch {
         }
         sql.update("UPDATE network SET shared_earnings = 1");
         sql.update("INSERT INTO flyway_schema_history (installed_rank, version, description, type, script, checksum,"
-                + " installed_by, execution_time, success) SELECT MAX(installed_rank) + 1, " + MARK_VERSION + ", " + MARK
+                + " installed_by, execution_time, success) SELECT MAX(installed_rank) + 1, " + MARK_VERSION + ", "
+                + MARK
                 + ", 'SQL', 'V0.1__shared_earnings.sql', 0, 'wallet', 0, TRUE FROM flyway_schema_history");
         return true;
     }

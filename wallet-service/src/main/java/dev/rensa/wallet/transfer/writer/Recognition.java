@@ -374,6 +374,7 @@ public final class Recognition {
                                 && own.asset().equals(paid.asset())
                                 && own.amount() == paid.amount()
                                 && ShopMark.plainMemo(own).equals(ShopMark.plainMemo(paid))
-                                && (shop.isEmpty() || shop.equals(ShopMark.in(own).map(ShopMark::shop))));
+                                && (shop.isEmpty()
+                                        || shop.equals(ShopMark.in(own).map(ShopMark::shop))));
     }
 }

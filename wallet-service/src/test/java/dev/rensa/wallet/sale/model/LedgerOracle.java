@@ -65,12 +65,11 @@ final class LedgerOracle {
 
     private void read(long atMillis, AssetTransaction transaction, Movement movement) {
         String word = movement.memo().split(" ", 2)[0];
-        String order =
-                switch (movement) {
-                    case Refund it -> orders.getOrDefault(Map.entry(it.sale(), it.recipient()), word);
-                    case Revoke it -> orders.getOrDefault(Map.entry(it.sale(), it.holder()), word);
-                    default -> word;
-                };
+        String order = switch (movement) {
+            case Refund it -> orders.getOrDefault(Map.entry(it.sale(), it.recipient()), word);
+            case Revoke it -> orders.getOrDefault(Map.entry(it.sale(), it.holder()), word);
+            default -> word;
+        };
         TransactionId id = transaction.id();
         BiConsumer<PublicKey, Long> change = (holder, units) -> {
             orders.putIfAbsent(Map.entry(id, holder), order);

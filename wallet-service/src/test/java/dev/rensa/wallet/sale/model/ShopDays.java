@@ -172,7 +172,8 @@ record ShopDays(Town town, Cashiers cashiers) {
         Shopper shopper = anybody();
         Purchase purchase =
                 cashiers.purchase(town.pick(cashiers.tills), shopper, Math.min(40, town.balance(shopper)), 30);
-        Stream<Purchase> other = Stream.of(anybody()).filter(it -> !it.equals(shopper)).map(cashiers::anyPurchase);
+        Stream<Purchase> other =
+                Stream.of(anybody()).filter(it -> !it.equals(shopper)).map(cashiers::anyPurchase);
         cashiers.sell(Stream.concat(Stream.of(purchase), other).toList());
         Optional<LedgerOracle.Line> spending = town.ledger.first(purchase, OperationKind.REDEEM);
         Optional<LedgerOracle.Line> earning = town.ledger.first(purchase, OperationKind.ISSUE);

@@ -158,7 +158,8 @@ class PackedHistoryTest {
 
     @Test
     void shouldFindTheLastBlockOfEachSenderAmongRowsAndPackedTransfers() {
-        Transfer packed = wallet.pay(wallet.faucet(), shop.key(), 5, null).join().transfer();
+        Transfer packed =
+                wallet.pay(wallet.faucet(), shop.key(), 5, null).join().transfer();
         pay(0, 1);
         wallet.runUntil(() -> wallet.isIn(packed, TransferState.FINAL));
         Packing.finish(database);
@@ -193,7 +194,8 @@ class PackedHistoryTest {
     @Test
     @Tag("slow")
     void shouldPackBeyondItsTimeWhileManyPaymentsArrive() {
-        AtomicLong millis = new AtomicLong(Instant.now().plus(Duration.ofHours(1)).toEpochMilli());
+        AtomicLong millis =
+                new AtomicLong(Instant.now().plus(Duration.ofHours(1)).toEpochMilli());
         InstantSource slowSteps = () -> Instant.ofEpochMilli(millis.addAndGet(200));
         pay(0, 1);
         HistoryPacker packer = new HistoryPacker(database, Duration.ofMillis(1), slowSteps.withZone(ZoneOffset.UTC));
