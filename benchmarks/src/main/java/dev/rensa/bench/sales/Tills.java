@@ -1,8 +1,10 @@
 package dev.rensa.bench.sales;
 
 import dev.rensa.network.cluster.LocalWallet;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -10,6 +12,9 @@ import java.util.stream.LongStream;
 
 /** Tills that each wait until a sale's spending and earning are final, and then make the next sale. */
 final class Tills {
+
+    private static final int REPETITIONS = 20;
+    private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final Shops shops;
     private final List<SaleKind> sales = new ArrayList<>();
@@ -46,7 +51,7 @@ final class Tills {
             int turn = till;
             do {
                 long start = System.nanoTime();
-                String answer = connections.get(turn++ % connections.size()).send(shops.sale(kind, next(kind)));
+                String answer = ended(connections.get(turn++ % connections.size()), shops.sale(kind, next(kind)));
                 if (!answer.contains("\"state\":\"final\"")
                         || (kind.earned > 0 && !answer.contains("\"earnState\":\"final\""))) {
                     throw new IllegalStateException("a sale did not become final: " + answer);
@@ -57,6 +62,16 @@ final class Tills {
             connections.forEach(TillConnection::close);
         }
         return nanos.build().toArray();
+    }
+
+    /** A wallet that was suspended sees a standstill for a moment, and then answers without waiting. */
+    private static String ended(TillConnection connection, Post sale) {
+        String answer = connection.send(sale);
+        for (int i = 0; i < REPETITIONS && answer.contains(":\"pending\""); i++) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            answer = connection.send(sale);
+        }
+        return answer;
     }
 
     private synchronized int next(SaleKind kind) {

@@ -51,8 +51,14 @@ class SmallBodiesTest {
                 .join();
         try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), server.actualPort())) {
             socket.setSoTimeout(60_000);
-            String head = "POST / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n"
-                    + "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n";
+            String head = """
+                    POST / HTTP/1.1\r
+                    Host: localhost\r
+                    Connection: close\r
+                    Content-Type: application/json\r
+                    Content-Length: 2\r
+                    \r
+                    """;
             socket.getOutputStream().write((head + body).getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }

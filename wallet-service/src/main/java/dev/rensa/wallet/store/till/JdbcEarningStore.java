@@ -70,7 +70,7 @@ public final class JdbcEarningStore implements EarningStore {
     @Override
     public Companion naming(List<String> saleIds) {
         return new Companion() {
-            /** Refuses early, because a refusal in the commit makes the writer reload its state. */
+            // Refuses early, because a refusal in the commit makes the writer reload its state.
             @Override
             public void checkForgotten(Supplier<Collection<Transaction>> paid) {
                 String ordered = "SELECT id FROM sale WHERE earn_transfer IS NOT NULL AND id IN ";
