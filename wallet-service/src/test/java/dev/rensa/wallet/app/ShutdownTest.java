@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.transfer.tracking.TransferEngine;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.runtime.shutdown.ShutdownRecorder;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -13,7 +14,9 @@ import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpMethod;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -65,6 +68,12 @@ class ShutdownTest {
     @Inject
     Arrivals arrivals;
 
+    @Inject
+    TransferEngine engine;
+
+    @Inject
+    BeanManager beans;
+
     @TestHTTPResource("/")
     URI base;
 
@@ -98,6 +107,18 @@ class ShutdownTest {
 
         assertThat(payment.get(10, TimeUnit.SECONDS).statusCode()).isEqualTo(202);
         shutdown.get(5, TimeUnit.SECONDS);
+        releasesItsAccountsBeforeThePoolCloses();
+    }
+
+    private void releasesItsAccountsBeforeThePoolCloses() {
+        assertThat(engine.writer().replica()).isNotNull();
+        Object event = new Object();
+
+        beans.resolveObserverMethods(event, BeforeDestroyed.Literal.APPLICATION).stream()
+                .filter(observer -> observer.getBeanClass().equals(TransferEngine.class))
+                .forEach(observer -> observer.notify(event));
+
+        assertThat(engine.writer().replica()).isNull();
     }
 
     private HttpRequest get(String path) {

@@ -16,7 +16,10 @@ import dev.rensa.wallet.transfer.writer.SubmissionResults;
 import dev.rensa.wallet.transfer.writer.TransactionBroadcaster;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
-import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Reception;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
@@ -102,9 +105,13 @@ public final class TransferEngine implements AutoCloseable {
         return tracker;
     }
 
+    /** Beans are destroyed in no fixed order, and the writer needs the database's pool to release its accounts. */
+    void stop(@Observes(notifyObserver = Reception.IF_EXISTS) @BeforeDestroyed(ApplicationScoped.class) Object event) {
+        close();
+    }
+
     /** Stops both threads. Open transfers resume at the next start. */
     @Override
-    @PreDestroy
     public void close() {
         writer.close();
         broadcaster.close();
