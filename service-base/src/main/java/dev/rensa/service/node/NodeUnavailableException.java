@@ -1,5 +1,8 @@
 package dev.rensa.service.node;
 
+import java.util.Objects;
+import java.util.stream.Stream;
+
 /** A node did not respond, or its response cannot be read. The message is a sentence for people. */
 public class NodeUnavailableException extends RuntimeException {
 
@@ -11,5 +14,11 @@ public class NodeUnavailableException extends RuntimeException {
 
     public NodeUnavailableException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** Whether a direct or indirect cause has this type. */
+    public boolean hasCause(Class<? extends Throwable> type) {
+        return Stream.<Throwable>iterate(this, Objects::nonNull, Throwable::getCause)
+                .anyMatch(type::isInstance);
     }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -356,16 +357,18 @@ public final class Nodes {
 
     /** An interrupted call says nothing about the node. The REST client does not always restore the thread's flag. */
     private static boolean isInterruption(NodeUnavailableException failure) {
-        return Thread.currentThread().isInterrupted()
-                || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                        .anyMatch(InterruptedException.class::isInstance);
+        return Thread.currentThread().isInterrupted() || failure.hasCause(InterruptedException.class);
     }
 
-    /** Excludes the node until a refresh finds it healthy. */
+    /** Excludes the node until a refresh. The last one stays after a timeout, which a busy wallet can cause itself. */
     private void markFailed(Node node, NodeUnavailableException failure) {
         LOG.debugf("node %s failed a request: %s", node.url(), failure.getMessage());
         String reason = TlsFailure.reason(failure).orElse("it failed the last request");
-        health.computeIfPresent(node.url(), (url, before) -> before.left(NodeState.UNREACHABLE, reason));
+        synchronized (health) {
+            if (!failure.hasCause(TimeoutException.class) || usable().size() > 1) {
+                health.computeIfPresent(node.url(), (url, before) -> before.left(NodeState.UNREACHABLE, reason));
+            }
+        }
     }
 
     private void record(NodeHealth judged) {

@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -110,6 +111,22 @@ class NodesTest {
 
         second.setDown(true);
         assertThat(nodes.callSeveral(node -> node.status().name())).containsExactly("http://first");
+    }
+
+    @Test
+    void shouldKeepTheLastNodeAfterATimeoutUntilItFailsAHealthCheck() {
+        Nodes nodes = nodes(first, second);
+        Function<Node, String> late = _ -> {
+            throw new NodeUnavailableException("no answer", new IllegalStateException(new TimeoutException()));
+        };
+
+        assertThatThrownBy(() -> nodes.ask(late)).isInstanceOf(NodeUnavailableException.class);
+        assertThat(nodes.callSeveral(late)).isEmpty();
+        assertThat(nodes.usable()).containsExactly(second);
+
+        second.setDown(true);
+        nodes.refresh();
+        assertThat(nodes.usable()).containsExactly(first);
     }
 
     /** A client reports an interruption either as a cause or in the thread's flag. */
