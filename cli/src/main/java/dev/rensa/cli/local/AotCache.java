@@ -44,7 +44,12 @@ public final class AotCache {
 
     /** The arguments of Java that run a service with its cache; empty if none fits. Each cache is checked once. */
     public Optional<List<String>> arguments(ServiceKind kind) {
-        return checked.computeIfAbsent(kind, this::check);
+        return isUsable() ? checked.computeIfAbsent(kind, this::check) : Optional.empty();
+    }
+
+    /** Java takes a colon in the path of a cache for a separator, and refuses to start. */
+    boolean isUsable() {
+        return !folder.toString().contains(File.pathSeparator);
     }
 
     public boolean isComplete() {

@@ -181,7 +181,7 @@ public final class HomeProcesses {
 
     /** Records missing AOT caches in the background. The network does not need them, so a failure is only noted. */
     public void prepareNextStart() {
-        if (!packaging().equals("cache") || cache.isComplete()) {
+        if (!packaging().equals("cache") || !cache.isUsable() || cache.isComplete()) {
             return;
         }
         BackgroundTraining training = new BackgroundTraining(home);

@@ -61,6 +61,18 @@ class AotCacheTest {
         assertThat(command("moved", "CI=")).contains("-jar");
     }
 
+    @Test
+    void shouldNeitherRecordNorUseACacheWhosePathHasAColon() throws IOException {
+        test = new TestHome(temp.resolve("12:00"), "RENSA_PACKAGING=cache");
+        test.write(APP + "quarkus-run.jar", "runner");
+
+        test.processes().prepareNextStart();
+        assertThat(test.home.aotCache()).doesNotExist();
+
+        record();
+        assertThat(command("12:00", "CI=")).contains("-jar");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"app.aot", "app.args", "checksum"})
     void shouldIgnoreADamagedCache(String file) throws IOException {
