@@ -161,7 +161,7 @@ public final class CardPositions {
         Day earnedDay = own.earnedDay();
         if (forgiven < rest.earned() && earnedDay.isBefore(today)) {
             List<SaleRefund> refunds = card.all().toList();
-            forgiven = expired.unspent(sale.terms(), asset, earnedDay, laterAccounts(sale, holding), refunds)
+            forgiven = expired.unspent(route(sale, holding), forgivenRoutes(card, earnedDay), asset, earnedDay, refunds)
                     .map(units -> Math.clamp(units + sums.lapsed().get(earnedDay), 0, rest.earned()))
                     .orElse(rest.earned());
         }
@@ -231,8 +231,15 @@ public final class CardPositions {
                         WalletProblem.REFUND_ABOVE_SALE, "the issuer has refunded this sale meanwhile"));
     }
 
+    /** The routes of the sales for which points of a lot were forgiven before. */
+    private List<ExpiredLots.Route> forgivenRoutes(History card, Day lot) {
+        return card.salesWith(rows -> Effect.sum(rows.stream()).lapsed().get(lot) < 0)
+                .map(id -> route(sales.find(id).orElseThrow(), card.holding()))
+                .toList();
+    }
+
     /** The accounts that recoveries have given a sale's card, up to its present one. */
-    private List<PublicKey> laterAccounts(Sale sale, Holding present) {
+    private ExpiredLots.Route route(Sale sale, Holding present) {
         List<PublicKey> passed = new ArrayList<>(List.of(sale.terms().holder()));
         while (!passed.contains(present.account())) {
             passed.add(store.successor(present.in(passed.getLast()))
@@ -240,6 +247,6 @@ public final class CardPositions {
                     .filter(next -> !passed.contains(next))
                     .orElse(present.account()));
         }
-        return passed.subList(1, passed.size());
+        return new ExpiredLots.Route(sale.terms(), passed.subList(1, passed.size()));
     }
 }

@@ -12,7 +12,9 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.transfer.TransferStore;
 import jakarta.inject.Singleton;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,31 +33,66 @@ public final class ExpiredLots {
     }
 
     /**
-     * Empty if the books lack the lot of the sale's account. If they lack that of a later account, all points that
-     * recoveries and refunds have put there count as unspent.
+     * The accounts that have had the points of a sale.
      *
-     * @param later the accounts to which recoveries have moved the card's points, in their order
+     * @param later those to which recoveries have moved them, in their order
+     */
+    record Route(Sale.Terms sale, List<PublicKey> later) {}
+
+    /**
+     * Empty if the books lack the lot of the sale's account. If they cannot tell that of a later account, all points
+     * that recoveries and refunds have put there count as unspent.
+     *
+     * @param others those of other sales with this lot. A recovery can have joined their card with this one
      * @param refunds those of all sales of the card
      */
-    Optional<Long> unspent(
-            Sale.Terms sale, AssetDefinition asset, Day lot, List<PublicKey> later, List<SaleRefund> refunds) {
-        Lot expired = new Lot(sale, asset, lot);
-        Optional<OpenBook> previous = book(expired, sale.holder(), sale.wallet(), 0);
-        if (previous.isEmpty()) {
+    Optional<Long> unspent(Route own, List<Route> others, AssetDefinition asset, Day lot, List<SaleRefund> refunds) {
+        Map<Source, Long> units = along(own, asset, lot, refunds);
+        if (units.isEmpty()) {
             return Optional.empty();
         }
-        long units = previous.get().balance();
-        for (PublicKey account : later) {
-            Optional<OpenBook> book = wallets.holderOf(account).flatMap(it -> book(expired, account, it, null));
-            units += book.isPresent()
-                    ? book.get().balance()
-                    : previous.map(it -> moved(it, account)).orElse(0L) + refunded(expired, account, refunds);
-            previous = book;
+        for (Route other : others) {
+            along(other, asset, lot, refunds).forEach((source, more) -> units.merge(source, more, Math::max));
         }
-        return Optional.of(units);
+        return Optional.of(units.values().stream().mapToLong(Long::longValue).sum());
     }
 
+    /** Points that several routes have in common count once. */
+    private record Source(PublicKey account, @Nullable PublicKey movedTo) {}
+
     private record Lot(Sale.Terms sale, AssetDefinition asset, Day lastDay) {}
+
+    private Map<Source, Long> along(Route route, AssetDefinition asset, Day lastDay, List<SaleRefund> refunds) {
+        Lot lot = new Lot(route.sale(), asset, lastDay);
+        Map<Source, Long> units = new HashMap<>();
+        PublicKey from = route.sale().holder();
+        Optional<OpenBook> previous = book(lot, from, route.sale().wallet(), 0);
+        if (previous.isEmpty()) {
+            return units;
+        }
+        units.put(new Source(from, null), previous.get().balance());
+        for (PublicKey account : route.later()) {
+            Optional<WalletId> wallet = wallets.holderOf(account);
+            Optional<OpenBook> book = wallet.flatMap(it -> book(lot, account, it, null));
+            if (book.isPresent()) {
+                units.put(new Source(account, null), book.get().balance());
+            } else if (wallet.filter(it -> isCovered(lot, it)).isEmpty()) {
+                long moved = previous.map(it -> moved(it, account)).orElse(0L);
+                units.put(new Source(from, account), moved);
+                units.put(new Source(account, null), refunded(lot, account, refunds));
+            }
+            previous = book;
+            from = account;
+        }
+        return units;
+    }
+
+    /** Whether the books of a wallet would have this lot, if it had ever had points. */
+    private boolean isCovered(Lot lot, WalletId wallet) {
+        long lastDayMillis = lot.asset().startMillis(lot.lastDay());
+        return books.read(reader -> reader.accounts(wallet, null).isPresent()
+                && reader.start(wallet, null).stream().allMatch(start -> start.atMillis() < lastDayMillis));
+    }
 
     private Optional<OpenBook> book(Lot lot, PublicKey account, WalletId wallet, @Nullable Integer index) {
         long endMillis = lot.asset().startMillis(new Day(lot.lastDay().number() + 1));

@@ -364,6 +364,39 @@ class UndoStoryTest {
     }
 
     @Test
+    void shouldForgiveNothingOfALotThatTheNewAccountNeverHad() {
+        new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
+        Account fresh =
+                cafe.shop.wallet.wallets().create("fresh").wallet().accounts().getFirst();
+        cafe.shop.carryOut(cafe.issuer, refund(cafe.sell("hat", 200, 0), cafe.hanako.key(), 60));
+        cafe.sell("coat", 0, 50);
+        cafe.sell("scarf", 50, 0);
+        recoverTo(fresh.key());
+        cafe.passDays(40);
+        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database())).round();
+
+        assertThat(undo("coat").takenBack()).isEqualTo(50);
+    }
+
+    @Test
+    void shouldForgiveTheExpiredPointsOfBothCardsThatARecoveryHasJoined() {
+        new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
+        Account second =
+                cafe.shop.wallet.wallets().create("second").wallet().accounts().getFirst();
+        var card = cafe.shop.cards.create(second.wallet(), "local").secret().code();
+        cafe.sell("coat", 0, 50);
+        cafe.shop.sales.charge(new Sales.Charge(cafe.till, "hat", card, cafe.points, 0, 30));
+        cafe.settled("hat");
+        cafe.shop.carryOut(second, new Redeem(cafe.points.id(), Cafe.BAKERY, Placeholders.NO_LOT, 3, ""));
+        cafe.passDays(40);
+        recoverTo(second.key());
+        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database())).round();
+
+        assertThat(undo("coat").takenBack()).isZero();
+        assertThat(undo("hat").takenBack()).isEqualTo(3);
+    }
+
+    @Test
     void shouldFreeTheTillsLimitsOnlyByWhatCameBack() {
         for (String typo : List.of("a", "b", "c")) {
             cafe.sell(typo, 500, 100);
