@@ -30,8 +30,9 @@ record FoundRefund(
      * Reads it as the next refund of a sale.
      *
      * @param accounts those that count as the card's
+     * @param cardShift see {@link RefundLots}
      */
-    SaleRefund of(Sale sale, SaleTransfers transfers, List<PublicKey> accounts) {
+    SaleRefund of(Sale sale, SaleTransfers transfers, List<PublicKey> accounts, LotSums cardShift) {
         Set<TransactionId> ids = transfers.ids();
         List<Reversal> own = SaleTransfers.only(Reversal.class, operations).stream()
                 .filter(each -> each.asset().equals(sale.terms().asset()) && ids.contains(each.sale()))
@@ -50,7 +51,7 @@ record FoundRefund(
                 : LotSums.of(transfers.earnedDay(), takenBack + owed).minus(taken.earliest(takenBack));
         Effect effect = new Effect(owed, 0, 0, shift, LotSums.of(transfers.earnedDay(), owed - kept));
         if (memo != null && refunded > 0) {
-            effect = effect.plus(returned(sale, transfers, LotSums.of(refunds)));
+            effect = effect.plus(returned(sale, transfers, LotSums.of(refunds), cardShift));
         }
         PublicKey stranger = refunds.stream()
                 .map(Refund::recipient)
@@ -88,7 +89,7 @@ record FoundRefund(
     }
 
     /** Compares the lots that a till's refund has returned with those that were spent. */
-    private Effect returned(Sale sale, SaleTransfers transfers, LotSums actual) {
+    private Effect returned(Sale sale, SaleTransfers transfers, LotSums actual, LotSums cardShift) {
         LotSums spent = transfers.spendings().stream()
                 .map(SaleTransfers::lotsOf)
                 .reduce(LotSums.NONE, LotSums::plus)
@@ -96,7 +97,10 @@ record FoundRefund(
                 .latest(actual.total());
         long expired = LotSums.of(SaleTransfers.only(Reclaim.class, operations)).total();
         long settled = LotSums.of(SaleTransfers.only(Revoke.class, operations)).total() - revoked;
-        LotSums lapsed = spent.before(day).earliest(expired);
+        // Operations name no expired lot. These points went to the lots that had paid for them, if those expired.
+        long exchanged = Math.min(expired, spent.within(cardShift).total() - settled);
+        LotSums paid = LotSums.NONE.minus(cardShift).before(day).earliest(exchanged);
+        LotSums lapsed = paid.plus(spent.before(day).earliest(expired - paid.total()));
         LotSums shift = actual.minus(lapsed.living(day)).minus(spent.minus(lapsed));
         return new Effect(0, settled, expired, shift, lapsed);
     }

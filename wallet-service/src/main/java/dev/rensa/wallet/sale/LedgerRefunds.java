@@ -108,7 +108,11 @@ public final class LedgerRefunds {
                 // These sums may include an earlier empty reversal. Nodes do not list those, so only blocks show them.
                 throw TransferRefusedException.reconciling();
             }
-            SaleRefund refund = found.of(sale, own, accountsOf(holding));
+            List<PublicKey> accounts = accountsOf(holding);
+            SaleRefund.Effect card = SaleRefund.Effect.sum(accounts.stream()
+                    .flatMap(account -> store.refunds(holding.in(account)).values().stream())
+                    .flatMap(List::stream));
+            SaleRefund refund = found.of(sale, own, accounts, card.shift());
             if (refund.refunded() > 0 || refund.takenBack() > 0 || refund.kept() > 0) {
                 store.add(holding, null, List.of(new Addition(sale, refund)));
                 sale = sale.with(refund);

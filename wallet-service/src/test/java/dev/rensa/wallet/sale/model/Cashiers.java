@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -102,8 +103,12 @@ final class Cashiers {
 
     /** Returns the code of the refusal. */
     Optional<String> offer(Purchase purchase, Seller key) {
+        return offer(purchase, key, town::refusalOf);
+    }
+
+    private Optional<String> offer(Purchase purchase, Seller key, Function<Runnable, Optional<String>> sending) {
         town.trace("charge", purchase, "at till", tills.indexOf(purchase.till));
-        Optional<String> refusal = town.refusalOf(() -> town.service.charge(purchase, key, town.points));
+        Optional<String> refusal = sending.apply(() -> town.service.charge(purchase, key, town.points));
         if (refusal.isPresent()) {
             purchase.answer = Purchase.Answer.REFUSED;
         }
@@ -111,8 +116,9 @@ final class Cashiers {
         return refusal;
     }
 
+    /** A till repeats after {@code busy}. A large sale gets that once if the card's last sale has failed. */
     Purchase charge(Purchase purchase) {
-        Optional<String> refusal = offer(purchase, purchase.till);
+        Optional<String> refusal = offer(purchase, purchase.till, town::lastingRefusalOf);
         town.require(BusinessRule.BALANCE_IS_SPENDABLE, refusal.isEmpty(), purchase, "gets", refusal);
         return purchase;
     }

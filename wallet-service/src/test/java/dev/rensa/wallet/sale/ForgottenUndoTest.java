@@ -1,0 +1,38 @@
+package dev.rensa.wallet.sale;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.books.Bookkeeper;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.store.JdbcValidityStore;
+import dev.rensa.wallet.store.books.JdbcBookStore;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The ledger does not name the lots of expired points that an undo has returned. */
+class ForgottenUndoTest {
+
+    @Test
+    void shouldCountExpiredPointsForTheLotThatHasPaidForThem(@TempDir Path directory) {
+        try (Cafe cafe = new Cafe(TestDatabase.sqlite(directory), directory)) {
+            new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
+            cafe.sell("scarf", 500, 0);
+            cafe.sell("coat", 0, 50);
+            cafe.sell("cake", 50, 0);
+            cafe.passDays(5);
+            cafe.sell("hat", 0, 80);
+            cafe.undo("coat", null, null, null);
+            cafe.passDays(40);
+            TestDatabase snapshot = cafe.snapshot();
+            cafe.undo("cake", null, null, null);
+            cafe.putBack(snapshot);
+            cafe.shop.runUntil(() -> cafe.sale("cake").spentLeft() == 0);
+            new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database())).round();
+
+            assertThat(cafe.undo("hat", null, null, null).kept()).isEqualTo(80);
+            assertThat(cafe.sale("hat").owed()).isZero();
+        }
+    }
+}
