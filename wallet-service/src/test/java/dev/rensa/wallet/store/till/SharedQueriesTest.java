@@ -2,10 +2,10 @@ package dev.rensa.wallet.store.till;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.fixture.TestPostgres;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.fixture.TestDatabase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +38,12 @@ class SharedQueriesTest {
     @Test
     @Tag("postgres")
     void shouldGiveEachTillItsOwnSum() {
-        Database database = new Database(TestPostgres.shared().database(_ -> {}), "test", Map.of());
-        database.update("CREATE TABLE till_day (shop TEXT, till TEXT, asset TEXT, day INT, kind TEXT, units BIGINT)");
-        database.update("INSERT INTO till_day VALUES (?, ?, ?, ?, ?, 5), (?, ?, ?, ?, ?, 7)", key("a"), key("c"));
+        Database database = TestDatabase.postgresql().open();
+        database.update(
+                "INSERT INTO till_day (shop, till, asset, day, kind, units)"
+                        + " VALUES (?, ?, ?, ?, ?, 5), (?, ?, ?, ?, ?, 7)",
+                key("a"),
+                key("c"));
 
         assertThat(new UsedLimits(database).readAll(List.of(key("c"), key("b"), key("a"))))
                 .isEqualTo(Map.of(key("a"), 5L, key("b"), 0L, key("c"), 7L));
