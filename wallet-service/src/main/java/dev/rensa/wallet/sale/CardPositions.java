@@ -180,23 +180,10 @@ public final class CardPositions {
                         SaleTransfers.of(each, transfers).earningId()))
                 .toList();
         LotSums held = new LotSums(Assets.unexpired(view, asset.id()));
-        LotSums shift = RefundLots.shiftFor(sums.shift(), shiftsSince(card, sale, own));
+        LotSums shift = ledger.shiftFor(card.bySale(), sale, own);
         var position = new RefundPlanner.Position(asset, holding.account(), today, held, shift);
         return new RefundPlanner(position, wish, others)
                 .plan(nodes.requireNetwork().maxTransactionBytes(), maxUnits);
-    }
-
-    /** The shifts of the refunds after a sale. Within its day, the blocks give the order. */
-    private List<LotSums> shiftsSince(History card, Sale sale, SaleTransfers own) {
-        Day day = sale.terms().day();
-        long soldAt = own.all().stream().findFirst().map(Transfer::height).orElse(0L);
-        return card.bySale().entrySet().stream()
-                .flatMap(rows -> rows.getValue().stream()
-                        .filter(each -> each.step().isFinal() && !each.day().isBefore(day))
-                        .filter(each -> day.isBefore(each.day())
-                                || ledger.heightOf(rows.getKey(), each).orElse(soldAt) >= soldAt))
-                .map(each -> each.effect().shift())
-                .toList();
     }
 
     static SaleRefund settlement(Sale debtor, Day day, long atMillis) {

@@ -51,7 +51,8 @@ record FoundRefund(
                 : LotSums.of(transfers.earnedDay(), takenBack + owed).minus(taken.earliest(takenBack));
         Effect effect = new Effect(owed, 0, 0, shift, LotSums.of(transfers.earnedDay(), owed - kept));
         if (memo != null && refunded > 0) {
-            effect = effect.plus(returned(sale, transfers, LotSums.of(refunds), cardShift));
+            LotSums earned = LotSums.of(transfers.earnedDay(), takenBack + owed);
+            effect = effect.plus(returned(sale, transfers, LotSums.of(refunds), earned, cardShift));
         }
         PublicKey stranger = refunds.stream()
                 .map(Refund::recipient)
@@ -89,7 +90,7 @@ record FoundRefund(
     }
 
     /** Compares the lots that a till's refund has returned with those that were spent. */
-    private Effect returned(Sale sale, SaleTransfers transfers, LotSums actual, LotSums cardShift) {
+    private Effect returned(Sale sale, SaleTransfers transfers, LotSums actual, LotSums earned, LotSums cardShift) {
         LotSums spent = transfers.spendings().stream()
                 .map(SaleTransfers::lotsOf)
                 .reduce(LotSums.NONE, LotSums::plus)
@@ -97,10 +98,13 @@ record FoundRefund(
                 .latest(actual.total());
         long expired = LotSums.of(SaleTransfers.only(Reclaim.class, operations)).total();
         long settled = LotSums.of(SaleTransfers.only(Revoke.class, operations)).total() - revoked;
-        // Operations name no expired lot. These points went to the lots that had paid for them, if those expired.
-        long exchanged = Math.min(expired, spent.within(cardShift).total() - settled);
-        LotSums paid = LotSums.NONE.minus(cardShift).before(day).earliest(exchanged);
-        LotSums lapsed = paid.plus(spent.before(day).earliest(expired - paid.total()));
+        // Operations name no expired lot, so the till's choice is made again. What the card held was revoked first.
+        List<AssetOperation> first =
+                operations.stream().takeWhile(each -> !(each instanceof Refund)).toList();
+        LotSums held = LotSums.of(SaleTransfers.only(Revoke.class, first));
+        LotSums chosen = RefundLots.choose(held, cardShift, earned, spent, settled + revoked, day)
+                .lapsed(day);
+        LotSums lapsed = chosen.total() == expired ? chosen : spent.before(day).earliest(expired);
         LotSums shift = actual.minus(lapsed.living(day)).minus(spent.minus(lapsed));
         return new Effect(0, settled, expired, shift, lapsed);
     }

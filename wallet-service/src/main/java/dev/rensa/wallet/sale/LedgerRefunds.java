@@ -3,6 +3,7 @@ package dev.rensa.wallet.sale;
 import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -32,8 +33,10 @@ import dev.rensa.wallet.transfer.tracking.ReadBlocks;
 import dev.rensa.wallet.transfer.writer.RefundLimit;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -109,16 +112,35 @@ public final class LedgerRefunds {
                 throw TransferRefusedException.reconciling();
             }
             List<PublicKey> accounts = accountsOf(holding);
-            SaleRefund.Effect card = SaleRefund.Effect.sum(accounts.stream()
-                    .flatMap(account -> store.refunds(holding.in(account)).values().stream())
-                    .flatMap(List::stream));
-            SaleRefund refund = found.of(sale, own, accounts, card.shift());
+            Map<String, List<SaleRefund>> bySale = new HashMap<>();
+            accounts.forEach(account -> bySale.putAll(store.refunds(holding.in(account))));
+            SaleRefund refund = found.of(sale, own, accounts, shiftFor(bySale, sale, own));
             if (refund.refunded() > 0 || refund.takenBack() > 0 || refund.kept() > 0) {
                 store.add(holding, null, List.of(new Addition(sale, refund)));
                 sale = sale.with(refund);
             }
         }
         return sale;
+    }
+
+    /** The part of a card's shift that concerns a sale. Takes all refunds of the card. */
+    LotSums shiftFor(Map<String, List<SaleRefund>> bySale, Sale sale, SaleTransfers own) {
+        LotSums all = SaleRefund.Effect.sum(bySale.values().stream().flatMap(List::stream))
+                .shift();
+        return RefundLots.shiftFor(all, shiftsSince(bySale, sale, own));
+    }
+
+    /** The shifts of the refunds after a sale. Within its day, the blocks give the order. */
+    private List<LotSums> shiftsSince(Map<String, List<SaleRefund>> bySale, Sale sale, SaleTransfers own) {
+        Day day = sale.terms().day();
+        long soldAt = own.all().stream().findFirst().map(Transfer::height).orElse(0L);
+        return bySale.entrySet().stream()
+                .flatMap(rows -> rows.getValue().stream()
+                        .filter(each -> each.step().isFinal() && !each.day().isBefore(day))
+                        .filter(each -> day.isBefore(each.day())
+                                || heightOf(rows.getKey(), each).orElse(soldAt) >= soldAt))
+                .map(each -> each.effect().shift())
+                .toList();
     }
 
     /**

@@ -24,15 +24,40 @@ class ForgottenUndoTest {
             cafe.passDays(5);
             cafe.sell("hat", 0, 80);
             cafe.undo("coat", null, null, null);
-            cafe.passDays(40);
-            TestDatabase snapshot = cafe.snapshot();
-            cafe.undo("cake", null, null, null);
-            cafe.putBack(snapshot);
-            cafe.shop.runUntil(() -> cafe.sale("cake").spentLeft() == 0);
-            new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database())).round();
+            undoLateAndForget(cafe, "cake");
 
             assertThat(cafe.undo("hat", null, null, null).kept()).isEqualTo(80);
             assertThat(cafe.sale("hat").owed()).isZero();
         }
+    }
+
+    @Test
+    void shouldNotCountPointsThatHavePaidForTheSalesOwnEarning(@TempDir Path directory) {
+        try (Cafe cafe = new Cafe(TestDatabase.sqlite(directory), directory)) {
+            new JdbcValidityStore(cafe.shop.wallet.database()).save(cafe.points.id(), new Validity(0, 30, false));
+            cafe.sell("coat", 0, 50);
+            cafe.passDays(1);
+            cafe.sell("cake", 150, 50);
+            cafe.undo("coat", null, null, null);
+            cafe.sell("hat", 0, 50);
+            cafe.sell("tea", 50, 0);
+            undoLateAndForget(cafe, "cake");
+
+            assertThat(cafe.undo("hat", null, null, null).takenBack()).isEqualTo(50);
+        }
+    }
+
+    private static void undoLateAndForget(Cafe cafe, String order) {
+        cafe.passDays(40);
+        keepBooks(cafe);
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.undo(order, null, null, null);
+        cafe.putBack(snapshot);
+        cafe.shop.runUntil(() -> cafe.sale(order).spentLeft() == 0);
+        keepBooks(cafe);
+    }
+
+    private static void keepBooks(Cafe cafe) {
+        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database())).round();
     }
 }
