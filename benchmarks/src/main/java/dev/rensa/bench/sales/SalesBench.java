@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** (t) Sales of many customers through the wallet and four validators, in turn with release 0.4. */
@@ -68,12 +69,11 @@ public final class SalesBench {
                 atFullLoad("spend and earn", measure(turns, Row.MAIN, first, FULL_LOAD, plan.round()));
                 memoryAndBacklog(turns);
             }
-            Duration round = plan.round().dividedBy(2);
             if (has(Row.SPEND)) {
-                atFullLoad("spend only", measure(turns, Row.SPEND, SaleKind.SPEND, FULL_LOAD, round));
+                spendOnly(turns);
             }
             if (has(Row.REDEMPTION)) {
-                atFullLoad("redemption", measure(turns, Row.REDEMPTION, SaleKind.REDEMPTION, FULL_LOAD, round));
+                atFullLoad("redemption", measure(turns, Row.REDEMPTION, SaleKind.REDEMPTION, FULL_LOAD, plan.round()));
             }
             atLightLoad(turns, plan.round().dividedBy(3));
             if (has(Row.REPLICAS)) {
@@ -97,6 +97,20 @@ public final class SalesBench {
                 turns.rounds(ROUNDS, network -> shown(name, network, network.sell(kind, tills, round)));
         plan.recordings().ifPresent(_ -> stopRecording(turns.current()));
         return rounds;
+    }
+
+    /** Only the current version can pack the sales of the main row. That work must not count for this row. */
+    private void spendOnly(Turns turns) {
+        turns.awaitPacking();
+        List<Long> before = turns.each(ShopNetwork::unpacked);
+        atFullLoad("spend only", measure(turns, Row.SPEND, SaleKind.SPEND, FULL_LOAD, plan.round()));
+        List<Long> after = turns.each(ShopNetwork::unpacked);
+        add(
+                "spend only, left to pack",
+                "payments",
+                IntStream.range(0, after.size())
+                        .mapToObj(version -> (double) (after.get(version) - before.get(version)))
+                        .toList());
     }
 
     private void atFullLoad(String kind, List<Rounds<SalesRound>> rounds) {

@@ -10,7 +10,9 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -22,6 +24,9 @@ final class TillConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 120_000;
     private static final int MAX_ATTEMPTS = 10;
     private static final String LENGTH = "content-length:";
+
+    /** All tills get the same refusal, which is printed once. */
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
     private final Socket socket;
     private final InputStream answers;
@@ -63,7 +68,9 @@ final class TillConnection implements AutoCloseable {
                 if (!status.startsWith("HTTP/1.1 503") || attempt == MAX_ATTEMPTS) {
                     throw new IllegalStateException(post.path() + " was refused: " + status + " " + answer);
                 }
-                System.err.println("A till repeats its request after " + answer);
+                if (REPORTED.add(answer)) {
+                    System.err.println("Tills repeat their requests after " + answer);
+                }
                 LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
             }
         } catch (IOException e) {
