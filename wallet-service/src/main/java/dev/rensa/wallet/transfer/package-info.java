@@ -15,8 +15,7 @@
 /// `TransferJournal` applies steps and commits them.
 ///
 /// **Transfers are submitted in groups.** A single transfer leaves at once. Under load, submissions follow each
-/// other after at least 25 ms. Concurrent requests for assets instead wait for each other before their commit, for up
-/// to 20 ms. Their step `submitted` then shares the commit of their block, unless that takes more than 750 ms.
+/// other after at least 25 ms.
 ///
 /// **Blocks of a quorum network are read when a node announces them** (`BlockListener`). Such a block costs one request
 /// and one commit, in which its transfers become mined and final. Everything else stays in the tracker's rounds, once

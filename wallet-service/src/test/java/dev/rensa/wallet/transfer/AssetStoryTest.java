@@ -2,7 +2,6 @@ package dev.rensa.wallet.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
@@ -39,7 +38,6 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
-import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,8 +47,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,8 +56,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A holder without coins spends points while their issuer, the clock and the database interfere. */
 class AssetStoryTest {
@@ -109,35 +103,6 @@ class AssetStoryTest {
         assertThat(amounts(second)).containsExactly(30L, 40L);
         awaitAllEnded();
         assertThat(client.lots(holder.key())).containsExactly(60L);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldRecordEachStepOfABurstWhetherItsBlockComesSoonOrNot(boolean comesSoon) {
-        TransferWriter writer = wallet.engine().writer();
-        CompletableFuture<Void> free = new CompletableFuture<>();
-        var _ = writer.submit(chain.network(), _ -> free.join());
-        List<CompletableFuture<Acceptance>> asked = Stream.of("a", "b", "c", "d", "e", "f")
-                .map(key -> writer.accept(client.prepare(key, 0, redeem(1)), wallet.account(holder.key())))
-                .map(CompletionStage::toCompletableFuture)
-                .toList();
-        free.complete(null);
-        Transfer last = asked.getLast().join().transfer();
-
-        if (comesSoon) {
-            // A further submission shows that the answer to the burst has arrived.
-            await().until(() -> chain.mempoolSize() == 6);
-            client.request("g", redeem(1));
-            await().until(() -> chain.mempoolSize() == 7);
-        } else {
-            await().until(() -> wallet.isIn(last, TransferState.SUBMITTED));
-        }
-        chain.mine();
-        awaitAllEnded();
-
-        assertThat(wallet.store().history(last.id()))
-                .extracting(event -> event.state().code())
-                .containsExactly("requested", "reserved", "signed", "submitted", "mined", "final");
     }
 
     @Test

@@ -1,4 +1,4 @@
-/// The stored form of the steps on which later decisions depend, and the steps that wait to be stored.
+/// The stored form of the steps on which later decisions depend.
 ///
 /// The audit log has one text per step, and released versions read it during a rolling upgrade. The beginning of that
 /// text is therefore the step's code, and only `StepKind` knows it.

@@ -45,9 +45,8 @@ final class BlockApplier {
     static Transfer mined(
             TransferJournal journal, Transfer transfer, Transaction transaction, long height, BlockHash block) {
         endRival(journal, transfer, transaction.nonce());
-        Transfer before = journal.withDelivery(transfer);
         return journal.step(
-                before, before.mined(transaction, height, block, journal.now()), StepKind.minedIn(height, block));
+                transfer, transfer.mined(transaction, height, block, journal.now()), StepKind.minedIn(height, block));
     }
 
     /**

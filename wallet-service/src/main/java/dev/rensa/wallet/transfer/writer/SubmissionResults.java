@@ -1,75 +1,23 @@
 package dev.rensa.wallet.transfer.writer;
 
-import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
-import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Records the responses of nodes to submitted transfers. A late response may concern a transaction that was replaced
- * meanwhile. It is ignored, because the replacement must still be submitted. Owned by the broadcaster thread.
+ * meanwhile. It is ignored, because the replacement must still be submitted.
  */
 public final class SubmissionResults {
 
-    /** Several blocks of a new quorum network. */
-    private static final long DEFER_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
-
-    private record Deferred(TransactionBroadcaster.Report report, long dueNanos) {}
-
     private final TransferWriter writer;
-    private final Queue<Deferred> deferred = new ArrayDeque<>();
 
     public SubmissionResults(TransferWriter writer) {
         this.writer = writer;
     }
 
-    boolean isWriterGathering() {
-        return writer.isGathering();
-    }
-
-    /**
-     * Takes a report; it is durable some time later. In a busy shop, a success is recorded with its block, which saves a
-     * commit. Until then the transfer is {@code signed}, as it is while a response is late.
-     */
+    /** Queues a report; it is durable some time later. */
     void record(TransactionBroadcaster.Report report) {
-        if (writer.isGathering() && report.refused().isEmpty()) {
-            report.taken().forEach(each -> writer.deliveries().add(idOf(each), report.nodes()));
-            deferred.add(new Deferred(report, System.nanoTime() + DEFER_NANOS));
-        } else {
-            // An earlier success must not erase the reason of a later refusal.
-            recordDeferred(System.nanoTime() + DEFER_NANOS);
-            write(report);
-        }
-    }
-
-    /** Records the successes whose blocks have not come in time. Returns the nanoseconds until the next call. */
-    long recordOverdue() {
-        long now = System.nanoTime();
-        recordDeferred(now);
-        return deferred.isEmpty() ? DEFER_NANOS : deferred.element().dueNanos() - now;
-    }
-
-    private void recordDeferred(long untilNanos) {
-        while (!deferred.isEmpty() && deferred.element().dueNanos() - untilNanos <= 0) {
-            TransactionBroadcaster.Report report = deferred.remove().report();
-            List<Transfer> left = report.taken().stream()
-                    .filter(each -> writer.deliveries().take(idOf(each)).isPresent())
-                    .toList();
-            if (!left.isEmpty()) {
-                write(new TransactionBroadcaster.Report(report.network(), report.nodes(), left, List.of()));
-            }
-        }
-    }
-
-    private static TransactionId idOf(Transfer signed) {
-        return Objects.requireNonNull(signed.transaction()).id();
-    }
-
-    private void write(TransactionBroadcaster.Report report) {
         var _ = writer.submit(report.network(), state -> {
             report.taken().forEach(transfer -> taken(state.journal(), transfer, report.nodes()));
             report.refused().forEach(refusal -> refused(state.journal(), refusal));
@@ -84,7 +32,10 @@ public final class SubmissionResults {
             return;
         }
         if (current.state() == TransferState.SIGNED || current.reasonCode() != null) {
-            journal.submitted(current, nodes);
+            journal.step(
+                    current,
+                    current.submitted(journal.now()),
+                    "accepted by " + nodes + (nodes == 1 ? " node" : " nodes"));
         }
     }
 

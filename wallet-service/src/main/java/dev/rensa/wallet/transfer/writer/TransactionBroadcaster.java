@@ -33,7 +33,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
     /**
      * Minimum time between submissions, unless a full batch is waiting. A single transfer is sent immediately. Under
      * load, batching reduces the cost for nodes, wallet and database. It is a quarter of the 100 ms between
-     * the blocks of a new quorum network. It does not apply while the writer gathers requests itself.
+     * the blocks of a new quorum network.
      */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -67,7 +67,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
     }
 
     private void work() throws InterruptedException {
-        Transfer first = outbox.queue().poll(results.recordOverdue(), TimeUnit.NANOSECONDS);
+        Transfer first = outbox.queue().poll(1, TimeUnit.SECONDS);
         if (first != null) {
             List<Transfer> batch = new ArrayList<>(Node.MAX_BATCH);
             batch.add(first);
@@ -95,7 +95,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
 
     private void gather(List<Transfer> batch) throws InterruptedException {
         long left = GATHER_NANOS - (System.nanoTime() - submittedNanos);
-        if (left > 0 && !results.isWriterGathering() && outbox.queue().size() < Node.MAX_BATCH - 1) {
+        if (left > 0 && outbox.queue().size() < Node.MAX_BATCH - 1) {
             TimeUnit.NANOSECONDS.sleep(left);
         }
         outbox.queue().drainTo(batch, Node.MAX_BATCH - 1);

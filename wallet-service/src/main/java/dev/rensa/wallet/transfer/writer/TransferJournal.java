@@ -17,7 +17,6 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
-import dev.rensa.wallet.transfer.step.Deliveries;
 import dev.rensa.wallet.transfer.step.StepKind;
 import java.math.BigInteger;
 import java.time.Clock;
@@ -44,7 +43,6 @@ public final class TransferJournal {
     private final TransferId.Source ids;
     private final Clock clock;
     private final CommitListeners listeners;
-    private final Deliveries deliveries;
     private final OpenTransfers open = new OpenTransfers();
     private final UncheckedTransfers unchecked = new UncheckedTransfers();
     private final List<Transition> uncommitted = new ArrayList<>();
@@ -59,15 +57,13 @@ public final class TransferJournal {
             ReplicaId replica,
             TransferId.Source ids,
             Clock clock,
-            CommitListeners listeners,
-            Deliveries deliveries) {
+            CommitListeners listeners) {
         this.network = network;
         this.store = store;
         this.replica = replica;
         this.ids = ids;
         this.clock = clock;
         this.listeners = listeners;
-        this.deliveries = deliveries;
         this.endedSenders = new HashSet<>(store.endedSenders(network));
     }
 
@@ -133,19 +129,6 @@ public final class TransferJournal {
                 same && Objects.equals(before.nonce(), after.nonce()),
                 recognises));
         return after;
-    }
-
-    Transfer submitted(Transfer transfer, int nodes) {
-        return step(transfer, transfer.submitted(now()), "accepted by " + nodes + (nodes == 1 ? " node" : " nodes"));
-    }
-
-    /** Takes the step {@code submitted} if {@link SubmissionResults} has left it to the commit of a block. */
-    public Transfer withDelivery(Transfer transfer) {
-        return Optional.ofNullable(transfer.transaction())
-                .filter(_ -> transfer.state() == TransferState.SIGNED)
-                .flatMap(signed -> deliveries.take(signed.id()))
-                .map(nodes -> submitted(transfer, nodes))
-                .orElse(transfer);
     }
 
     /** Gives a transfer an unknown transaction that was signed for it, uncommitted. The next round finds its block. */

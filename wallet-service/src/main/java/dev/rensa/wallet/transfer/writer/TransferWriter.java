@@ -3,7 +3,6 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.service.batch.Gathering;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.loop.WorkLoop;
@@ -19,7 +18,6 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
-import dev.rensa.wallet.transfer.step.Deliveries;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -78,15 +76,6 @@ public final class TransferWriter implements AutoCloseable {
     private final Outbox outbox;
     private final BooleanSupplier usesSubstitute;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
-
-    /** Tills order assets in bursts, each of which follows a block. Coins come in bulk, and fill their commits anyway. */
-    private final Gathering<WriterCommand> gathering = new Gathering<>(
-            queue,
-            MAX_BATCH,
-            command ->
-                    command instanceof WriterCommand.Accept it && it.request().planning() != null);
-
-    private final Deliveries deliveries = new Deliveries();
 
     /** Whether another replica has stored requests since the last look. */
     private final AtomicBoolean isSignalled = new AtomicBoolean();
@@ -222,15 +211,6 @@ public final class TransferWriter implements AutoCloseable {
         loop.close();
     }
 
-    /** Whether requests for assets now wait for each other before their commit. */
-    boolean isGathering() {
-        return gathering.isBusy();
-    }
-
-    Deliveries deliveries() {
-        return deliveries;
-    }
-
     private void signalled() {
         if (!isSignalled.getAndSet(true)) {
             put(new WriterCommand.Wake(new CompletableFuture<>()));
@@ -253,7 +233,7 @@ public final class TransferWriter implements AutoCloseable {
         if (first != null) {
             List<WriterCommand> commands = new ArrayList<>(MAX_BATCH);
             commands.add(first);
-            gathering.fill(commands);
+            queue.drainTo(commands, MAX_BATCH - 1);
             serve(commands);
         }
     }
@@ -369,7 +349,7 @@ public final class TransferWriter implements AutoCloseable {
             replica = fresh;
             AccountLeases leases = AccountLeases.join(network, leaseStore, fresh, lease);
             current = WriterState.load(
-                    new TransferJournal(network, store, fresh, ids, clock, listeners, deliveries),
+                    new TransferJournal(network, store, fresh, ids, clock, listeners),
                     leases,
                     store,
                     reconciliation,
