@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces the message of each log record with the whole record as one line of JSON. Only an extension can give Quarkus
  * a formatter, but a filter is also in place before the first line of the start.
+ *
+ * <p>The extension {@code quarkus-logging-json} cannot replace this class. It escapes only quotation marks, backslashes
+ * and the characters below U+0020. A memo could then break a line with U+0085 or U+2028, or reverse it with U+202E. The
+ * extension cannot change the finished line. A filter that escapes these characters earlier would change the values of
+ * {@code message} and {@code stackTrace}. {@link Settings} would have to stay too.
  */
 @LoggingFilter(name = JsonLog.JSON)
 public final class JsonLog implements Filter {
