@@ -82,7 +82,8 @@ class IssuerTasksTest {
         assertThat(wallet.sent.getLast().body().list("lines", line -> line.text("lastDay")))
                 .containsExactly("2027-03-31", "never", "2027-03-31");
         wallet.on("GET /wallets?reference=cafe", "{'wallets':[" + CAFE + "]}");
-        assertThat(run("payout pom.xml --asset POINT --from cafe --yes")).contains("line 2: A last day needs --issue");
+        assertThat(run("payout pom.xml --asset POINT --from cafe --yes"))
+                .contains("line 2: An expiry date needs --issue");
         wallet.on(PAYOUTS, 422, "{'code':'cap-exceeded','operation':1,'cause':'too much'}");
         assertThat(run("payout pom.xml --asset POINT --issue --yes")).contains("Line 4: Too much.");
     }
@@ -101,7 +102,8 @@ class IssuerTasksTest {
                 .on("POST /wallets/w1/cards", card.formatted("ONE"))
                 .on("POST /wallets/w2/cards", 500, "{'code':'storage-failure'}")
                 .on("POST /wallets/w2/cards/lost", card.formatted("TWO"));
-        assertThat(run(command)).contains("last day has passed: 4.", "wallet already: 1 (=Hanako).", "answer was lost");
+        assertThat(run(command))
+                .contains("expiry date has passed: 4.", "wallet already: 1 (=Hanako).", "answer was lost");
         wallet.on("GET /wallets?reference=2", "{'wallets':[" + CUSTOMER.formatted("2", "Taro") + "]}")
                 .on("GET /wallets/w1/cards", "{'cards':[{'id':'k'}]}")
                 .on("GET /wallets/w2/cards", "{'cards':[{'id':'k'}]}");
@@ -283,7 +285,7 @@ class IssuerTasksTest {
                         {'kind':'freeze','symbol':'POINT','holder':'rns1p1'},{'kind':'unfreeze','symbol':'POINT','holder':'rns1p2'}"""));
 
         assertThat(run("history 1"))
-                .containsSubsequence("LAST DAY", " freeze", "redeem", "2027-03-31 (5), never (2)")
+                .containsSubsequence("EXPIRY DATE", " freeze", "redeem", "2027-03-31 (5), never (2)")
                 .doesNotContain("unfreeze", "may be missing");
     }
 

@@ -89,7 +89,7 @@ public final class PayoutOrder {
         return with("kind", "issue");
     }
 
-    /** Issues the amounts with this last day. */
+    /** Issues the amounts with this expiry date. */
     public PayoutOrder issuing(LocalDate lastDay) {
         return issuing().with("lastDay", lastDay.toString());
     }

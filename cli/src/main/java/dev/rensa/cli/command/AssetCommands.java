@@ -194,7 +194,7 @@ public final class AssetCommands {
             name = "refund",
             description = {
                 "Undo a redemption, wholly or in part.",
-                "The payer gets the points back with their last days, and the shop is no longer owed them."
+                "The payer gets the points back with their expiry dates, and the shop is no longer owed them."
             },
             footer = {"asset refund POINT --sale ID", "asset refund POINT --sale ID --amount 30"})
     static void refund(

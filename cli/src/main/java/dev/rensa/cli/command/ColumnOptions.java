@@ -19,7 +19,7 @@ final class ColumnOptions {
     @Nullable
     String balance;
 
-    @Option(names = "--last-day-column", paramLabel = HEADING, description = "the column with the last day, or none")
+    @Option(names = "--last-day-column", paramLabel = HEADING, description = "the column with the expiry date, or none")
     @Nullable
     String lastDay;
 

@@ -71,7 +71,7 @@ public final class HistoryCommand {
                         : List.of();
         List<HistoryLine> lines = listing.take(HistoryLine.merge(payments, standings).stream());
         boolean withIds = wantsIds || filters.lost;
-        String lastDay = lines.stream().anyMatch(line -> line.hasLastDays(session)) ? "LAST DAY" : "";
+        String lastDay = lines.stream().anyMatch(line -> line.hasLastDays(session)) ? "EXPIRY DATE" : "";
         TextTable table = new TextTable(2)
                 .row("TIME", "WHAT", "AMOUNT", "", "FROM", "TO", "STATE", "MEMO", lastDay, withIds ? "ID" : "");
         if (!session.terminal().wantsJson()) {

@@ -91,7 +91,7 @@ public final class IssuerCommands {
             name = "reclaim",
             description = {
                 "Move a holder's points, for example after a mistake.",
-                "They keep their last days. The asset must be controllable."
+                "They keep their expiry dates. The asset must be controllable."
             },
             footer = {"reclaim all POINT --from hanako --to hanako-2", "reclaim 50 POINT --from taro --to hanako"})
     static void reclaim(

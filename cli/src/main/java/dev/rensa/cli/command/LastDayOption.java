@@ -13,7 +13,7 @@ final class LastDayOption {
     @Option(
             names = "--last-day",
             paramLabel = "DAY",
-            description = "the last day to spend it, such as 2027-03-31, or never (default: the asset's validity)")
+            description = "the expiry date (inclusive), such as 2027-03-31, or never (default: the asset's validity)")
     @Nullable
     String text;
 

@@ -57,7 +57,7 @@ public final class MoveInCommand {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "CSV or .xlsx with columns for customer and balance, and optionally for last day and name")
+            description = "CSV or .xlsx with columns for customer and balance, and optionally for expiry date and name")
     Path file = Path.of("");
 
     @Option(names = "--asset", required = true, paramLabel = "ASSET", description = "what the balances are issued in")
@@ -224,7 +224,7 @@ public final class MoveInCommand {
         List<Line> expired = table.lines().stream()
                 .filter(line -> !line.isZero() && line.hasExpired(trial.day()))
                 .toList();
-        PayoutTable.remark("Skipped lines, whose last day has passed", PayoutTable.numbers(expired))
+        PayoutTable.remark("Skipped lines, whose expiry date has passed", PayoutTable.numbers(expired))
                 .ifPresent(remarks::add);
         List<String> known = wallets.entrySet().stream()
                 .map(each -> each.getKey() + " (" + each.getValue().label() + ")")
@@ -242,7 +242,7 @@ public final class MoveInCommand {
         trial.answer()
                 .findText("defaultLastDay")
                 .map(day -> day.equals("never") ? "never expire." : "are valid until " + day + ".")
-                .ifPresent(end -> remarks.add("Balances without a last day of their own " + end));
+                .ifPresent(end -> remarks.add("Balances without an expiry date of their own " + end));
         if (trial.answer().flag("repeated")) {
             remarks.add("These balances were moved in before, and are not issued again.");
         }

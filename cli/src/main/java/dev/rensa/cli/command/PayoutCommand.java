@@ -136,10 +136,11 @@ public final class PayoutCommand {
 
     private void requireLivingDay(Line line, @Nullable Asset asset) {
         if (!issue && !line.lastDay().isEmpty()) {
-            throw CommandFailure.usage("A last day needs --issue. A transfer keeps the last days of its points.");
+            throw CommandFailure.usage(
+                    "An expiry date needs --issue. A transfer keeps the expiry dates of its points.");
         }
         if (asset != null && line.hasExpired(asset.today())) {
-            throw CommandFailure.usage("The last day " + line.lastDay() + " has passed.");
+            throw CommandFailure.usage("The expiry date " + line.lastDay() + " has passed.");
         }
         if (asset != null) {
             line.requireNearDay(asset.today());

@@ -83,8 +83,8 @@ record PayoutTable(Path file, List<Line> lines, JsonObject answer) {
         void requireNearDay(LocalDate today) {
             LocalDate latest = today.plusDays(Day.MAX_AHEAD);
             if (!isZero() && date().filter(latest::isBefore).isPresent()) {
-                throw CommandFailure.usage("The last day " + lastDay() + " is too far away. Write a day up to " + latest
-                        + ", or `never`.");
+                throw CommandFailure.usage("The expiry date " + lastDay() + " is too far away. Write a day up to "
+                        + latest + ", or `never`.");
             }
         }
 
@@ -231,7 +231,7 @@ record PayoutTable(Path file, List<Line> lines, JsonObject answer) {
                         heading("NAME", "name", shown),
                         "AMOUNT",
                         heading("FEE", "fee", shown),
-                        heading("LAST DAY", "lastDay", shown),
+                        heading("EXPIRY DATE", "lastDay", shown),
                         heading("MEMO", "memo", shown));
         shown.stream()
                 .limit(limit)

@@ -77,7 +77,7 @@ public final class TillCommands {
             name = "refund",
             description = {
                 "Undo a sale of a till, or a part of it.",
-                "The spent points return with their last days, and the earned ones are taken back."
+                "The spent points return with their expiry dates, and the earned ones are taken back."
             },
             footer = {
                 "refund --order 20270331-till1-4712",

@@ -125,7 +125,7 @@ final class CafeStory {
         till.sale(order, card).spend(points(300)).earn(points(15)).sendAndWait();
         expect(295);
         ShopRefund refund = till.refund(order).sendAndWait();
-        printer.say("%s return with their last days, and %s are taken back.", refund.refunded(), refund.takenBack());
+        printer.say("%s return with their expiry dates, and %s are taken back.", refund.refunded(), refund.takenBack());
         expect(580);
     }
 

@@ -33,7 +33,7 @@ public enum RefusalReason {
     NOT_MEMBER,
     /** The issuer has frozen an account of this request. */
     ACCOUNT_FROZEN,
-    /** The last day is in the past. */
+    /** The expiry date is in the past. */
     LAST_DAY_PASSED,
     /** The outstanding amount would exceed the asset's cap. */
     CAP_EXCEEDED,

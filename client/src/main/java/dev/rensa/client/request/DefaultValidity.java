@@ -3,8 +3,8 @@ package dev.rensa.client.request;
 import dev.rensa.client.json.JsonObject;
 
 /**
- * How long issued amounts are valid unless the issue names a last day. The issuer's wallet service stores it, and it
- * can be changed.
+ * How long issued amounts are valid unless the issue names an expiry date. The issuer's wallet service stores it,
+ * and it can be changed.
  *
  * @param json the body of the request
  */

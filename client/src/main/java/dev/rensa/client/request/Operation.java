@@ -25,7 +25,7 @@ public record Operation(JsonObject json) {
         return move("issue", quantity, recipient);
     }
 
-    /** Creates an amount that can be spent up to a last day.  */
+    /** Creates an amount that can be spent up to an expiry date.  */
     public static Operation issue(Quantity quantity, String recipient, LocalDate lastDay) {
         return issue(quantity, recipient).with("lastDay", lastDay.toString());
     }
@@ -35,7 +35,7 @@ public record Operation(JsonObject json) {
         return issue(quantity, recipient).with("lastDay", "never");
     }
 
-    /** Passes an amount on with its last days. The asset must be transferable. */
+    /** Passes an amount on with its expiry dates. The asset must be transferable. */
     public static Operation transfer(Quantity quantity, String recipient) {
         return move("transfer", quantity, recipient);
     }
@@ -71,8 +71,8 @@ public record Operation(JsonObject json) {
     }
 
     /**
-     * Undoes a whole redemption. Its payer gets the amount back with its last days, and the shop is no longer owed it.
-     * What has expired meanwhile is valid until the end of today. Only the issuer may, and it needs rules 3.
+     * Undoes a whole redemption. Its payer gets the amount back with its expiry dates, and the shop is no longer owed
+     * it. What has expired meanwhile is valid until the end of today. Only the issuer may, and it needs rules 3.
      *
      * @param sale the id of the redemption's transaction
      */
@@ -85,7 +85,7 @@ public record Operation(JsonObject json) {
         return refund(quantity.asset(), sale).with("quantity", quantity.value().toPlainString());
     }
 
-    /** Undoes an issue of a controllable asset: destroys an amount of the lot with this last day. It needs rules 3. */
+    /** Undoes an issue of a controllable asset: destroys an amount with this expiry date. It needs rules 3. */
     public static Operation revoke(Quantity quantity, String holder, LocalDate lastDay) {
         return revokeForever(quantity, holder).with("lastDay", lastDay.toString());
     }

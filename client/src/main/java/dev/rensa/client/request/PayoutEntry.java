@@ -36,12 +36,12 @@ public final class PayoutEntry {
         return new PayoutEntry(json.with("memo", memo), asset);
     }
 
-    /** For an issue: a last day instead of the payout's. */
+    /** For an issue: an expiry date instead of the payout's. */
     public PayoutEntry lastDay(LocalDate lastDay) {
         return new PayoutEntry(json.with("lastDay", lastDay.toString()), asset);
     }
 
-    /** For an issue: this amount never expires, whatever the payout's last day is. */
+    /** For an issue: this amount never expires, whatever the payout's expiry date is. */
     public PayoutEntry forever() {
         return new PayoutEntry(json.with("lastDay", "never"), asset);
     }

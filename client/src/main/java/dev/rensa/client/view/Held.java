@@ -14,7 +14,7 @@ import java.util.Optional;
 public record Held(JsonObject json) {
 
     /**
-     * An amount with one last day.
+     * An amount with one expiry date.
      *
      * @param lastDay the last day on which it can be spent; empty if it never expires
      */

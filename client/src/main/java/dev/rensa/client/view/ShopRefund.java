@@ -61,7 +61,7 @@ public record ShopRefund(JsonObject json) {
         return sale().quantityOrZero(refund(), "settled");
     }
 
-    /** The part of {@link #refunded} that the card does not get, because its last day has passed. */
+    /** The part of {@link #refunded} that the card does not get, because its expiry date has passed. */
     public Quantity expired() {
         return sale().quantityOrZero(refund(), "expired");
     }

@@ -8,7 +8,7 @@ import dev.rensa.client.json.JsonObject;
  *
  * @param issued everything that the issuer has created, less what it has revoked
  * @param redeemed what holders have spent at shops, less what was refunded
- * @param expired what was not spent by its last day
+ * @param expired what was not spent by its expiry date
  * @param outstanding what holders can still spend
  */
 public record Totals(Quantity issued, Quantity redeemed, Quantity expired, Quantity outstanding) {

@@ -104,7 +104,7 @@ class QuorumDemoIT {
                 .contains(
                         "is final on node-1, node-2, node-3, node-4",
                         "signed that it is final",
-                        "300 DEMO1 return with their last days, and 15 DEMO1 are taken back",
+                        "300 DEMO1 return with their expiry dates, and 15 DEMO1 are taken back",
                         "700 DEMO1 issued, 120 redeemed, 80 expired, 500 outstanding",
                         "Every step held");
         assertThat(demo.exitCode()).isZero();

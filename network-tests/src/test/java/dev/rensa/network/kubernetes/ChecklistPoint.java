@@ -35,7 +35,7 @@ enum ChecklistPoint {
     LIMITS("limits and approvals", "a large payment is refused, and a medium one waits for a second key", "approvals"),
     OFFLINE("stored offline", "a program cannot see where people keep copies"),
     DEFINITION("decimals, offset from UTC", "the ledger has the definition that was ordered", "definition"),
-    VALIDITY("default validity", "issued points have a last day", "validity"),
+    VALIDITY("default validity", "issued points have an expiry date", "validity"),
     ISSUER("a wallet of its own", "a till can neither issue too much nor hand the asset over", "issuer"),
     ISSUER_KEY("issuer's key is in a backup", "the tills issue points after the restore", "restore"),
     KIND("book received", "the shops book only redemptions of their asset, and these match the sales", "audit"),

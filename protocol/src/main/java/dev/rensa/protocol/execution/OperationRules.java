@@ -201,7 +201,7 @@ public final class OperationRules {
         if (!credit.lastDay().isNever() && credit.lastDay().number() - today.number() > MAX_DAYS_AHEAD) {
             return reject(
                     RejectionReason.LAST_DAY_TOO_FAR,
-                    "the last day " + credit.lastDay() + " is more than " + MAX_DAYS_AHEAD + " days after " + today);
+                    "the expiry date " + credit.lastDay() + " is more than " + MAX_DAYS_AHEAD + " days after " + today);
         }
         long amount = credit.amount();
         ReversalSum reversed = state.reversed(asset.id());
@@ -239,7 +239,7 @@ public final class OperationRules {
         if (movement.lastDay().isBefore(today)) {
             return reject(
                     RejectionReason.LAST_DAY_PASSED,
-                    "the last day " + movement.lastDay() + " has passed; the day of " + definition.symbol() + " is "
+                    "the expiry date " + movement.lastDay() + " has passed; the day of " + definition.symbol() + " is "
                             + today);
         }
         for (LotChange change : LotChange.of(movement, sender)) {
@@ -261,7 +261,7 @@ public final class OperationRules {
         return reject(
                 RejectionReason.INSUFFICIENT_LOT,
                 "it needs " + definition.format(movement.amount()) + ", but the lot "
-                        + (lastDay.isNever() ? "without a last day" : "with the last day " + lastDay) + " has "
+                        + (lastDay.isNever() ? "without an expiry date" : "with the expiry date " + lastDay) + " has "
                         + definition.format(lot.amount()));
     }
 

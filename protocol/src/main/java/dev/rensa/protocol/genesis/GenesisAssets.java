@@ -188,7 +188,7 @@ final class GenesisAssets {
                     !today.isBefore(dayOf(day)) || (day.issued() == 0 && day.redeemed() == 0 && undone.isEmpty()),
                     asset,
                     "was issued or redeemed after `timestampMillis`");
-            require(dayOf(day).number() - today.number() <= Day.MAX_AHEAD, asset, "has a last day too far ahead");
+            require(dayOf(day).number() - today.number() <= Day.MAX_AHEAD, asset, "has an expiry date too far ahead");
             issued = Math.addExact(issued, day.issued() - undone.revoked());
             redeemed = Math.addExact(redeemed, day.redeemed() - undone.refunded());
             due = Math.addExact(due, day.due());
@@ -218,7 +218,7 @@ final class GenesisAssets {
         missing.forEach((day, amount) -> require(
                 amount == 0 || (amount > 0 && day.isBefore(today)),
                 books.asset(),
-                "has lots that differ from what is due on their last day"));
+                "has lots that differ from what is due on their expiry date"));
     }
 
     /** The sums of the days that have any figure. The sum of a day with only reversals is empty. */

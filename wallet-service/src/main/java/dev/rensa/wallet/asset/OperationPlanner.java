@@ -283,7 +283,8 @@ public final class OperationPlanner {
     private static String ownerOf(Movement requested) {
         return switch (requested) {
             case Revoke it ->
-                "holder's lot " + (it.lastDay().isNever() ? "without a last day" : "with the last day " + it.lastDay());
+                "holder's lot "
+                        + (it.lastDay().isNever() ? "without an expiry date" : "with the expiry date " + it.lastDay());
             case Reclaim _ -> "holder";
             default -> "account";
         };

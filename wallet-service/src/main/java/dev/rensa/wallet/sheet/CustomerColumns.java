@@ -182,7 +182,7 @@ final class CustomerColumns {
     private SheetException several(String column, List<String> cells, long line) {
         boolean areSame = cells.stream().allMatch(cell -> isSame(cell, cells.getFirst()));
         return new SheetException("several headings in line " + line + " can mean the "
-                + (column.equals(Columns.LAST_DAY) ? "last day" : form.kind().nameOf(column)) + ": "
+                + (column.equals(Columns.LAST_DAY) ? "expiry date" : form.kind().nameOf(column)) + ": "
                 + Columns.quoted(cells) + ". "
                 + (areSame ? "Keep only one of them" : "Name the right one with " + OPTIONS.get(column)));
     }

@@ -89,6 +89,6 @@ public final class WrittenDay {
 
     private static SheetException unreadable(String cell) {
         String quoted = cell.substring(0, Math.min(cell.length(), MAX_QUOTED));
-        return Kind.WRONG_DAY.refusal("`" + quoted + "` is not a last day such as 2027-03-31 or never", quoted);
+        return Kind.WRONG_DAY.refusal("`" + quoted + "` is not an expiry date such as 2027-03-31 or never", quoted);
     }
 }

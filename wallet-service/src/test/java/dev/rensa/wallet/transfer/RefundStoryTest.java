@@ -108,7 +108,7 @@ class RefundStoryTest {
         Account shop = wallet.wallets().watch("shop", List.of(SHOP)).accounts().getFirst();
 
         assertThatThrownBy(() -> request("early", revoke(5)))
-                .hasMessageContaining("lot with the last day " + nextWeek + " has 0 POINT");
+                .hasMessageContaining("lot with the expiry date " + nextWeek + " has 0 POINT");
         paid(request("return", refund(100), revoke(5)));
 
         assertThat(held()).containsExactly(60L, 35L, 500L);

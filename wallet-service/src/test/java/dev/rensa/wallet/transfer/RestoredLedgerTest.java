@@ -178,7 +178,7 @@ class RestoredLedgerTest {
         assertThat(wallet.lost()).singleElement().satisfies(lost -> {
             assertThat(lost.id()).isEqualTo(brief.id());
             assertThat(lost.reasonCode()).isEqualTo("payment-lost");
-            assertThat(lost.reason()).endsWith("its last day " + today + " has passed");
+            assertThat(lost.reason()).endsWith("its expiry date " + today + " has passed");
         });
         assertThat(held(Means.POINTS)).isEqualTo(500);
     }

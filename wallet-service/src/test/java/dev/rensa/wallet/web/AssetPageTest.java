@@ -169,7 +169,7 @@ class AssetPageTest extends PageTestBase {
         table.fill("recipient;quantity;expires\n\n\nBonus café;1,300;2999-12-31");
         button(page, "Review").click();
         button(page, "Issue all").click();
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Line 4: the last day 2999-12-31");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Line 4: the expiry date 2999-12-31");
         expectConsoleError("422");
         table.fill("Bonus café;1,300");
         button(page, "Review").click();

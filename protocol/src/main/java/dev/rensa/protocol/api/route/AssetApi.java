@@ -171,7 +171,7 @@ public interface AssetApi {
             @PathParam("asset") @AssetName String asset,
             @PathParam("lastDay")
                     @Schema(
-                            description = "The lot's last day, or `never`",
+                            description = "The lot's expiry date, or `never`",
                             pattern = "^(never|[0-9]{4}-[0-9]{2}-[0-9]{2})$",
                             examples = "2027-03-31")
                     String lastDay);

@@ -156,7 +156,7 @@ public final class AssetBodies {
             @Schema(description = "Instead of `months`", minimum = "1", maximum = "7305") @Nullable
             Integer days,
 
-            @Schema(description = "With `months`: rounds the last day down to the end of a month") @Nullable
+            @Schema(description = "With `months`: rounds the expiry date down to the end of a month") @Nullable
             Boolean monthEnd) {
 
         /** Checks the fields. */

@@ -123,8 +123,8 @@ public class AssetResource {
     @RolesAllowed("admin")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Sets how long lots last that this service issues without a last day",
-            description = "Lots that were issued before keep their last days.")
+            summary = "Sets how long lots last that this service issues without an expiry date",
+            description = "Lots that were issued before keep their expiry dates.")
     @APIResponse(responseCode = "200", description = "The asset")
     @APIResponse(responseCode = "404", description = "unknown-asset")
     @APIResponse(responseCode = "409", description = "no-assets")

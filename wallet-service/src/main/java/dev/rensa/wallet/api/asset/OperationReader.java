@@ -309,7 +309,7 @@ public final class OperationReader {
         }
         Day day = text.equals("never") ? Day.NEVER : day(text, "lastDay");
         if (day.equals(Placeholders.DEFAULT_LAST_DAY)) {
-            throw new ProblemException(RejectionReason.LAST_DAY_PASSED, "the last day " + day + " has passed");
+            throw new ProblemException(RejectionReason.LAST_DAY_PASSED, "the expiry date " + day + " has passed");
         }
         return day;
     }

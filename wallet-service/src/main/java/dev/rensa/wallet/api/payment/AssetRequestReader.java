@@ -126,7 +126,7 @@ final class AssetRequestReader {
     private static void requireNoLastDay(OperationKind kind, @Nullable String lastDay) {
         if (lastDay != null && kind != OperationKind.ISSUE) {
             throw ProblemException.malformed(
-                    "only an issue has a `lastDay`; a transfer keeps the last days of its lots");
+                    "only an issue has a `lastDay`; a transfer keeps the expiry dates of its lots");
         }
     }
 

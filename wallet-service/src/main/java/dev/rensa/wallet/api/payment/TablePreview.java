@@ -121,7 +121,7 @@ public record TablePreview(
             return sheet.form().kind() == TableKind.CUSTOMERS ? faultOfCustomer(sheet, row) : null;
         }
         if (row.cells().containsKey(Columns.LAST_DAY)) {
-            return Kind.OTHER.fault("this version of the command line cannot pay a last day per line: upgrade it");
+            return Kind.OTHER.fault("this version of the command line cannot pay an expiry date per line: upgrade it");
         }
         return PayoutReader.quantity(sheet, row).signum() == 0 ? Kind.OTHER.fault("the amount must be above 0") : null;
     }

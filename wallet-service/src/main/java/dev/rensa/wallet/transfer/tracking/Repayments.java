@@ -192,7 +192,7 @@ final class Repayments {
                                 .isBefore(
                                         it.operations().definition(each.asset()).dayAt(ledgerMillis)))
                         .findFirst()
-                        .map(each -> "its last day " + each.lastDay() + " has passed")
+                        .map(each -> "its expiry date " + each.lastDay() + " has passed")
                         .or(() -> lostSale(transfer));
         };
     }
