@@ -4,8 +4,10 @@
 CLUSTER_RELEASED=4eac4c9
 # The first release with validators. The tests upgrade its chart, its programs and its rules.
 CLUSTER_RELEASED_QUORUM=a892541d
+# The last release whose links between nodes are not encrypted by default. ./rensa test upgrade replaces its validators too.
+CLUSTER_RELEASED_PLAIN=105ee3c9
 # The last release, which .ci/rehearsal and ./rensa test upgrade start from.
-CLUSTER_RELEASED_LAST=105ee3c9
+CLUSTER_RELEASED_LAST=12932791
 # The first release with tills. ./rensa test upgrade runs its wallet beside this one.
 CLUSTER_RELEASED_SALES=12932791
 CLUSTER_TAG=cluster-test
@@ -67,9 +69,11 @@ cluster_unpack() {
 # Runs released programs beside those of this checkout. That needs neither images nor a cluster.
 upgrade_test() {
     test_prepare
+    upgrade_build "$CLUSTER_RELEASED_PLAIN" node-service
     upgrade_build "$CLUSTER_RELEASED_LAST" node-service
     upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
-    test_named MixedReleasesIT -Dit.tags=cluster "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" "$@"
+    test_named MixedReleasesIT -Dit.tags=cluster "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" \
+        "-Dreleased.plain.checkout=$home/released/$CLUSTER_RELEASED_PLAIN" "$@"
     test_named MixedReplicasIT -Dit.tags=cluster "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" "$@"
 }
 
@@ -82,12 +86,12 @@ upgrade_build() {
         || fail "The release $1 could not be built."
 }
 
-# Takes a commit and a folder. The released version builds its programs and images with its own script, once.
+# Takes a commit, a folder and further options. The released version builds its programs and images with its own script, once.
 cluster_build_released() {
     cluster_unpack "$1" "$2"
     { [ -d "$2/explorer-service/target" ] && "$container_program" image inspect "rensa/explorer:$1" >/dev/null 2>&1; } \
         || RENSA_HOME=$2/.rensa RENSA_TAG=$1 MAVEN_ARGS="-Dmaven.test.skip -Derrorprone.main=-parameters" \
-            "$2/rensa" images --own-base
+            "$2/rensa" images --own-base "${@:3}"
 }
 
 # Adds this machine's PostgreSQL server to the wallet's image, so that no registry is needed.

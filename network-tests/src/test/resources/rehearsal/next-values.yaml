@@ -1,4 +1,4 @@
-# What the operator adds when a rollback is no longer planned. The last release knows none of the new values.
+# What the operator adds when a rollback is no longer planned.
 node:
   replicas: 5
   apiTls:
@@ -10,6 +10,8 @@ node:
   extraEnv:
     - {name: RENSA_HISTORY_ALLOW_SHORT_WINDOW, value: "true"}
 wallet:
+  config:
+    rensa.wallet.shared-earnings: true
   backup:
     existingClaim: wallet-backup
     existingSecret: operator

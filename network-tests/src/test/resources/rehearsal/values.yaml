@@ -13,6 +13,8 @@ node:
               - {key: kubernetes.io/hostname, operator: In, values: [@machines@]}
 wallet:
   replicas: 2
+  tls:
+    existingSecret: wallet-tls
   jvmOptions: >-
     -XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
     -Djavax.net.ssl.trustStore=/etc/rensa/tls/trust.p12 -Djavax.net.ssl.trustStorePassword=rehearsal
@@ -39,6 +41,8 @@ wallet:
           - matchExpressions:
               - {key: kubernetes.io/hostname, operator: In, values: [@walletMachines@]}
 explorer:
+  tls:
+    existingSecret: explorer-tls
   jvmOptions: -XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
   postgresql:
     enabled: true

@@ -10,7 +10,6 @@ import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.block.Block;
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.Genesis;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,11 +22,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Four validators of the last release are replaced one by one under load. It needs a build of that release, so only
+ * Four validators of a release are replaced one by one under load. It needs a build of that release, so only
  * {@code ./rensa test upgrade} runs it.
  */
 @Tag("cluster")
@@ -36,19 +36,24 @@ class MixedReleasesIT {
     private static final int VALIDATORS = 4;
     private static final Duration BOUND = Duration.ofMinutes(2);
 
-    private final Path released = Path.of(Objects.requireNonNull(
-            System.getProperty("released.last.checkout"), "run this test with ./rensa test upgrade"));
     private final List<FundedAccount> accounts =
             IntStream.range(0, 8).mapToObj(FundedAccount::new).toList();
-    private final Genesis genesis = TestGenesis.ofValidators(
-            "mixed", VALIDATORS, 100, Block.MAX_TRANSACTION_BYTES / 8, accounts, RulesVersion.ASSETS);
     private final Set<String> upgraded = new HashSet<>();
-    private final Set<String> directionsOfPlainLinks = new HashSet<>();
+    private final Set<String> directionsOfMixedLinks = new HashSet<>();
+    private Path released;
+    private boolean releaseEncrypts;
+    private Genesis genesis;
     private LocalNetwork network;
     private TransferLoad load;
 
-    @Test
-    void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(@TempDir Path directory) {
+    @ParameterizedTest
+    @CsvSource({"released.plain.checkout, 2, false", "released.last.checkout, 3, true"})
+    void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(
+            String property, int rules, boolean encrypts, @TempDir Path directory) {
+        released = Path.of(
+                Objects.requireNonNull(System.getProperty(property), "run this test with ./rensa test upgrade"));
+        releaseEncrypts = encrypts;
+        genesis = TestGenesis.ofValidators("mixed", VALIDATORS, 100, Block.MAX_TRANSACTION_BYTES / 8, accounts, rules);
         Map<String, String> settings =
                 Map.of("rensa.discovery.interval", "1s", "rensa.discovery.exchange-enabled", "false");
         network = LocalNetwork.ofValidators(directory, VALIDATORS, VALIDATORS, genesis, settings);
@@ -65,7 +70,7 @@ class MixedReleasesIT {
             load.stop();
             nodes.forEach(load::assertAllMined);
             network.awaitAgreement();
-            assertThat(directionsOfPlainLinks).containsExactlyInAnyOrder("inbound", "outbound");
+            assertThat(directionsOfMixedLinks).containsExactlyInAnyOrder("inbound", "outbound");
             assertThat(nodes)
                     .allSatisfy(node ->
                             assertThat(node.client().validators().evidence()).isEmpty());
@@ -128,13 +133,13 @@ class MixedReleasesIT {
         for (PeerView peer : peers) {
             assertThat(peer.encrypted())
                     .as("%s to %s is encrypted", node.name(), peer.name())
-                    .isEqualTo(upgraded.contains(peer.name()));
+                    .isEqualTo(releaseEncrypts || upgraded.contains(peer.name()));
             assertThat(peer.score()).isZero();
             if (!upgraded.contains(peer.name())) {
-                directionsOfPlainLinks.add(peer.direction());
+                directionsOfMixedLinks.add(peer.direction());
             }
         }
-        assertThat(node.metric("rensa_peers_plain")).isEqualTo(VALIDATORS - upgraded.size());
+        assertThat(node.metric("rensa_peers_plain")).isEqualTo(releaseEncrypts ? 0 : VALIDATORS - upgraded.size());
     }
 
     private void await(String what, BooleanSupplier condition) {

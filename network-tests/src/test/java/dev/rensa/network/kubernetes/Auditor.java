@@ -70,7 +70,7 @@ final class Auditor {
                                 .sent(points)
                                 .all()
                                 .filter(Payment::isFinal)
-                                .flatMap(payment -> sales(payment.memo(), payment.operations()))
+                                .flatMap(payment -> sales(payment.operations()))
                                 .toList()),
                 Comparison.of(
                         "wallet, received",
@@ -80,7 +80,7 @@ final class Auditor {
                                 .received(points)
                                 .all()
                                 .filter(payment -> payment.isFinal() && !isShopsCopyOfRefund(payment))
-                                .flatMap(payment -> sales(payment.memo(), payment.operations()))
+                                .flatMap(payment -> sales(payment.operations()))
                                 .toList()),
                 Comparison.of("explorer", confirmed, explorer()));
     }
@@ -186,35 +186,38 @@ final class Auditor {
         return answer[0].get(field);
     }
 
-    private static List<Sale> sales(JsonNode transaction) {
+    static List<Sale> sales(JsonNode transaction) {
         JsonNode operations = transaction.path("operations");
-        String key = keyIn(operations.path(0).path("memo").asText());
-        return sumByKind(operations
+        return sumLots(operations
                         .valueStream()
                         .map(lot -> new Sale(
-                                key,
+                                keyIn(lot.path("memo").asText()),
                                 lot.path("kind").asText(),
                                 lot.path("amount").asLong())))
                 .toList();
     }
 
-    private static Stream<Sale> sales(String memo, List<OperationDetails> operations) {
-        return sumByKind(operations.stream()
+    static Stream<Sale> sales(List<OperationDetails> operations) {
+        return sumLots(operations.stream()
                 .flatMap(lot -> lot.quantity().stream()
-                        .map(points ->
-                                new Sale(keyIn(memo), lot.kind(), points.value().longValueExact()))));
+                        .map(points -> new Sale(
+                                keyIn(lot.memo()),
+                                lot.kind(),
+                                points.value().longValueExact()))));
     }
 
-    /** A transaction has one operation for each lot. */
-    private static Stream<Sale> sumByKind(Stream<Sale> lots) {
+    /** A transaction has one operation for each lot. The earnings of several sales can share one transaction. */
+    private static Stream<Sale> sumLots(Stream<Sale> lots) {
         return lots
                 .collect(Collectors.toMap(
-                        Sale::kind, lot -> lot, (a, b) -> new Sale(a.key(), a.kind(), a.points() + b.points())))
+                        lot -> List.of(lot.key(), lot.kind()),
+                        lot -> lot,
+                        (a, b) -> new Sale(a.key(), a.kind(), a.points() + b.points())))
                 .values()
                 .stream();
     }
 
-    /** The memo of a refund also has the refund's id. */
+    /** The order number is the first word of a memo. */
     private static String keyIn(String memo) {
         return memo.split(" ", 2)[0];
     }

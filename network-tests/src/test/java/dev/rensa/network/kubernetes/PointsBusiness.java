@@ -74,7 +74,6 @@ final class PointsBusiness {
                 folder.write("tills/" + till + ".key", key.secret().orElseThrow());
             }
         }
-        awaitNewKeys();
         folder.write(
                 "webhooks/secret",
                 admin.webhooks()
@@ -101,12 +100,6 @@ final class PointsBusiness {
             }
         }
         connectCardReaders();
-    }
-
-    /** A replica of release 0.3 learns of a new key only at its next refresh, within 5 s. */
-    private static void awaitNewKeys() {
-        Instant known = Instant.now().plusSeconds(10);
-        NETWORK.await("every replica has read the new keys", () -> Instant.now().isAfter(known));
     }
 
     private void connectCardReaders() throws IOException, InterruptedException {

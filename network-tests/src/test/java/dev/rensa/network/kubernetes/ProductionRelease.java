@@ -37,8 +37,6 @@ final class ProductionRelease {
 
     private static final List<String> SERVICES = List.of("node", "wallet", "explorer");
     private static final String NEXT_TAG = "rehearsal";
-    private static final String TLS =
-            "--set=wallet.tls.existingSecret=wallet-tls,explorer.tls.existingSecret=explorer-tls";
     private static final List<String> SCHEDULES = List.of("cronjob/rensa-backup", "cronjob/rensa-wallet-backup");
 
     /** A node keeps three intervals. The tills would need a quarter of an hour for those of the usual genesis. */
@@ -77,9 +75,16 @@ final class ProductionRelease {
         return folder.read("network/secrets.yaml").replaceAll("(?s).*?\\sadmin-key: \"(\\w+)\".*", "$1");
     }
 
-    /** Founds the network with the last release. */
+    /** Founds the network with the last release. Its protocol version is not the newest, so that it can switch. */
     void installReleased(Path checkout) throws IOException {
-        GeneratedFiles.by(checkout, files.folder(), "genesis", "--name=points", "--supply=" + SUPPLY, "--heartbeat=10");
+        GeneratedFiles.by(
+                checkout,
+                files.folder(),
+                "genesis",
+                "--name=points",
+                "--supply=" + SUPPLY,
+                "--heartbeat=10",
+                "--rules=" + (PruningNodes.RULES - 1));
         shortenCheckpointInterval();
         writeValues(addKeyOfFollower());
         for (String service : List.of("wallet", "explorer")) {
@@ -96,18 +101,17 @@ final class ProductionRelease {
         createClaim("backup", "{}", Surroundings.MACHINE);
         createClaim("wallet-backup", "{}", MACHINES.primary());
         createClaim("data-rensa-node-" + FOLLOWER, "{app.kubernetes.io/instance: rensa}", Surroundings.MACHINE);
-        Path tls = folder.write("released-values.yaml", RehearsalFolder.template("released-values.yaml", Map.of()));
-        install("released", checkout.getFileName().toString(), "--values=" + tls);
+        install("released", checkout.getFileName().toString());
     }
 
     /** Uses nothing that the last release lacks, so that a rollback needs no pause. */
     void upgradeAsItIs() {
-        install("next", NEXT_TAG, TLS);
+        install("next", NEXT_TAG);
     }
 
     void upgrade(String... more) {
         Path values = folder.write("next-values.yaml", RehearsalFolder.template("next-values.yaml", Map.of()));
-        Stream<String> added = Stream.of(TLS, "--values=" + values);
+        Stream<String> added = Stream.of("--values=" + values);
         install("next", NEXT_TAG, Stream.concat(added, Stream.of(more)).toArray(String[]::new));
     }
 

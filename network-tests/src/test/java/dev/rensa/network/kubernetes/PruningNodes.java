@@ -13,13 +13,13 @@ import java.util.stream.IntStream;
 /** The steps that need validators with a window of history. */
 final class PruningNodes {
 
-    private static final int RULES = 3;
+    static final int RULES = 3;
 
     private PruningNodes() {}
 
     /** Arms each validator with its own key, which restarts no pod. */
     static void switchRules(GeneratedFiles files) throws IOException {
-        assertThat(rules(0)).as("the rules of the last release").isEqualTo(RULES - 1);
+        assertThat(rules(0)).as("the rules of the genesis").isEqualTo(RULES - 1);
         Map<String, String> secrets = files.nodeSecrets();
         for (int node = 0; node < VALIDATORS; node++) {
             PodHttp pod = new PodHttp(NAMESPACE, "rensa-node-" + node);

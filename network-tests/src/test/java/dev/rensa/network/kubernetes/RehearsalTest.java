@@ -2,6 +2,9 @@ package dev.rensa.network.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.view.OperationDetails;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,6 +83,19 @@ class RehearsalTest {
         assertThat(Auditor.Comparison.of("ledger", List.of(right), List.of(right))
                         .agrees())
                 .isTrue();
+    }
+
+    @Test
+    void shouldSeparateTheSalesThatShareATransaction() throws IOException {
+        String shared = """
+            {"operations":[
+              {"kind":"issue","symbol":"POINT","amount":1,"quantity":"1","memo":"sale-1-3 shop:aa"},
+              {"kind":"issue","symbol":"POINT","amount":2,"quantity":"2","memo":"sale-2-5 shop:bb"}]}""";
+        Sale[] sales = {new Sale("sale-1-3", "issue", 1), new Sale("sale-2-5", "issue", 2)};
+
+        assertThat(Auditor.sales(new ObjectMapper().readTree(shared))).containsExactlyInAnyOrder(sales);
+        assertThat(Auditor.sales(JsonObject.parse(shared).list("operations", OperationDetails::new)))
+                .containsExactlyInAnyOrder(sales);
     }
 
     @Test
