@@ -1,6 +1,7 @@
 # Builds the services as native programs and images, and tests them.
 
 # The tests that start services as processes, and together use most of their features.
+# QuorumDemoIT has sales and refunds on SQLite. ProductionIT has them on PostgreSQL, and a join.
 NATIVE_TESTS=DemoIT,QuorumDemoIT,ProductionIT,ReleasedDataIT,FirstVisitIT,WalletPageIT,SharedExplorerIT,OpenApiIT,DiscoveryIT,StopWithoutNodeIT
 
 # The configuration of native programs names only the libraries for Linux.

@@ -14,9 +14,14 @@ import dev.rensa.network.cluster.LocalPorts;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.member.Endpoint;
+import dev.rensa.protocol.member.JoinText;
 import dev.rensa.protocol.money.Amount;
 import java.io.IOException;
 import java.net.URI;
@@ -27,6 +32,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A validator, a follower, a wallet on PostgreSQL and an explorer, set up as docs/production.md asks. Each service keeps
@@ -54,16 +60,7 @@ final class GuardedNetwork implements AutoCloseable {
     GuardedNetwork(Path directory) throws IOException, GeneralSecurityException, InterruptedException {
         tls = TestCertificate.make(directory, "localhost");
         http = HttpClient.newBuilder().sslContext(tls.trusted()).build();
-        nodes = LocalNetwork.ofValidators(
-                directory,
-                1,
-                2,
-                genesis,
-                Map.of(
-                        "rensa.production", "true",
-                        "rensa.peer.tls.certificate", tls.certificate().toString(),
-                        "rensa.peer.tls.key", tls.key().toString(),
-                        "rensa.peer.tls.trust", tls.certificate().toString()));
+        nodes = LocalNetwork.ofValidators(directory, 1, 2, genesis, ofEveryNode());
         tls.serving(tlsPort("node")).forEach(follower()::set);
         follower().set("rensa.lab.enabled", "flase");
         follower().set("quarkus.http.access-log.enabled", "ture");
@@ -79,6 +76,14 @@ final class GuardedNetwork implements AutoCloseable {
         ofWallet.put(LocalWallet.ADMIN_KEY_SETTING, ADMIN_KEY);
         ofWallet.putAll(toNode("wallet"));
         wallet = new LocalWallet(nodes, "wallet", ofWallet);
+    }
+
+    private Map<String, String> ofEveryNode() {
+        return Map.of(
+                "rensa.production", "true",
+                "rensa.peer.tls.certificate", tls.certificate().toString(),
+                "rensa.peer.tls.key", tls.key().toString(),
+                "rensa.peer.tls.trust", tls.certificate().toString());
     }
 
     /** The settings with which a service reaches only the follower, over TLS. */
@@ -162,6 +167,22 @@ final class GuardedNetwork implements AutoCloseable {
     /** Prepares a second wallet, on SQLite. */
     LocalWallet emptyWallet(String name) {
         return new LocalWallet(nodes, name, Map.of(LocalWallet.ADMIN_KEY_SETTING, ADMIN_KEY));
+    }
+
+    /** Prepares one node that has the certificate, but another genesis and no peer. */
+    LocalNetwork newcomer() {
+        return new LocalNetwork(nodes.directory().resolve("newcomer"), 1, DevelopmentGenesis.get(), ofEveryNode());
+    }
+
+    /** The follower's invitation, with its newest block. */
+    JoinText invitation() {
+        StatusView status = follower().client().status();
+        return new JoinText(
+                new Endpoint("127.0.0.1", follower().peerPort()),
+                PublicKey.fromHex(status.nodeKey()),
+                genesis.networkHash(),
+                Optional.empty(),
+                Optional.of(new JoinText.FinalBlock(status.height(), BlockHash.fromHex(status.tip()))));
     }
 
     private int tlsPort(String service) {

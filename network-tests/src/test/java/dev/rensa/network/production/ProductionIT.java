@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.client.Rensa;
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.TillDesk;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.receipt.ReceiptVerifier;
 import dev.rensa.client.request.NewAsset;
+import dev.rensa.client.request.NewTill;
 import dev.rensa.client.view.AccessKey;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PayoutSummary;
 import dev.rensa.fixture.TestCertificate;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
+import dev.rensa.protocol.member.JoinText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -43,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The rehearsal without a cluster: production mode, TLS, PostgreSQL, API keys, and a client that prefers HTTP/2. It
- * also leads the native programs through assets, a workbook and both backups.
+ * also leads the native programs through assets, a sale and its refund, a workbook, a join and both backups.
  */
 @Tag("postgres")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -114,6 +118,58 @@ class ProductionIT {
                 BOUND,
                 () -> network.explorer().client().get("/api/assets").toString(),
                 () -> network.explorer().client().get("/api/assets").toString().contains("\"redeemed\":120"));
+    }
+
+    @Test
+    void shouldChargeACardAndRefundTheSale() {
+        String stamp = "STAMP";
+        cafe.define(NewAsset.of(stamp, "Stamps").controllable()).sendAndWait();
+        Rensa admin = network.client(GuardedNetwork.ADMIN_KEY);
+        RensaWallet customer = admin.wallets().createCustomer("Taro", "1001");
+        String card = admin.cards().create(customer.id()).code().orElseThrow();
+        AccessKey key = admin.keys().create("counter", NewTill.ofShop(cafe.id()).asset(stamp));
+        TillDesk till = network.client(key.secret().orElseThrow()).till();
+        cafe.issue(Quantity.of(50, stamp), customer.address()).sendAndWait();
+
+        till.sale("4711", card)
+                .spend(Quantity.of(30, stamp))
+                .earn(Quantity.of(2, stamp))
+                .sendAndWait(BOUND);
+        assertThat(customer.balance(stamp)).isEqualTo(Quantity.of(22, stamp));
+
+        till.refund("4711").sendAndWait(BOUND);
+        assertThat(customer.balance(stamp)).isEqualTo(Quantity.of(50, stamp));
+    }
+
+    /** It calls the node's own command, because {@code ./rensa up --join} always runs that command from the jar. */
+    @Test
+    void shouldJoinWithTheSettingsThatTheCommandPrints() throws IOException {
+        JoinText invitation = network.invitation();
+        Path output = directory.resolve("join.log");
+        String folder = directory.resolve("joined").toString();
+
+        try (LocalNetwork newcomer = network.newcomer()) {
+            LocalNode node = newcomer.nodes().getFirst();
+            int status =
+                    node.command(output, "join", invitation.toString(), folder).awaitEnd(BOUND);
+            assertThat(status).as(Files.readString(output)).isZero();
+
+            Files.readAllLines(output).stream()
+                    .filter(line -> line.startsWith("rensa."))
+                    .map(line -> line.split("=", 2))
+                    .forEach(setting -> node.set(setting[0], setting[1]));
+            node.start();
+            node.awaitReady();
+
+            long height = invitation.block().orElseThrow().height();
+            Await.until(
+                    "the new node has block " + height,
+                    BOUND,
+                    newcomer::summary,
+                    () -> node.client().status().height() >= height);
+            assertThat(node.client().status().networkHash())
+                    .isEqualTo(invitation.network().toHex());
+        }
     }
 
     @Test
