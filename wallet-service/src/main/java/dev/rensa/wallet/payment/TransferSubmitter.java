@@ -125,7 +125,7 @@ public final class TransferSubmitter {
         String key = request.idempotencyKey();
         return key == null
                 ? UUID.randomUUID().toString()
-                : SpendingRules.name(
-                        request.network().toHex(), request.from().wallet().value(), key, request.requestHash());
+                : SpendingRules.nameOfRequest(
+                        request.network(), request.from().wallet().value(), key, request.requestHash());
     }
 }

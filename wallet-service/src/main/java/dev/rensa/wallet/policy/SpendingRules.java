@@ -3,6 +3,7 @@ package dev.rensa.wallet.policy;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.http.ProblemException;
@@ -157,6 +158,16 @@ public final class SpendingRules {
         return HexFormat.of().formatHex(Sha256.hash(String.join("\n", parts).getBytes(StandardCharsets.UTF_8)));
     }
 
+    /** The name of a request that has an idempotency key. */
+    public static String nameOfRequest(BlockHash network, String wallet, String key, String requestHash) {
+        return name(network.toHex(), wallet, key, requestHash);
+    }
+
+    /** The name under which a payment's units of an asset are counted. */
+    public static String nameOfUnits(String payment, AssetId asset) {
+        return name(payment, asset.toHex());
+    }
+
     private List<String> count(String wallet, Policy policy, Spending payment, String name) {
         List<PolicyStore.Claim> claims = new ArrayList<>();
         if (policy.maxDay() != null) {
@@ -167,7 +178,7 @@ public final class SpendingRules {
             AssetLimits limits = policy.assets().get(id);
             if (limits != null && limits.maxDay() != null && asset.units() > 0) {
                 claims.add(new PolicyStore.Claim(
-                        name(name, id.toHex()), asset.definition(), asset.units(), limits.maxDay()));
+                        nameOfUnits(name, id), asset.definition(), asset.units(), limits.maxDay()));
             }
         }
         if (claims.isEmpty()) {

@@ -14,6 +14,7 @@ import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.service.database.Schema;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.card.CardCode;
+import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
@@ -139,6 +140,25 @@ class SharedEarningsTest {
         pay(3, 4, 5);
         cafe.shop.runUntil(() -> cafe.totals().earned() == 35);
         assertThat(balances()).containsExactlyInAnyOrder(87L, 94L, 94L);
+    }
+
+    /** A single sale has its own transfer, which the ledger refuses as a whole. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void shouldCountRefusedPointsOnceInTheIssuersLimit(int sales) {
+        JdbcPolicyStore policies = new JdbcPolicyStore(cafe.shop.wallet.database());
+        String issuer = cafe.issuer.wallet().value();
+        policies.save(issuer, Policy.NONE.withAssets(List.of(new AssetLimits(cafe.points, null, 100L, null))));
+        pay(IntStream.range(0, sales).toArray());
+        new AssetClient(cafe.shop.wallet, cafe.issuer).request("stop", standing(OperationKind.FREEZE, 0));
+        cafe.shop.progress.advance(cafe.sale("0").terms().id());
+        cafe.shop.runUntil(() -> cafe.sale("0").isPostponed());
+
+        cafe.shop.carryOut(cafe.issuer, standing(OperationKind.UNFREEZE, 0));
+        cafe.settled("0");
+
+        assertThat(policies.counted(issuer, cafe.points.id(), 0)).isEqualTo(7L * sales);
+        assertThat(policies.counted(issuer, cafe.points.id(), Long.MAX_VALUE)).isZero();
     }
 
     @Test

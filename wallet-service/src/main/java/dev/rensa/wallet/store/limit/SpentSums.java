@@ -66,6 +66,17 @@ public final class SpentSums {
                 .orElseGet(() -> database.number(sum + "> ?", rows));
     }
 
+    /** Lowers the units that are counted under a name. A repetition changes nothing. */
+    public static void lower(Sql sql, String wallet, String name, AssetId asset, long units) throws SQLException {
+        SpentSums sums = open(sql, wallet);
+        long counted = sql.number("SELECT units FROM policy_spend WHERE id = ?", name);
+        if (counted > units) {
+            sql.update("UPDATE policy_spend SET units = ? WHERE id = ?", units, name);
+            sums.add(asset, units - counted);
+            sums.save();
+        }
+    }
+
     public long of(@Nullable AssetId asset) {
         return sums.getOrDefault(name(asset), 0L);
     }

@@ -1,10 +1,14 @@
 package dev.rensa.wallet.store.till;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.OperationList;
+import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.sale.Earnings;
 import dev.rensa.wallet.sale.Sale;
+import dev.rensa.wallet.store.limit.SpentSums;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
@@ -30,13 +34,16 @@ public final class UnpaidSaleSteps {
         if (key.startsWith(Sale.SPENDING_KEY)) {
             sql.update("UPDATE sale SET check_at = 0 WHERE id = ? AND parts IS NOT NULL", saleIn(key));
         } else if (key.startsWith(Sale.EARNING_KEY) && Earnings.wasRefused(transfer)) {
-            sql.update(
+            int owed = sql.update(
                     "UPDATE sale SET earn_transfer = NULL, earn_code = ?, earn_reason = ?, check_at = 0"
                             + " WHERE id = ? AND earn_transfer = ? AND spent > 0 AND cancelled_at IS NULL",
                     transfer.reasonCode(),
                     transfer.reason(),
                     saleIn(key),
                     transfer.id().value());
+            if (owed > 0) {
+                countOnly(sql, transfer, List.of());
+            }
         }
     }
 
@@ -60,6 +67,24 @@ public final class UnpaidSaleSteps {
                         key);
                 sql.update("DELETE FROM found_earning WHERE sale_id = ? AND transfer_id = ?", key);
             }
+        }
+        if (isOwed && paid.stream().anyMatch(List::isEmpty)) {
+            countOnly(sql, shared, paid.stream().flatMap(List::stream).toList());
+        }
+    }
+
+    /** The issuer's daily limit counts the other points when they are ordered again. */
+    private static void countOnly(Sql sql, Transfer earning, List<AssetOperation> paid) throws SQLException {
+        Transfer.Request request = earning.request();
+        String key = request.idempotencyKey();
+        if (key != null && earning.order() instanceof Order.Assets order) {
+            String wallet = earning.wallet().value();
+            AssetId asset = order.operations().requested().getFirst().asset();
+            String name = SpendingRules.nameOfRequest(earning.network(), wallet, key, request.hash());
+            long units = paid.stream()
+                    .mapToLong(each -> each instanceof Issue it ? it.amount() : 0)
+                    .sum();
+            SpentSums.lower(sql, wallet, SpendingRules.nameOfUnits(name, asset), asset, units);
         }
     }
 
