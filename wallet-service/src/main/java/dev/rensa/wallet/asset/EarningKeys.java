@@ -11,7 +11,26 @@ public final class EarningKeys {
     /** Begins the key of the points that several sales get with one transfer. */
     public static final String SHARED = "earnings ";
 
+    private static final String FORWARDED = " forwarded ";
+
     private EarningKeys() {}
+
+    /** Begins the keys of one sale's points that follow a recovery. */
+    public static String forwarded(String saleId) {
+        return SINGLE + saleId + FORWARDED;
+    }
+
+    public static boolean isForwarded(@Nullable String key) {
+        return key != null && isSingle(key) && key.contains(FORWARDED);
+    }
+
+    /** Cuts the random end off the key of shared or forwarded earnings. Any other key stays as it is. */
+    public static String withoutRandomEnd(String key) {
+        if (isForwarded(key)) {
+            return key.substring(0, key.indexOf(FORWARDED)) + FORWARDED;
+        }
+        return isShared(key) ? SHARED : key;
+    }
 
     public static boolean isSingle(@Nullable String key) {
         return key != null && key.startsWith(SINGLE);

@@ -153,7 +153,8 @@ public final class AssetOrders {
         return preparer.transfer(from, draft, key, actor);
     }
 
-    private PreparedTransfer prepare(
+    /** The same for several operations on assets that exist. */
+    public PreparedTransfer prepare(
             Account from, List<AssetOperation> operations, String memo, String key, String actor) {
         Map<AssetId, AssetDefinition> definitions = new HashMap<>();
         operations.forEach(each -> definitions.computeIfAbsent(each.asset(), assets::definition));

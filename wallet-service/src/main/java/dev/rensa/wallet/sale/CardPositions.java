@@ -234,6 +234,7 @@ public final class CardPositions {
                     .filter(next -> !passed.contains(next))
                     .orElse(present.account()));
         }
-        return new ExpiredLots.Route(sale.terms(), passed.subList(1, passed.size()));
+        PublicKey forwardedTo = SaleTransfers.of(sale, transfers).forwardedTo();
+        return new ExpiredLots.Route(sale.terms(), passed.subList(1, passed.size()), forwardedTo);
     }
 }

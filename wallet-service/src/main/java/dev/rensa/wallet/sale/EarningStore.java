@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public interface EarningStore {
 
     /**
-     * A sale's line in a shared transaction that the database had forgotten.
+     * A sale's line in a shared or forwarded transaction that the database had forgotten.
      *
      * @param transfer null until the transaction is recognised
      */
@@ -37,6 +37,6 @@ public interface EarningStore {
     /** Gives a sale the transfer of its found line, and lets its refunds be read again. */
     void link(String saleId, TransferId transfer);
 
-    /** Deletes the lines of an unknown transaction that was not signed as shared earnings. */
+    /** Deletes the lines of an unknown transaction that was not signed as shared or forwarded earnings. */
     void dismiss(BlockHash network, Transaction unknown);
 }

@@ -58,6 +58,7 @@ public final class Earnings {
     private final SaleStore store;
     private final EarningStore earnings;
     private final SharedEarnings shared;
+    private final ForwardedEarnings forwarded;
     private final LedgerRefunds ledger;
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
@@ -70,6 +71,7 @@ public final class Earnings {
     public Earnings(
             SaleStore store,
             EarningStore earnings,
+            ForwardedEarnings forwarded,
             LedgerRefunds ledger,
             AssetOrders orders,
             IssuerAccounts issuers,
@@ -80,6 +82,7 @@ public final class Earnings {
         this.store = store;
         this.earnings = earnings;
         this.shared = new SharedEarnings(earnings, orders, issuers, assets, nodes, clock);
+        this.forwarded = forwarded;
         this.ledger = ledger;
         this.orders = orders;
         this.issuers = issuers;
@@ -175,11 +178,21 @@ public final class Earnings {
         if (found.isPresent()) {
             found.map(EarningStore.Found::transfer).ifPresent(transfer -> earnings.link(terms.id(), transfer));
         } else if (!ledger.isRefunded(sale, !isNew)) {
-            give(terms, orders::order);
+            giveOrForward(terms);
         } else if (LaterOrders.refusal("the points of sale " + terms.id(), () -> give(terms, orders::recognise))
                 .isPresent()) {
             var _ = ledger.complete(sale, false);
             store.giveUpEarning(terms.id(), UNDONE);
+        }
+    }
+
+    private void giveOrForward(Sale.Terms terms) {
+        try {
+            give(terms, orders::order);
+        } catch (TransferRefusedException e) {
+            if (!e.document().code().equals(RejectionReason.ACCOUNT_FROZEN.code()) || !forwarded.give(terms)) {
+                throw e;
+            }
         }
     }
 

@@ -36,12 +36,13 @@ public final class ExpiredLots {
      * The accounts that have had the points of a sale.
      *
      * @param later those to which recoveries have moved them, in their order
+     * @param forwardedTo the one that has got the earned points in place of the sale's account
      */
-    record Route(Sale.Terms sale, List<PublicKey> later) {}
+    record Route(Sale.Terms sale, List<PublicKey> later, @Nullable PublicKey forwardedTo) {}
 
     /**
      * Empty if the books lack the lot of the sale's account. If they cannot tell that of a later account, all points
-     * that recoveries and refunds have put there count as unspent.
+     * that recoveries, refunds and forwarded earnings have put there count as unspent.
      *
      * @param others those of other sales with this lot. A recovery can have joined their card with this one
      * @param refunds those of all sales of the card
@@ -58,7 +59,12 @@ public final class ExpiredLots {
     }
 
     /** Points that several routes have in common count once. */
-    private record Source(PublicKey account, @Nullable PublicKey movedTo) {}
+    private record Source(PublicKey account, @Nullable PublicKey movedTo, @Nullable String forwardedSale) {
+
+        Source(PublicKey account, @Nullable PublicKey movedTo) {
+            this(account, movedTo, null);
+        }
+    }
 
     private record Lot(Sale.Terms sale, AssetDefinition asset, Day lastDay) {}
 
@@ -67,10 +73,11 @@ public final class ExpiredLots {
         Map<Source, Long> units = new HashMap<>();
         PublicKey from = route.sale().holder();
         Optional<OpenBook> previous = book(lot, from, route.sale().wallet(), 0);
-        if (previous.isEmpty()) {
+        if (previous.isPresent()) {
+            units.put(new Source(from, null), previous.get().balance());
+        } else if (route.forwardedTo() == null) {
             return units;
         }
-        units.put(new Source(from, null), previous.get().balance());
         for (PublicKey account : route.later()) {
             Optional<WalletId> wallet = wallets.holderOf(account);
             Optional<OpenBook> book = wallet.flatMap(it -> book(lot, account, it, null));
@@ -80,6 +87,10 @@ public final class ExpiredLots {
                 long moved = previous.map(it -> moved(it, account)).orElse(0L);
                 units.put(new Source(from, account), moved);
                 units.put(new Source(account, null), refunded(lot, account, refunds));
+                if (account.equals(route.forwardedTo())) {
+                    Sale.Terms sale = route.sale();
+                    units.put(new Source(account, null, sale.id()), sale.earned());
+                }
             }
             previous = book;
             from = account;

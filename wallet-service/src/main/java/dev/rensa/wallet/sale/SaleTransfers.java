@@ -97,6 +97,13 @@ record SaleTransfers(List<Transfer> spendings, @Nullable Transfer earning) {
         return earning == null ? TransactionId.ZERO : idOf(earning);
     }
 
+    /** The account that has got the points in place of the sale's. */
+    @Nullable
+    PublicKey forwardedTo() {
+        List<AssetOperation> paid = earning == null ? List.of() : earning.paidOperations();
+        return ForwardedIssue.promisedIn(paid).isPresent() ? ((Issue) paid.getFirst()).recipient() : null;
+    }
+
     Day earnedDay() {
         return earning == null ? Day.NEVER : ((Issue) earning.paidOperations().getFirst()).lastDay();
     }

@@ -24,7 +24,7 @@ public final class Marks {
 
     /** All shared earnings have one mark, because nobody can repeat the choice of their lines. */
     public static Hash ofKey(WalletId wallet, String idempotencyKey) {
-        return hash(wallet, "key", EarningKeys.isShared(idempotencyKey) ? EarningKeys.SHARED : idempotencyKey);
+        return hash(wallet, "key", EarningKeys.withoutRandomEnd(idempotencyKey));
     }
 
     /** The mark of a payout's line, counted from 0. */

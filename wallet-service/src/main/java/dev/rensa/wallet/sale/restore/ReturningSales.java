@@ -102,12 +102,12 @@ public final class ReturningSales {
     private boolean examine(BlockHash network, Transaction transaction, Map<PublicKey, Set<String>> tills) {
         AtomicBoolean isDone = new AtomicBoolean();
         Optional<Transfer.Reason> refusal = LaterOrders.attempt("the sale of transaction " + transaction.id(), () -> {
-            Optional<Account> sharer = evidence.sharer(network, transaction);
-            if (sharer.isPresent()) {
+            Optional<Account> issuer = evidence.issuerOfLines(network, transaction);
+            if (issuer.isPresent()) {
                 // Its sales wait for it, so it stays due until a transfer has taken it.
                 var _ = LaterOrders.refusal(
                         "the earnings of transaction " + transaction.id(),
-                        () -> rebuilder.recogniseShared(sharer.get(), (AssetTransaction) transaction));
+                        () -> rebuilder.recogniseLines(network, issuer.get(), (AssetTransaction) transaction));
                 return;
             }
             rebuilder.dismiss(network, transaction);
@@ -134,7 +134,7 @@ public final class ReturningSales {
 
     private void readRefunds(String id) {
         Sale sale = sales.find(id).orElseThrow();
-        if (rebuilder.addSharedEarning(sale)) {
+        if (rebuilder.addFoundEarning(sale)) {
             return;
         }
         if (!sale.spending().isPending() && !sale.earning().isPending() && refunds.reconcile(id)) {

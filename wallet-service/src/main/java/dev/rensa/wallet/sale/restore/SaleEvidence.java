@@ -16,6 +16,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.sale.Earnings;
+import dev.rensa.wallet.sale.ForwardedIssue;
 import dev.rensa.wallet.sale.Sale;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.ReconciliationStore;
@@ -132,15 +133,23 @@ public final class SaleEvidence {
         return Optional.empty();
     }
 
-    /** The issuer that has signed a transaction as the earnings of several sales, if one has. */
-    Optional<Account> sharer(BlockHash network, Transaction transaction) {
+    /** The issuer that has signed a transaction as shared or forwarded earnings, if one has. */
+    Optional<Account> issuerOfLines(BlockHash network, Transaction transaction) {
         if (!(transaction instanceof AssetTransaction signed)) {
             return Optional.empty();
         }
         return first(signed)
                 .flatMap(line -> Sale.idIn(network, line))
                 .flatMap(_ -> payer(signed.sender()))
-                .filter(from -> signer.isSignedFor(from, EarningKeys.SHARED, signed, network));
+                .filter(from -> signer.isSignedFor(from, keyOfLines(network, signed), signed, network));
+    }
+
+    /** How the idempotency key of such a transaction begins. */
+    static String keyOfLines(BlockHash network, AssetTransaction signed) {
+        return ForwardedIssue.promisedIn(signed.operations())
+                .flatMap(promised -> Sale.idIn(network, promised))
+                .map(EarningKeys::forwarded)
+                .orElse(EarningKeys.SHARED);
     }
 
     /** An account from which this service can pay. */

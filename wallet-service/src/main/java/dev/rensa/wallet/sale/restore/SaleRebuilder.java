@@ -3,7 +3,6 @@ package dev.rensa.wallet.sale.restore;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.ShopMark;
@@ -159,28 +158,32 @@ public final class SaleRebuilder {
                 || (terms.earned() == 0 && store.presence(terms.id()) != SaleStore.Presence.KEPT);
     }
 
-    /** Gives shared earnings their transfer, whether or not their sales are known. */
-    void recogniseShared(Account issuer, AssetTransaction shared) {
-        List<AssetOperation> lines =
-                shared.operations().stream().filter(Issue.class::isInstance).toList();
-        for (int attempt = 1; earnings.shutOutOlderVersions(); attempt++) {
-            String key = EarningKeys.SHARED + shared.id() + " " + attempt;
-            TransferState state = orders.recognise(orders.prepareLines(issuer, lines, key), _ -> {})
-                    .transfer()
-                    .state();
+    /** Gives shared or forwarded earnings their transfer, whether or not their sales are known. */
+    void recogniseLines(BlockHash network, Account issuer, AssetTransaction signed) {
+        String start = SaleEvidence.keyOfLines(network, signed);
+        boolean isForwarded = EarningKeys.isForwarded(start);
+        List<AssetOperation> lines = signed.operations().stream()
+                .filter(each -> !(each instanceof AssetOperation.Clear))
+                .toList();
+        for (int attempt = 1; isForwarded || earnings.shutOutOlderVersions(); attempt++) {
+            String key = start + signed.id() + " " + attempt;
+            PreparedTransfer paid = isForwarded
+                    ? orders.prepare(issuer, lines, SaleEvidence.orderIn(lines.getFirst()), key, Transition.WALLET)
+                    : orders.prepareLines(issuer, lines, key);
+            TransferState state = orders.recognise(paid, _ -> {}).transfer().state();
             if (state.isOpen() || state == TransferState.FINAL) {
                 return;
             }
         }
     }
 
-    /** Lets no sale wait for a transaction that only looks like shared earnings. */
+    /** Lets no sale wait for a transaction that only looks like shared or forwarded earnings. */
     void dismiss(BlockHash network, Transaction other) {
         earnings.dismiss(network, other);
     }
 
-    /** Gives a sale its line of a forgotten shared transaction. Returns whether the sale lacked such a line. */
-    boolean addSharedEarning(Sale sale) {
+    /** Gives a sale its line of shared or forwarded earnings. Returns whether the sale lacked such a line. */
+    boolean addFoundEarning(Sale sale) {
         Sale.Terms terms = sale.terms();
         TransferId named = sale.earning().transfer();
         EarningStore.Found line = earnings.found(terms)

@@ -8,6 +8,8 @@ import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.EarningKeys;
+import dev.rensa.wallet.sale.ForwardedIssue;
 import dev.rensa.wallet.sale.Sale;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -19,16 +21,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the lines of the shared transactions that the database had forgotten. Writes join the caller's transaction. */
+/** Keeps the shared and forwarded earnings that the database had forgotten. Writes join the caller's transaction. */
 public final class FoundEarningRows {
 
     private FoundEarningRows() {}
 
-    /** An unknown transaction with one line needs no row, because it is stored under that line's recipient. */
+    /** An unknown transaction with one line needs no row if it is stored under the account of that line's sale. */
+    static boolean needsRows(Transaction unknown, int lines) {
+        return lines > 1
+                || (unknown instanceof AssetTransaction it
+                        && ForwardedIssue.promisedIn(it.operations()).isPresent());
+    }
+
     public static void ofUnknown(Sql sql, BlockHash network, List<Transaction> unknown) throws SQLException {
         for (Transaction transaction : unknown) {
             Map<String, Issue> lines = lines(network, transaction);
-            if (lines.size() > 1) {
+            if (needsRows(transaction, lines.size())) {
                 write(sql, transaction, lines, null);
             }
         }
@@ -37,9 +45,10 @@ public final class FoundEarningRows {
     /** Notes the transfer that has taken an unknown transaction. */
     public static void ofRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {
         Map<String, Issue> lines = lines(transfer.network(), found);
-        if (transfer.isSharedEarning()) {
+        if (transfer.isSharedEarning()
+                || EarningKeys.isForwarded(transfer.request().idempotencyKey())) {
             write(sql, found, lines, transfer.id().value());
-        } else if (lines.size() > 1) {
+        } else if (needsRows(found, lines.size())) {
             delete(sql, found, lines.keySet());
         }
     }
@@ -94,10 +103,13 @@ public final class FoundEarningRows {
         return transaction instanceof AssetTransaction it ? lines(network, it.operations()) : Map.of();
     }
 
-    /** The issues that name a sale, by its id. */
+    /** The issues that name a sale, by its id. A forwarded issue appears with the account of its sale. */
     static Map<String, Issue> lines(BlockHash network, List<AssetOperation> operations) {
         Map<String, Issue> lines = new TreeMap<>();
-        operations.forEach(each -> Sale.idIn(network, each).ifPresent(id -> lines.put(id, (Issue) each)));
+        ForwardedIssue.promisedIn(operations)
+                .map(promised -> List.<AssetOperation>of(promised))
+                .orElse(operations)
+                .forEach(each -> Sale.idIn(network, each).ifPresent(id -> lines.put(id, (Issue) each)));
         return lines;
     }
 }

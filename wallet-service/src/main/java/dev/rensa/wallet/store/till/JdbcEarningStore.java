@@ -123,7 +123,7 @@ public final class JdbcEarningStore implements EarningStore {
     @Override
     public void dismiss(BlockHash network, Transaction unknown) {
         Set<String> sales = FoundEarningRows.lines(network, unknown).keySet();
-        if (sales.size() > 1) {
+        if (FoundEarningRows.needsRows(unknown, sales.size())) {
             database.write(sql -> FoundEarningRows.delete(sql, unknown, sales));
         }
     }

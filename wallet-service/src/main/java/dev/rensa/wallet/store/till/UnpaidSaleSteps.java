@@ -4,6 +4,7 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.sale.Earnings;
@@ -20,6 +21,8 @@ import java.util.Objects;
 /** Marks a sale for a check when one of its transfers ends unpaid. A sale that succeeds costs no statement. */
 public final class UnpaidSaleSteps {
 
+    private static final String DELETE_FOUND = "DELETE FROM found_earning WHERE sale_id = ? AND transfer_id = ?";
+
     private UnpaidSaleSteps() {}
 
     /** Runs in the transaction that stores a step of the transfer. */
@@ -30,6 +33,9 @@ public final class UnpaidSaleSteps {
         String key = transfer.request().idempotencyKey();
         if (key == null || transfer.state().isOpen() || transfer.state() == TransferState.FINAL) {
             return;
+        }
+        if (EarningKeys.isForwarded(key)) {
+            sql.update(DELETE_FOUND, saleIn(key), transfer.id().value());
         }
         if (key.startsWith(Sale.SPENDING_KEY)) {
             sql.update("UPDATE sale SET check_at = 0 WHERE id = ? AND parts IS NOT NULL", saleIn(key));
@@ -65,7 +71,7 @@ public final class UnpaidSaleSteps {
                                 + " changes = changes + 1 WHERE id = ? AND earn_transfer = ?",
                         codeOf(shared, line),
                         key);
-                sql.update("DELETE FROM found_earning WHERE sale_id = ? AND transfer_id = ?", key);
+                sql.update(DELETE_FOUND, key);
             }
         }
         if (isOwed && paid.stream().anyMatch(List::isEmpty)) {

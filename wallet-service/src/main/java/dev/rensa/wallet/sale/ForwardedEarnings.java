@@ -1,0 +1,76 @@
+package dev.rensa.wallet.sale;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.ShopMark;
+import dev.rensa.wallet.asset.EarningKeys;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.payment.AssetOrders;
+import dev.rensa.wallet.payment.IssuerAccounts;
+import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.sale.RefundStore.Holding;
+import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Gives promised points to the account to which a recovery has moved the card's points. Thread-safe. */
+@Singleton
+public final class ForwardedEarnings {
+
+    private final EarningStore store;
+    private final CardPositions positions;
+    private final LedgerRefunds ledger;
+    private final UnknownTransactions unknown;
+    private final AssetOrders orders;
+    private final IssuerAccounts issuers;
+
+    public ForwardedEarnings(
+            EarningStore store,
+            CardPositions positions,
+            LedgerRefunds ledger,
+            UnknownTransactions unknown,
+            AssetOrders orders,
+            IssuerAccounts issuers) {
+        this.store = store;
+        this.positions = positions;
+        this.ledger = ledger;
+        this.unknown = unknown;
+        this.orders = orders;
+        this.issuers = issuers;
+    }
+
+    /** Returns whether it has ordered the points. */
+    boolean give(Sale.Terms sale) {
+        PublicKey present = positions.history(Holding.of(sale)).holding().account();
+        if (present.equals(sale.holder())) {
+            return false;
+        }
+        Account issuer = issuers.of(sale.asset());
+        ledger.requireRead(sale.network(), issuer.key());
+        if (hasForgottenIssue(sale)) {
+            return false;
+        }
+        List<AssetOperation> operations = ForwardedIssue.of(Earnings.issue(sale), present);
+        String key = EarningKeys.forwarded(sale.id()) + UUID.randomUUID();
+        PreparedTransfer prepared = orders.prepare(issuer, operations, sale.order(), key, Transition.WALLET);
+        var _ = orders.order(prepared.withoutDeadline(), store.naming(List.of(sale.id())));
+        return true;
+    }
+
+    /** The writer would not recognise an issue to the former account. Those of release 0.4 name no shop. */
+    private boolean hasForgottenIssue(Sale.Terms sale) {
+        return unknown.with(sale.network(), sale.holder()).stream()
+                .flatMap(each -> each instanceof AssetTransaction it ? it.operations().stream() : Stream.empty())
+                .anyMatch(each -> each instanceof Issue it
+                        && it.recipient().equals(sale.holder())
+                        && it.asset().equals(sale.asset())
+                        && it.amount() == sale.earned()
+                        && ShopMark.plainMemo(it).equals(sale.order())
+                        && Sale.idIn(sale.network(), it).map(sale.id()::equals).orElse(true));
+    }
+}
