@@ -1,6 +1,7 @@
 package dev.rensa.protocol.text;
 
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Escapes the characters that begin a line, move the cursor or turn text around. */
 public final class Printable {
@@ -12,9 +13,12 @@ public final class Printable {
 
     /** The text on one line. */
     public static String line(String text) {
-        return UNPRINTABLE
-                .matcher(text)
-                .replaceAll(found -> "\\\\u%04x".formatted(found.group().codePointAt(0)));
+        return UNPRINTABLE.matcher(text).replaceAll(found -> escaped(found.group()));
+    }
+
+    /** A character above U+FFFF becomes two escapes, as JSON needs. */
+    private static String escaped(String character) {
+        return character.chars().mapToObj(unit -> "\\\\u%04x".formatted(unit)).collect(Collectors.joining());
     }
 
     /** The text on one line and between quotation marks, which it cannot close. */

@@ -14,7 +14,7 @@ import org.jboss.logmanager.formatters.PatternFormatter;
 import org.junit.jupiter.api.Test;
 
 class JsonLogTest {
-    private static final String FORGERY = "100%s {0}\"}\n{\"level\":\"INFO\"}\r\u001b[2K\u2028\u0085家賃\\";
+    private static final String FORGERY = "100%s {0}\"}\n{\"level\":\"INFO\"}\r\u001b[2K\u2028\u0085\udb40\udc67家賃\\";
 
     @Test
     void shouldWriteARecordWithItsExceptionAsOneLine() throws IOException {
