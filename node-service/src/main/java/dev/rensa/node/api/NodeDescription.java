@@ -96,14 +96,7 @@ public final class NodeDescription implements OASFilter {
             statuses.add(400);
         }
         statuses.forEach(status -> CommonErrors.add(operation, status, Objects.requireNonNull(ERRORS.get(status))));
-        operation
-                .getResponses()
-                .getAPIResponse("503")
-                .addHeader(
-                        "Retry-After",
-                        OASFactory.createHeader()
-                                .description("Seconds to wait, if known")
-                                .schema(OASFactory.createSchema().addType(SchemaType.INTEGER)));
+        CommonErrors.addRetryAfter(operation.getResponses().getAPIResponse("503"));
     }
 
     /** At least one fault must be set, and a link that is cut has neither delay nor loss. */

@@ -2,6 +2,7 @@ package dev.rensa.service.description;
 
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.models.Operation;
+import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 
 /** Adds the errors that many operations of a service share. An operation declares its own with {@code APIResponse}. */
@@ -19,5 +20,14 @@ public final class CommonErrors {
             operation.getResponses().addAPIResponse(code, response);
         }
         return response;
+    }
+
+    /** Declares the header as optional, because only some codes of a status send it. */
+    public static void addRetryAfter(APIResponse response) {
+        response.addHeader(
+                "Retry-After",
+                OASFactory.createHeader()
+                        .description("Seconds to wait, if known")
+                        .schema(OASFactory.createSchema().addType(SchemaType.INTEGER)));
     }
 }

@@ -143,9 +143,9 @@ public final class WalletDescription implements OASFilter {
         CommonErrors.add(operation, 401, "credentials-required or credentials-refused");
         CommonErrors.add(operation, 403, "role-missing, key-limited, loopback-only or foreign-origin");
         CommonErrors.add(operation, 406, "not-acceptable");
-        CommonErrors.add(operation, 429, "too-many-requests");
+        CommonErrors.addRetryAfter(CommonErrors.add(operation, 429, "too-many-requests"));
         CommonErrors.add(operation, 500, "internal-error or storage-failure");
-        CommonErrors.add(operation, 503, "busy or no-node");
+        CommonErrors.addRetryAfter(CommonErrors.add(operation, 503, "busy or no-node"));
         if (path.contains("{")) {
             CommonErrors.add(operation, 404, "unknown-wallet, or another unknown id in the path");
         }

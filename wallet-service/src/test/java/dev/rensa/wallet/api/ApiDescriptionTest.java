@@ -80,6 +80,25 @@ class ApiDescriptionTest {
         assertThat(unclear).isEmpty();
     }
 
+    @Test
+    void shouldDeclareWhenToRetry() throws IOException {
+        assertThat(description().at("/paths").findValues("responses"))
+                .flatMap(responses -> List.of(responses.path("429"), responses.path("503")))
+                .map(response -> response.at("/headers/Retry-After/schema/type").asText())
+                .containsOnly("integer");
+    }
+
+    @Test
+    void shouldDescribeAllFormsOfAPayoutAsOneOperation() throws IOException {
+        JsonNode payout = description().at("/paths/~1wallets~1{id}~1payouts/post");
+
+        assertThat(payout.path("operationId").asText()).isEqualTo("createPayout");
+        assertThat(payout.path("description").asText()).contains("CSV", "spreadsheetml");
+        assertThat(payout.at("/requestBody/content").fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("application/json", "text/csv");
+    }
+
     /** Generators name the methods of a client after the operations. */
     @Test
     void shouldNameEveryOperation() throws IOException {

@@ -99,9 +99,12 @@ public class PayoutResource {
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Accepts up to 10,000 transfers, all or none",
+            summary = "Accepts up to 10,000 transfers as JSON or CSV, all or none",
             description = "Every line is checked before any is accepted, and all are accepted before any is signed. An"
-                    + " Idempotency-Key is required.")
+                    + " Idempotency-Key is required. The first line of CSV names the columns: recipient, amount (in mon)"
+                    + " or coins, and optionally memo and fee. With `asset` they are recipient, quantity or amount,"
+                    + " memo, and for an issue lastDay. A workbook with such a table may be sent as "
+                    + PayoutReader.XLSX + ".")
     @APIResponseSchema(value = PaymentViews.PayoutView.class, responseCode = "202", responseDescription = "The payout")
     @APIResponse(
             responseCode = "422",
@@ -130,17 +133,12 @@ public class PayoutResource {
                 lines.stream().map(PayoutReader.Line::of).toList());
     }
 
+    /** The API's document merges this method into the operation above, which describes both. */
     @POST
     @RolesAllowed("spender")
     @Consumes(CSV)
-    @Operation(
-            summary = "Accepts up to 10,000 transfers as JSON or CSV, all or none",
-            description = "The first line of CSV names the columns: recipient, amount (in mon) or coins, and "
-                    + "optionally memo and fee. With `asset` they are recipient, quantity or amount, memo, and for an issue lastDay. "
-                    + "A workbook with such a table may be sent as " + PayoutReader.XLSX
-                    + ".")
     @APIResponseSchema(value = PaymentViews.PayoutView.class, responseCode = "202", responseDescription = "The payout")
-    public Response createPayout(
+    public Response createPayoutFromTable(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
             @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
@@ -189,7 +187,7 @@ public class PayoutResource {
                     String lastDay,
             @Context HttpHeaders headers,
             @NotNull byte[] body) {
-        return createPayout(id, key, account, asset, kind, lastDay, headers, body);
+        return createPayoutFromTable(id, key, account, asset, kind, lastDay, headers, body);
     }
 
     @GET
