@@ -1,36 +1,52 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.wallet.store.WalletDatabase;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Checks that the database is writable. */
 final class Storage {
 
-    /** Minimum free space of the data directory in bytes. */
-    static final long LEAST_FREE_BYTES = 8L << 20;
-
     private static final long MIB = 1L << 20;
+
+    /** For the commit that takes the write-ahead log past its limit. */
+    private static final long RESERVE_BYTES = 8 * MIB;
 
     private final WalletDatabase database;
     private final LongSupplier freeBytes;
+    private final LongSupplier neededBytes;
 
-    /**
-     * Creates a check.
-     *
-     * @param freeBytes free space where the database is a file of this machine; the highest number where it is not
-     */
-    Storage(WalletDatabase database, LongSupplier freeBytes) {
+    private Storage(WalletDatabase database, LongSupplier freeBytes, LongSupplier neededBytes) {
         this.database = database;
         this.freeBytes = freeBytes;
+        this.neededBytes = neededBytes;
+    }
+
+    /** The disk of a database server is not known. */
+    static Storage ofServer(WalletDatabase database) {
+        return new Storage(database, () -> Long.MAX_VALUE, () -> 0);
+    }
+
+    /**
+     * SQLite needs room to fill its write-ahead log, and to copy all of that into the database. It then reuses the log.
+     *
+     * @param logPages the number of pages at which it copies the log
+     */
+    static Storage ofFile(WalletDatabase database, Path directory, long logPages, LongSupplier freeBytes) {
+        long fullLog = logPages * database.number("PRAGMA page_size");
+        File log = directory.resolve("wallet.db-wal").toFile();
+        return new Storage(database, freeBytes, () -> Math.max(0, fullLog - log.length()) + fullLog + RESERVE_BYTES);
     }
 
     /** Returns why the database is not writable, if it is not. */
     Optional<String> trouble() {
         long free = freeBytes.getAsLong();
-        if (free < LEAST_FREE_BYTES) {
+        long needed = neededBytes.getAsLong();
+        if (free < needed) {
             return Optional.of("the disk of the data directory (rensa.wallet.data-dir) is full: " + free / MIB
-                    + " MiB are free, and at least " + LEAST_FREE_BYTES / MIB + " MiB are needed");
+                    + " MiB are free, and at least " + Math.ceilDiv(needed, MIB) + " MiB are needed");
         }
         if (!database.isReachable()) {
             return Optional.of("the database does not answer");

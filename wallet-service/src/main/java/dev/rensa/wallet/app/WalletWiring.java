@@ -163,8 +163,13 @@ class WalletWiring {
 
     @Produces
     @Singleton
-    Storage storage(WalletDatabase database, DataDirectory directory) {
-        return new Storage(database, config.postgresql().enabled() ? () -> Long.MAX_VALUE : directory::freeBytes);
+    Storage storage(WalletDatabase database, DataDirectory directory, Config settings) {
+        if (config.postgresql().enabled()) {
+            return Storage.ofServer(database);
+        }
+        long logPages = settings.getValue(
+                "quarkus.datasource.sqlite-writer.jdbc.additional-jdbc-properties.wal_autocheckpoint", Long.class);
+        return Storage.ofFile(database, directory.path(), logPages, directory::freeBytes);
     }
 
     @Produces

@@ -3,29 +3,39 @@ package dev.rensa.wallet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.service.database.DataDirectory;
-import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.store.WalletDatabase;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.sqlite.SQLiteDataSource;
 
 class StorageTest {
 
     @TempDir
     Path directory;
 
-    @Test
-    void shouldSayThatTheDiskIsFullUntilThereIsRoom() {
-        AtomicLong free = new AtomicLong(100 << 20);
-        Storage storage = new Storage(TestDatabase.sqlite(directory).open(), free::get);
-        assertThat(storage.trouble()).isEmpty();
+    @ParameterizedTest
+    @CsvSource({"1024, 0, 71", "1024, 32, 40", "4096, 0, 258", "4096, 100, 158", "4096, 200, 133"})
+    void shouldSayThatTheDiskIsFullUntilTheLogAndItsCopyFit(int pageBytes, long logMib, long neededMib)
+            throws IOException {
+        SQLiteDataSource source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite::memory:");
+        source.setPageSize(pageBytes);
+        AtomicLong free = new AtomicLong((neededMib - 1) << 20);
+        Storage storage = Storage.ofFile(new WalletDatabase(source), directory, 32_000, free::get);
+        try (var log = new RandomAccessFile(directory.resolve("wallet.db-wal").toFile(), "rw")) {
+            log.setLength(logMib << 20);
+        }
 
-        free.set(3 << 20);
-        assertThat(storage.trouble())
-                .hasValueSatisfying(
-                        reason -> assertThat(reason).contains("disk", "rensa.wallet.data-dir", "3 MiB are free"));
+        assertThat(storage.trouble().orElseThrow())
+                .contains("rensa.wallet.data-dir", (neededMib - 1) + " MiB are free", neededMib + " MiB are needed");
 
-        free.set(Storage.LEAST_FREE_BYTES);
+        free.set(neededMib << 20);
         assertThat(storage.trouble()).isEmpty();
     }
 
