@@ -3,6 +3,7 @@ package dev.rensa.cli.training;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
@@ -49,11 +50,29 @@ public final class TrainingGenesis {
         Genesis development = DevelopmentGenesis.get();
         long spacingMillis = 100;
         long heartbeatMillis = 60_000;
-        return new Genesis(
+        return of(
                 "Rensa training",
+                System.currentTimeMillis(),
+                spacingMillis,
+                development.maxBlockBytes(),
+                development.allocations(),
+                new QuorumRules(validators, heartbeatMillis, RulesVersion.NEWEST));
+    }
+
+    /** Any test network of validators. It has the coin of the development network, and neither fees nor rewards. */
+    public static Genesis of(
+            String name,
+            long timestampMillis,
+            long spacingMillis,
+            int maxBlockBytes,
+            List<Allocation> allocations,
+            QuorumRules quorum) {
+        Genesis development = DevelopmentGenesis.get();
+        return new Genesis(
+                name,
                 development.addressPrefix(),
                 development.coinSymbol(),
-                System.currentTimeMillis(),
+                timestampMillis,
                 QuorumRules.TARGET,
                 QuorumRules.TARGET,
                 Retargeting.NONE,
@@ -62,9 +81,9 @@ public final class TrainingGenesis {
                 Amount.ZERO,
                 1,
                 100,
-                development.maxBlockBytes(),
+                maxBlockBytes,
                 Amount.ZERO,
-                development.allocations(),
-                Optional.of(new QuorumRules(validators, heartbeatMillis, RulesVersion.NEWEST)));
+                allocations,
+                Optional.of(quorum));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.network.cluster;
 
+import dev.rensa.cli.training.TrainingGenesis;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
@@ -9,13 +10,13 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.work.CompactTarget;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Optional;
 
 /** Networks for tests and benchmarks: their target never moves, and some accounts have coins from the beginning. */
 public final class TestGenesis {
 
     private static final BigInteger ALL_HASHES = BigInteger.ONE.shiftLeft(256);
     private static final long COINS_EACH = 1_000_000;
+    private static final long START_MILLIS = 1_767_225_600_000L;
 
     private TestGenesis() {}
 
@@ -30,7 +31,7 @@ public final class TestGenesis {
                 name,
                 "rns",
                 "RNS",
-                1_767_225_600_000L,
+                START_MILLIS,
                 target,
                 target,
                 Retargeting.NONE,
@@ -63,23 +64,8 @@ public final class TestGenesis {
             int maxBlockBytes,
             List<FundedAccount> accounts,
             int rules) {
-        return new Genesis(
-                name,
-                "rns",
-                "RNS",
-                1_767_225_600_000L,
-                QuorumRules.TARGET,
-                QuorumRules.TARGET,
-                Retargeting.NONE,
-                spacingMillis,
-                600_000,
-                Amount.ZERO,
-                1,
-                100,
-                maxBlockBytes,
-                Amount.ZERO,
-                allocations(accounts),
-                Optional.of(new QuorumRules(ValidatorKeys.first(validators), 60_000, rules)));
+        QuorumRules quorum = new QuorumRules(ValidatorKeys.first(validators), 60_000, rules);
+        return TrainingGenesis.of(name, START_MILLIS, spacingMillis, maxBlockBytes, allocations(accounts), quorum);
     }
 
     private static List<Allocation> allocations(List<FundedAccount> accounts) {
