@@ -446,13 +446,20 @@ class PeerTransportTest {
         assertThat(listens.port()).isEqualTo(a.transport.listenPort());
     }
 
+    /**
+     * Both nodes share an event loop, which reads nothing while it encrypts the flood. That can take so long that a
+     * sender with a running clock drops its peer as a slow reader.
+     */
     @Test
     void shouldHoldBackAFloodInsteadOfHoardingIt() throws InterruptedException {
-        PeerNode a = node(1);
+        PeerLimits limits = TestLimits.withShortestWriteQueue(PeerNode.LIMITS);
+        PeerNode a = kept(PeerNode.start(VERTX, 1, PeerNode.NETWORK, limits, Set.of()));
         PeerNode b = node(2);
+        a.stopClock();
+        b.stopClock();
         a.dial(b);
         PeerLink toB = a.nextConnected();
-        b.nextConnected();
+        PeerLink toA = b.nextConnected();
         CountDownLatch writerIsFree = new CountDownLatch(1);
         b.writer.execute(() -> await(writerIsFree));
 
@@ -461,8 +468,8 @@ class PeerTransportTest {
             accepted++;
         }
 
-        assertThat(a.transport.peers().getFirst().queuedBytes()).isLessThanOrEqualTo(PeerNode.LIMITS.writeQueueBytes());
-        assertThat(b.untold()).isZero();
+        assertThat(a.transport.peers().getFirst().queuedBytes()).isLessThanOrEqualTo(limits.writeQueueBytes());
+        PeerNode.await("the receiver to stop reading", toA::isPaused);
         writerIsFree.countDown();
         for (int i = 0; i < accepted; i++) {
             assertThat(b.nextMessage()).isEqualTo(longMessage(i));

@@ -149,6 +149,9 @@ class SendBudgetTest {
     }
 
     private PeerLink linkThatTakesNothing(PeerNode sender, PeerNode receiver) throws InterruptedException {
+        // On a busy machine, either side would otherwise drop the other as too slow.
+        sender.stopClock();
+        receiver.stopClock();
         PeerLink link = link(sender, receiver);
         receiver.writer.execute(() -> {
             try {

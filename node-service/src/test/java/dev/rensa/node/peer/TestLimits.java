@@ -1,5 +1,7 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.MessageLimits;
+
 /** Variants of {@link PeerLimits} that only tests need. */
 public final class TestLimits {
 
@@ -22,6 +24,24 @@ public final class TestLimits {
                 newHandshakeTimeoutMillis,
                 newPingIntervalMillis,
                 newSilenceMillis,
+                limits.banMillis());
+    }
+
+    static PeerLimits withShortestWriteQueue(PeerLimits limits) {
+        return new PeerLimits(
+                limits.maxPeers(),
+                limits.maxOutbound(),
+                limits.maxPerAddress(),
+                MessageLimits.MAX_FRAME_BYTES + Integer.BYTES,
+                limits.inFlightMessages(),
+                limits.inFlightBytes(),
+                limits.receiveBytes(),
+                limits.sendBytes(),
+                limits.workPerSecond(),
+                limits.connectTimeoutMillis(),
+                limits.handshakeTimeoutMillis(),
+                limits.pingIntervalMillis(),
+                limits.silenceMillis(),
                 limits.banMillis());
     }
 
