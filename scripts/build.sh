@@ -20,12 +20,14 @@ build_native_artifact() {
     printf '%s' "$1"
 }
 
-# The first source of a module that passes the given tests of find.
+# The first source that passes the given tests of find. The first argument names modules, separated by spaces.
 build_sources() {
-    local module=$1
+    local module paths=("$root/pom.xml" "$root/service-base/src/pages")
+    for module in protocol service-base client transport $1; do
+        paths+=("$root/$module"/{pom.xml,src/main})
+    done
     shift
-    find "$root/pom.xml" "$root"/{protocol,service-base,client,transport,"$module"}/{pom.xml,src/main} "$root/service-base/src/pages" \
-        "$@" -print | head -n 1
+    find "${paths[@]}" "$@" -print | head -n 1
 }
 
 # Maven leaves an artifact alone whose inputs only look newer, so the last successful build counts beside its date. Folders count
@@ -33,12 +35,17 @@ build_sources() {
 # With the argument benchmarks that module counts too, and network-tests, which it uses.
 build_is_stale() {
     local module artifact stamp=$home/built${1:+-$1}
+    local modules="node-service wallet-service explorer-service cli ${1:+network-tests $1}"
     build_has_sources || return 1
-    for module in node-service wallet-service explorer-service cli ${1:+network-tests "$1"}; do
+    for module in $modules; do
         artifact=$(build_artifact "$module")
         [ -e "$artifact" ] || return 0
         [ -e "$stamp" ] || stamp=$artifact
-        [ -z "$(build_sources "$module" -newer "$artifact" -newer "$stamp")" ] || return 0
+    done
+    # Usually nothing has changed, and one search shows that.
+    [ -n "$(build_sources "$modules" -newer "$stamp")" ] || return 1
+    for module in $modules; do
+        [ -z "$(build_sources "$module" -newer "$(build_artifact "$module")" -newer "$stamp")" ] || return 0
     done
     return 1
 }
