@@ -20,6 +20,9 @@ class DataSourceSettingsTest {
     @Inject
     WalletDatabase database;
 
+    @Inject
+    Storage storage;
+
     /** Only fullfsync flushes the disk's cache on macOS. */
     @ParameterizedTest
     @CsvSource({
@@ -34,6 +37,11 @@ class DataSourceSettingsTest {
         long found = database.writeAndGet(sql -> sql.number("PRAGMA " + setting));
 
         assertThat(found).isEqualTo(value);
+    }
+
+    @Test
+    void shouldFindRoomForTheConfiguredLog() {
+        assertThat(storage.trouble()).isEmpty();
     }
 
     @Test
