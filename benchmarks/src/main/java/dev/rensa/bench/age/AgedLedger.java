@@ -148,7 +148,8 @@ final class AgedLedger implements AutoCloseable {
         window.ifPresent(kept -> chain.history().giveUpBefore(now - kept.toMillis(), Long.MAX_VALUE));
         for (boolean hasMore = true; hasMore; ) {
             long began = System.nanoTime();
-            hasMore = chain.history().step();
+            // Otherwise the measured nodes would index the empty past.
+            hasMore = chain.history().indexIssues() || chain.history().step();
             longestStepNanos = Math.max(longestStepNanos, System.nanoTime() - began);
         }
     }

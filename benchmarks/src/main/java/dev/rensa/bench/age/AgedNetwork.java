@@ -1,5 +1,6 @@
 package dev.rensa.bench.age;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.bench.store.ChainFiles;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
@@ -121,12 +122,25 @@ final class AgedNetwork {
     }
 
     private Duration restore(LocalNetwork network) {
-        Duration command = run(network.nodes().getFirst(), "restore", backup.toString(), "--newest-state");
-        String setting = outputOf("restore").split(TRUSTED_BLOCK + "=", -1)[1].strip();
+        Path result = directory.resolve("restore.json");
+        LocalNode first = network.nodes().getFirst();
+        Duration command = run(first, "restore", backup.toString(), "--newest-state", "--result", result.toString());
+        String setting = trustedBlockIn(result);
         network.nodes().forEach(node -> node.set(TRUSTED_BLOCK, setting));
         start(network.nodes());
         payUntilFinal(network, new FundedAccount(AgedLedger.ACCOUNTS + 1));
         return network.nodes().stream().map(LocalNode::cpuTime).reduce(command, Duration::plus);
+    }
+
+    private static String trustedBlockIn(Path result) {
+        try {
+            return new ObjectMapper()
+                    .readTree(result.toFile())
+                    .required("trustedBlock")
+                    .asText();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static void payUntilFinal(LocalNetwork network, FundedAccount payer) {

@@ -11,6 +11,7 @@ import dev.rensa.protocol.api.HeadersPage;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.MiningView;
 import dev.rensa.protocol.api.NodeEvent.BlockConnected;
+import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
@@ -104,6 +105,7 @@ final class ScriptedNode implements AutoCloseable {
             case "/status" -> send(exchange, json(status()));
             case "/genesis" -> send(exchange, json(GenesisDocument.of(chain.genesis())));
             case "/forks" -> send(exchange, json(new ForksView(List.of())));
+            case "/peers" -> send(exchange, json(new PeersView(0, List.of(), 0, List.of())));
             case "/fees" ->
                 send(
                         exchange,
