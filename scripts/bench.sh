@@ -21,11 +21,11 @@ Measures the named parts, by default all but soak, history, backup and up. docs/
   j  assets        a ledger with many holders
   k  books         the wallet's lists and statements
   l  till          a payment at a till
-  m  operations    operations on assets
+  m  operations    another name for finality
   n  payout        a payout with many lines
   o  soak          steady traffic for two hours
   p  disk          disk space per payment
-  q  finality      rate and time to finality of four validators
+  q  finality      four validators: rates of coins and assets, and time to finality
   r  history       joining, backing up and restoring on a young and an old chain
   s  backup        the wallet's backup and restore with a long history
   t  sales         many tills that spend and earn points, in turn with release 0.4
@@ -33,8 +33,8 @@ Measures the named parts, by default all but soak, history, backup and up. docs/
 
 Options, with the parts that they apply to:
   --quick               small sizes, some minutes for everything
-  --networks N,N        a: numbers of nodes; 4q is a quorum network of 4 validators (default 3,1,4q)
-  --seconds N           a, d, g, h, l, t: duration of the measurement, after a warm-up (default 60); o: 7200
+  --networks N,N        a: numbers of nodes; 4q runs part q on 4 validators (default 3,1,4q)
+  --seconds N           a, d, g, h, l, t: duration of the measurement, after a warm-up (default 60); o: 7200; q: 8
   --transfers N         b, g: transfers of the chain (default 1000000)
   --accounts N          b, g: accounts of the chain (default 100000)
   --peers N             b: catch up from 1 to N peers (default 3)
@@ -44,12 +44,12 @@ Options, with the parts that they apply to:
   --store-accounts N,N  d: numbers of accounts (default 10000,100000,1000000)
   --holders N           j: accounts with three lots each (default 1000000)
   --wallets N           k: wallets, each with one payment (default 1000000)
-  --round N             m, q: coin transfers of a round at full load (default 20000); p: N/4 payments per step
+  --round N             q: coin transfers of a round at full load (default 20000); p: N/4 payments per step
   --spacing N           o, q: least ms between blocks (default as in genesis)
   --rate N              o: steady transfers per second (default 50)
   --ages N,N            r: lengths of chains (default 10000,10000000)
   --payments N          s: payments in the wallet (default 10000000, which need 25 GB)
-  --databases NAMES     t: databases of the wallet (default sqlite,postgresql)
+  --databases NAMES     k, t: databases of the wallet (default sqlite,postgresql)
   --rows NAMES          t: what is measured (default main,spend,latency,blocks); also redemption, replicas and long
   --sales N             t: sales of the row long (default 200000)
   --against FOLDER      t, u: a packaged checkout of 0.4, or none (default: 0.4 is built once; none with --quick)

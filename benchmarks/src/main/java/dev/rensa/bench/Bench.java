@@ -1,18 +1,18 @@
 package dev.rensa.bench;
 
 import dev.rensa.bench.age.AgeBench;
+import dev.rensa.bench.age.BlockBytes;
 import dev.rensa.bench.asset.AssetBench;
 import dev.rensa.bench.backup.BackupBench;
 import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.comparison.Comparison;
 import dev.rensa.bench.comparison.ConsensusComparison;
 import dev.rensa.bench.confirm.ConfirmBench;
-import dev.rensa.bench.confirm.QuorumBench;
 import dev.rensa.bench.disk.DiskBench;
 import dev.rensa.bench.explorer.ExplorerBench;
 import dev.rensa.bench.explorer.LiveBench;
+import dev.rensa.bench.finality.FinalChain;
 import dev.rensa.bench.finality.FinalityBench;
-import dev.rensa.bench.finality.OperationsBench;
 import dev.rensa.bench.load.Wrk;
 import dev.rensa.bench.propagation.PropagationBench;
 import dev.rensa.bench.report.Report;
@@ -71,7 +71,7 @@ public final class Bench {
         Report report = new Report(options.ceilingTime());
         int status = 0;
         try {
-            for (char part : options.parts().toCharArray()) {
+            for (char part : options.steps().toCharArray()) {
                 run(part, report, work, options);
             }
         } catch (RuntimeException | AssertionError e) {
@@ -101,15 +101,16 @@ public final class Bench {
         Path run = work.resolve("run-" + part);
         ChainFiles.delete(run);
         switch (part) {
-            case 'a' ->
-                options.networks()
-                        .forEach(network ->
-                                confirm(network, report, run.resolve("nodes-" + network.nodes()), options.seconds()));
+            case 'a' -> {
+                Duration feeding = Duration.ofSeconds(options.seconds());
+                for (int nodes : options.miners()) {
+                    ConfirmBench.run(report, run.resolve("nodes-" + nodes), nodes, feeding);
+                }
+            }
             case 'b' -> new SyncBench(report, work).run(options.transfers(), options.accounts(), options.peers());
             case 'c' -> options.nodes().forEach(nodes -> PropagationBench.run(report, nodes, options.blockBytes()));
             case 'd' -> {
                 StoreBench stores = new StoreBench(report, work, options.seconds());
-                stores.runEmpty();
                 options.storeBlocks().forEach(stores::runBlocks);
                 options.storeAccounts().forEach(stores::runAccounts);
             }
@@ -125,13 +126,21 @@ public final class Bench {
             case 'h' -> LiveBench.run(report, run, options.seconds());
             case 'i' -> WalletBench.run(report, run, options.walletTransfers());
             case 'j' -> new AssetBench(report, options.holders()).run(work, run);
-            case 'k' -> new BooksBench(report, options.wallets()).run(run);
+            case 'k' ->
+                new BooksBench(report, options.wallets())
+                        .run(run, options.sales().databases());
             case 'l' -> TillBench.run(report, run, Duration.ofSeconds(options.seconds()));
-            case 'm' -> OperationsBench.run(report, run, options.round());
             case 'n' -> new PayoutBench(report, options.payoutLines()).run(run);
             case 'o' -> SoakBench.run(report, run, options.soak());
-            case 'p' -> DiskBench.run(report, run, options.round());
-            case 'q' -> finality(report, run, options);
+            case 'p' -> {
+                DiskBench.run(report, run, options.finality().round());
+                BlockBytes.measure(report, run);
+            }
+            case 'q' -> {
+                for (int validators : options.validators()) {
+                    finality(report, run.resolve("validators-" + validators), validators, options);
+                }
+            }
             case 'r' -> new AgeBench(report, work, run).run(options.ages());
             case 's' -> new BackupBench(report, run, options.payments()).run();
             case 't' -> SalesBench.run(report, run, options.sales());
@@ -158,21 +167,11 @@ public final class Bench {
         }
     }
 
-    private static void finality(Report report, Path directory, BenchOptions options) {
-        FinalityBench bench =
-                new FinalityBench(report, directory.resolve("rensa"), options.round(), options.spacingMillis());
+    private static void finality(Report report, Path directory, int validators, BenchOptions options) {
+        FinalityBench bench = new FinalityBench(report, directory.resolve("rensa"), validators, options.finality());
         FinalityBench.Result rensa = bench.measureRensa();
-        if (options.otherPrograms()) {
+        if (options.otherPrograms() && validators == FinalChain.VALIDATORS) {
             ConsensusComparison.run(report, directory.resolve("cometbft"), bench, rensa);
-        }
-    }
-
-    private static void confirm(MeasuredNetwork network, Report report, Path directory, int seconds) {
-        Duration feeding = Duration.ofSeconds(seconds);
-        if (network.isQuorum()) {
-            new QuorumBench(report, directory, network.nodes(), feeding).run();
-        } else {
-            ConfirmBench.run(report, directory, network.nodes(), feeding);
         }
     }
 }

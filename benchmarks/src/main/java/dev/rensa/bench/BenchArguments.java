@@ -3,6 +3,7 @@ package dev.rensa.bench;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.rensa.bench.age.AgeBench;
+import dev.rensa.bench.finality.FinalityBench;
 import dev.rensa.bench.sales.SalesPlan;
 import dev.rensa.bench.soak.SoakBench;
 import dev.rensa.bench.start.UpBench;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Stack;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -165,8 +165,10 @@ final class BenchArguments {
                         Optional.ofNullable(spacing),
                         rate,
                         quick ? 4_000 : 100_000),
-                requireNonNullElse(round, quick ? 2_000 : 20_000),
-                spacing == null ? OptionalInt.empty() : OptionalInt.of(spacing),
+                new FinalityBench.Plan(
+                        requireNonNullElse(round, quick ? 2_000 : 20_000),
+                        Optional.ofNullable(seconds),
+                        Optional.ofNullable(spacing)),
                 new AgeBench.Plan(
                         requireNonNullElse(ages, List.of(10_000, quick ? 30_000 : 10_000_000)), quick ? 1 : 3),
                 requireNonNullElse(payments, quick ? 100_000 : 10_000_000),
@@ -216,7 +218,7 @@ final class BenchArguments {
             return otherPrograms ? "fq" : BenchParts.USUAL;
         }
         String letters = parts.stream().map(BenchParts::letters).collect(Collectors.joining());
-        if (otherPrograms && !letters.matches(".*[fq].*")) {
+        if (otherPrograms && !letters.matches(".*[fmq].*")) {
             throw new IllegalArgumentException(
                     "--peers without a number compares with other programs. Add part f or q, or a number for part b.");
         }

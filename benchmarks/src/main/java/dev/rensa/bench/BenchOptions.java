@@ -1,16 +1,18 @@
 package dev.rensa.bench;
 
 import dev.rensa.bench.age.AgeBench;
+import dev.rensa.bench.finality.FinalChain;
+import dev.rensa.bench.finality.FinalityBench;
 import dev.rensa.bench.sales.SalesPlan;
 import dev.rensa.bench.soak.SoakBench;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * What a run measures.
  *
- * @param parts letters of the parts, in order
+ * @param parts letters of the named parts, in order
  * @param networks (a) each network that is measured
  * @param seconds (a) how long transfers are fed; (g, h) how long the explorer is asked and listened to; (l) how long
  *     payments are measured
@@ -29,8 +31,7 @@ import java.util.OptionalInt;
  * @param wallets (k) wallets, each with one payment
  * @param payoutLines (n) lines of a payout
  * @param soak (o) duration and traffic
- * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
- * @param spacingMillis (q) least time between blocks; empty for the default of a new network
+ * @param finality (q) sizes and spacing; a step of part p has a quarter of its round
  * @param ages (r) lengths of chains, and rounds
  * @param payments (s) payments in the wallet
  * @param sales (t) rows, versions and sizes
@@ -56,10 +57,35 @@ record BenchOptions(
         int wallets,
         int payoutLines,
         SoakBench.Plan soak,
-        int round,
-        OptionalInt spacingMillis,
+        FinalityBench.Plan finality,
         AgeBench.Plan ages,
         int payments,
         SalesPlan sales,
         Duration ceilingTime,
-        String markdown) {}
+        String markdown) {
+
+    /** The parts that run. Part q runs at most once, and also does the work of part m and of part a's validators. */
+    String steps() {
+        boolean hasValidators = networks.stream().anyMatch(MeasuredNetwork::isQuorum);
+        String steps = parts.replace('m', 'q').replace("a", hasValidators ? "aq" : "a");
+        int afterFirst = steps.indexOf('q') + 1;
+        return steps.substring(0, afterFirst) + steps.substring(afterFirst).replace("q", "");
+    }
+
+    /** The sizes of the networks of part a. */
+    List<Integer> miners() {
+        return sizes(false).toList();
+    }
+
+    /** The sizes of the networks of part q. */
+    List<Integer> validators() {
+        Stream<Integer> usual = parts.matches(".*[mq].*") ? Stream.of(FinalChain.VALIDATORS) : Stream.empty();
+        return Stream.concat(usual, parts.contains("a") ? sizes(true) : Stream.empty())
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Integer> sizes(boolean isQuorum) {
+        return networks.stream().filter(it -> it.isQuorum() == isQuorum).map(MeasuredNetwork::nodes);
+    }
+}

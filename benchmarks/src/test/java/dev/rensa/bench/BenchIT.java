@@ -28,9 +28,11 @@ class BenchIT {
 
     @Test
     void shouldMeasureThroughputCatchingUpPropagationAndAssets() throws IOException {
-        assertThat(bench("abcj --networks 1 --transfers 10000 --accounts 1000 --peers 1 --nodes 3 --holders 50"))
+        assertThat(bench("abcj --networks 1,4q --transfers 10000 --accounts 1000 --peers 1 --nodes 3 --holders 50"))
                 .contains(
                         "| a | confirmed, one node |",
+                        "| q | final asset operations, 4 validators |",
+                        "| q | time to finality, Rensa with one validator down, p50 |",
                         "| b | full sync from 1 peer |",
                         "| b | snapshot join from 1 peer, 10,000 transfers |",
                         "| c | rebuilt without asking, 3 nodes |",

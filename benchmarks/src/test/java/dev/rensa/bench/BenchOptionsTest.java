@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -59,6 +60,21 @@ class BenchOptionsTest {
     @ValueSource(strings = {"sale", "slaes", "asset", "book", "diks", "ops", "hist", "til"})
     void shouldNotTakeAMisspeltNameForLetters(String word) {
         assertThatThrownBy(() -> BenchArguments.parse(List.of(word))).hasMessageContaining("no part '" + word + "'");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            operations                 | q    | [4]
+            almnq                      | aqln | [4]
+            a --networks 1,3           | a    | []
+            throughput --networks 1,7q | aq   | [7]
+            qa --networks 7q           | qa   | [4, 7]
+            """)
+    void shouldMeasureEachNetworkOfValidatorsOnce(String arguments, String steps, String validators) {
+        BenchOptions options = BenchArguments.parse(List.of(arguments.split(" ", -1)));
+
+        assertThat(options.steps()).isEqualTo(steps);
+        assertThat(options.validators()).hasToString(validators);
     }
 
     @Test

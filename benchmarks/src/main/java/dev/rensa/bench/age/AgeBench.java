@@ -2,7 +2,6 @@ package dev.rensa.bench.age;
 
 import dev.rensa.bench.age.AgedNetwork.Cost;
 import dev.rensa.bench.age.AgedNetwork.Times;
-import dev.rensa.bench.disk.LedgerBytes;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.report.Rounds;
@@ -18,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/** (r) Joining, backing up and restoring on chains of several lengths, and the disk with and without a window. */
+/** (r) Joining, backing up and restoring on chains of several lengths, and the effects of pruning. */
 public final class AgeBench {
 
     private static final int PAYMENTS_PER_BLOCK = 2;
@@ -62,7 +61,6 @@ public final class AgeBench {
         compare("a backup of ten minutes", lengths, times, Times::backup);
         compare("a restore until a payment is final", lengths, times, Times::restore);
         measureFinality();
-        measureBlocks();
         measureWindow(RECENT_BLOCKS);
     }
 
@@ -113,32 +111,6 @@ public final class AgeBench {
                 ledger.growTo(length);
             }
         });
-    }
-
-    private void measureBlocks() {
-        double empty = bytesPerBlock(0);
-        report.add(Figure.of(
-                "r",
-                "disk per block of a node that keeps all",
-                empty,
-                "bytes",
-                "compacted; %.0f more per payment"
-                        .formatted((bytesPerBlock(PAYMENTS_PER_BLOCK) - empty) / PAYMENTS_PER_BLOCK)));
-    }
-
-    /** The newest 3,000 blocks take more space, so the first size is taken after them. */
-    private double bytesPerBlock(int payments) {
-        Path node = run.resolve("all-" + payments);
-        try (AgedLedger ledger = new AgedLedger(node, payments, Optional.empty())) {
-            ledger.growTo(RECENT_BLOCKS / 2);
-            long before = compactedBytes(node);
-            ledger.growTo(RECENT_BLOCKS);
-            return (compactedBytes(node) - before) / (RECENT_BLOCKS / 2.0);
-        }
-    }
-
-    private static long compactedBytes(Path node) {
-        return LedgerBytes.of(node).values().stream().mapToLong(Long::longValue).sum();
     }
 
     private void measureFinality() {

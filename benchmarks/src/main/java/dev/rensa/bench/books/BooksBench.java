@@ -3,6 +3,7 @@ package dev.rensa.bench.books;
 import dev.rensa.bench.database.BenchPostgres;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
+import dev.rensa.bench.sales.SalesPlan;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
@@ -51,15 +52,24 @@ public final class BooksBench {
         this.wallets = wallets;
     }
 
-    public void run(Path directory) {
+    public void run(Path directory, List<SalesPlan.Store> databases) {
         try (LocalNetwork network = LocalNetwork.ofValidators(directory, 1, 1, genesis, Map.of())) {
             network.start(1);
-            measure("SQLite", network, Map.of(), "jdbc:sqlite:" + directory.resolve("SQLite/wallet.db"));
-            try (BenchPostgres postgres = new BenchPostgres(directory)) {
-                Map<String, String> settings = postgres.settings("wallet");
-                String url = settings.get("rensa.wallet.postgresql.url") + "?user=postgres&reWriteBatchedInserts=true";
-                measure("PostgreSQL", network, settings, url);
+            for (SalesPlan.Store database : databases) {
+                switch (database) {
+                    case SQLITE ->
+                        measure("SQLite", network, Map.of(), "jdbc:sqlite:" + directory.resolve("SQLite/wallet.db"));
+                    case POSTGRESQL -> measureOnPostgres(network);
+                }
             }
+        }
+    }
+
+    private void measureOnPostgres(LocalNetwork network) {
+        try (BenchPostgres postgres = new BenchPostgres(network.directory())) {
+            Map<String, String> settings = postgres.settings("wallet");
+            String url = settings.get("rensa.wallet.postgresql.url") + "?user=postgres&reWriteBatchedInserts=true";
+            measure("PostgreSQL", network, settings, url);
         }
     }
 

@@ -26,13 +26,9 @@ public final class ConsensusComparison {
         String note =
                 "CometBFT " + CometBft.version(CometBft.COMMAND) + " checks no signature and keeps no balances here";
         report.add(Figure.of("q", "rate, Rensa ÷ CometBFT", rensa.perSecond() / other.perSecond(), "×", note));
-        report.add(Figure.of(
-                "q",
-                "time to finality, Rensa ÷ CometBFT, p50",
-                rensa.p50Millis() / other.p50Millis(),
-                "×",
-                "goal 0.5"));
-        report.add(Figure.of(
-                "q", "time to finality, Rensa ÷ CometBFT, p99", rensa.p99Millis() / other.p99Millis(), "×", ""));
+        double p50 = rensa.latency().p50Millis() / other.latency().p50Millis();
+        double p99 = rensa.latency().p99Millis() / other.latency().p99Millis();
+        report.add(Figure.of("q", "time to finality, Rensa ÷ CometBFT, p50", p50, "×", ""));
+        report.add(Figure.of("q", "time to finality, Rensa ÷ CometBFT, p99", p99, "×", ""));
     }
 }

@@ -12,16 +12,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** (a) Confirmed transfers a second, load generator and nodes on this machine. */
+/** (a) Confirmed transfers per second of nodes that mine. The load generator runs on the same machine. */
 public final class ConfirmBench {
 
-    static final int BATCH = 1_000;
+    private static final int BATCH = 1_000;
 
     /** What a node's mempool holds before it is fed no more, in seconds of its ceiling: a few blocks' worth. */
-    static final double MAX_WAITING_SECONDS = 2;
+    private static final double MAX_WAITING_SECONDS = 2;
 
     /** Until then compilers take as much of the machine as transfers do: a node runs for weeks. */
-    static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
+    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
 
     /** Blocks come once a second on average, as in the networks that users compare with. */
     private static final long HASHES_PER_SECOND = 60_000;
@@ -30,7 +30,7 @@ public final class ConfirmBench {
     private static final int BLOCK_BYTES = 8 << 20;
 
     /** More is signed beforehand than this share of the ceiling could use up. */
-    static final double SIGNED_SHARE = 0.8;
+    private static final double SIGNED_SHARE = 0.8;
 
     private ConfirmBench() {}
 

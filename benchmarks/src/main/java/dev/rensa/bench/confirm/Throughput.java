@@ -16,8 +16,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
 /** Feeds signed loads to all nodes of a network for some time, and finds out what became of every transfer. */
 public final class Throughput {
@@ -51,28 +49,15 @@ public final class Throughput {
 
     private final LocalNetwork network;
     private final List<LocalNode> nodes;
-    private final Function<TipWatch, BooleanSupplier> holdBack;
+    private final int maxWaiting;
 
     /**
      * @param maxWaiting transfers in a node's mempool above which it is fed no more
      */
     public Throughput(LocalNetwork network, int maxWaiting) {
-        this(network, watch -> () -> watch.mempool() > maxWaiting);
-    }
-
-    private Throughput(LocalNetwork network, Function<TipWatch, BooleanSupplier> holdBack) {
         this.network = network;
         this.nodes = network.running();
-        this.holdBack = holdBack;
-    }
-
-    /**
-     * One that feeds at a steady rate, to measure how long a transfer takes.
-     *
-     * @param millisPerBatch time from one batch of a connection to its next
-     */
-    static Throughput paced(LocalNetwork network, long millisPerBatch) {
-        return new Throughput(network, _ -> new SteadyRate(Duration.ofMillis(millisPerBatch)));
+        this.maxWaiting = maxWaiting;
     }
 
     /**
@@ -100,7 +85,7 @@ public final class Throughput {
         for (int n = 0; n < nodes.size(); n++) {
             TipWatch watch = watches.get(n);
             for (SignedLoad load : loads.get(n)) {
-                submitters.add(new Submitter(nodes.get(n).client(), load, holdBack.apply(watch)));
+                submitters.add(new Submitter(nodes.get(n).client(), load, () -> watch.mempool() > maxWaiting));
             }
         }
         List<Mark> marks = new ArrayList<>();

@@ -140,9 +140,14 @@ public final class DiskBench {
             send(validators, new FundedAccount(1).publicKey(), Amount.ofMon(1));
         }
         Growth quiet = new Growth(assets.after(), sizes(network));
-        reportChain("node", coins, assets, quiet, singles);
+        // These blocks are too young for the node's other figures, which BlockBytes measures.
+        addPayment("node", "asset", assets, bytesPerBlock("node", coins, quiet, singles));
         for (String database : DATABASES) {
-            reportChain("explorer, " + database, coins, assets, quiet, singles);
+            String store = "explorer, " + database;
+            double block = bytesPerBlock(store, coins, quiet, singles);
+            addPayment(store, "coin", coins, block);
+            addPayment(store, "asset", assets, block);
+            add(store + ": block", block, quiet, store, quiet.blocks());
         }
         for (String database : DATABASES) {
             String store = "wallet, " + database;
@@ -153,13 +158,16 @@ public final class DiskBench {
     }
 
     /** Full and quiet blocks give two equations for the bytes of a payment and of a block. */
-    private void reportChain(String store, Growth coins, Growth assets, Growth quiet, int singles) {
+    private double bytesPerBlock(String store, Growth coins, Growth quiet, int singles) {
         int both = payments * shops.size();
         double determinant = (double) both * quiet.blocks() - (double) singles * coins.blocks();
-        double block = ((double) both * quiet.bytes(store) - (double) singles * coins.bytes(store)) / determinant;
-        add(store + ": coin payment", (coins.bytes(store) - block * coins.blocks()) / both, coins, store, both);
-        add(store + ": asset payment", (assets.bytes(store) - block * assets.blocks()) / both, assets, store, both);
-        add(store + ": block", block, quiet, store, quiet.blocks());
+        return ((double) both * quiet.bytes(store) - (double) singles * coins.bytes(store)) / determinant;
+    }
+
+    private void addPayment(String store, String kind, Growth growth, double bytesPerBlock) {
+        int both = payments * shops.size();
+        double bytes = (growth.bytes(store) - bytesPerBlock * growth.blocks()) / both;
+        add(store + ": " + kind + " payment", bytes, growth, store, both);
     }
 
     private void add(String what, double bytes, Growth growth, String store, long count) {

@@ -6,6 +6,7 @@ import java.util.List;
 /** Running validators whose blocks are final at once. They are numbered from 0. Closing stops them. */
 public interface FinalChain extends AutoCloseable {
 
+    /** The usual size of a network, and the only one at which programs are compared. */
     int VALIDATORS = 4;
 
     /** Takes the blocks of one validator, in their order. */
@@ -26,7 +27,7 @@ public interface FinalChain extends AutoCloseable {
     /** The transactions of a block. */
     List<byte[]> block(long height);
 
-    /** The CPU time of all validators together since their start. */
+    /** The CPU time of all running validators together since their start. */
     Duration cpuTime();
 
     @Override

@@ -65,12 +65,18 @@ final class FinalityDriver {
     private final AtomicLong sent = new AtomicLong();
     private long verifiedHeight;
 
-    FinalityDriver(FinalChain chain) {
+    FinalityDriver(FinalChain chain, int validators) {
         this.chain = chain;
-        for (int validator = 0; validator < FinalChain.VALIDATORS; validator++) {
+        for (int validator = 0; validator < validators; validator++) {
             reported.add(new Reported());
             chain.listen(validator, reported.getLast()::committed);
         }
+    }
+
+    /** From now on the last validator gets no requests, and no round waits for it. */
+    void leaveOutLast() {
+        verify();
+        reported.removeLast();
     }
 
     /** Sends requests as fast as their transactions become final. Request {@code n} uses connection {@code n mod 8}. */
@@ -88,7 +94,7 @@ final class FinalityDriver {
         double count = (double) (sent.get() - sentBefore);
         return new FullRound(
                 count * 1e9 / (end - start),
-                chain.cpuTime().minus(cpuBefore).toNanos() / 1e3 / count / FinalChain.VALIDATORS,
+                chain.cpuTime().minus(cpuBefore).toNanos() / 1e3 / count / reported.size(),
                 count / (reported.getFirst().nanosByHeight.size() - blocksBefore));
     }
 
@@ -152,7 +158,7 @@ final class FinalityDriver {
     }
 
     private void send(List<List<byte[]>> requests, Pace pace, int connection) {
-        int validator = connection % FinalChain.VALIDATORS;
+        int validator = connection % reported.size();
         for (int request = connection; request < requests.size(); request += CONNECTIONS) {
             Sent at = new Sent(validator, pace.await(request));
             List<byte[]> transactions = requests.get(request);

@@ -78,12 +78,15 @@ final class RensaChain implements FinalChain {
 
     @Override
     public Duration cpuTime() {
-        return nodes.stream().map(LocalNode::cpuTime).reduce(Duration.ZERO, Duration::plus);
+        return nodes.stream()
+                .filter(LocalNode::isRunning)
+                .map(LocalNode::cpuTime)
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     @Override
     public void close() {
         http.shutdownNow();
-        nodes.forEach(LocalNode::kill);
+        nodes.stream().filter(LocalNode::isRunning).forEach(LocalNode::kill);
     }
 }

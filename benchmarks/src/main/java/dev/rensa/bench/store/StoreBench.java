@@ -45,13 +45,6 @@ public final class StoreBench {
         this.work = work;
     }
 
-    /** Measures an empty node. */
-    public void runEmpty() {
-        Path folder = work.resolve("empty");
-        ChainFiles.delete(folder);
-        measureProcess(folder, "an empty store");
-    }
-
     /** Measures a chain of so many blocks without transactions. */
     public void runBlocks(int blocks) {
         Path folder = ChainFiles.kept(work.resolve("blocks-" + blocks), f -> {

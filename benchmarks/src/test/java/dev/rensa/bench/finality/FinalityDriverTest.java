@@ -16,7 +16,7 @@ class FinalityDriverTest {
 
     @Test
     void shouldTimeEachTransactionOnce() {
-        FinalityDriver driver = new FinalityDriver(new BlockPerRequest(UnaryOperator.identity()));
+        FinalityDriver driver = new FinalityDriver(new BlockPerRequest(UnaryOperator.identity()), 4);
 
         assertThat(driver.atFullLoad(REQUESTS).perBlock()).isEqualTo(2);
         assertThat(driver.verify()).hasSize(4);
@@ -26,11 +26,23 @@ class FinalityDriverTest {
     @Test
     void shouldFailIfATransactionIsFinalTwiceInPlaceOfAnother() {
         FinalityDriver driver =
-                new FinalityDriver(new BlockPerRequest(sent -> List.of(sent.getFirst(), sent.getFirst())));
+                new FinalityDriver(new BlockPerRequest(sent -> List.of(sent.getFirst(), sent.getFirst())), 4);
 
         driver.atFullLoad(REQUESTS);
 
         assertThatThrownBy(driver::verify).hasMessageContaining("repeated or unknown");
+    }
+
+    @Test
+    void shouldGoOnWithoutAValidatorThatIsDown() {
+        BlockPerRequest chain = new BlockPerRequest(UnaryOperator.identity());
+        FinalityDriver driver = new FinalityDriver(chain, 2);
+
+        driver.leaveOutLast();
+        chain.listeners.removeLast();
+        driver.atFullLoad(REQUESTS);
+
+        assertThat(driver.verify()).hasSize(4);
     }
 
     private static final class BlockPerRequest implements FinalChain {
@@ -49,6 +61,7 @@ class FinalityDriverTest {
 
         @Override
         public synchronized void submit(int validator, List<byte[]> transactions) {
+            assertThat(validator).as("a running validator").isLessThan(listeners.size());
             blocks.add(content.apply(transactions));
             listeners.forEach(listener -> listener.committed(blocks.size(), transactions.size()));
         }
