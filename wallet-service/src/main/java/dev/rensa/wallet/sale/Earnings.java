@@ -59,6 +59,7 @@ public final class Earnings {
     private final EarningStore earnings;
     private final SharedEarnings shared;
     private final ForwardedEarnings forwarded;
+    private final ForgottenIssues forgotten;
     private final LedgerRefunds ledger;
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
@@ -72,6 +73,7 @@ public final class Earnings {
             SaleStore store,
             EarningStore earnings,
             ForwardedEarnings forwarded,
+            ForgottenIssues forgotten,
             LedgerRefunds ledger,
             AssetOrders orders,
             IssuerAccounts issuers,
@@ -83,6 +85,7 @@ public final class Earnings {
         this.earnings = earnings;
         this.shared = new SharedEarnings(earnings, orders, issuers, assets, nodes, clock);
         this.forwarded = forwarded;
+        this.forgotten = forgotten;
         this.ledger = ledger;
         this.orders = orders;
         this.issuers = issuers;
@@ -174,6 +177,9 @@ public final class Earnings {
         Sale.Terms terms = sale.terms();
         CurrentNetwork.require(nodes, "the sale", terms.network());
         boolean isNew = terms.atMillis() >= Math.max(startedMillis, clock.millis() - NEW_FOR_MILLIS);
+        if (!isNew) {
+            forgotten.requireNoneOfFormerIssuer(terms);
+        }
         Optional<EarningStore.Found> found = earnings.found(terms).filter(line -> line.units() == terms.earned());
         if (found.isPresent()) {
             found.map(EarningStore.Found::transfer).ifPresent(transfer -> earnings.link(terms.id(), transfer));

@@ -2,9 +2,6 @@ package dev.rensa.wallet.sale;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.transaction.AssetOperation.Issue;
-import dev.rensa.protocol.transaction.AssetTransaction;
-import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.payment.AssetOrders;
@@ -12,11 +9,9 @@ import dev.rensa.wallet.payment.IssuerAccounts;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.sale.RefundStore.Holding;
 import dev.rensa.wallet.transfer.Transition;
-import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Gives promised points to the account to which a recovery has moved the card's points. Thread-safe. */
 @Singleton
@@ -25,7 +20,7 @@ public final class ForwardedEarnings {
     private final EarningStore store;
     private final CardPositions positions;
     private final LedgerRefunds ledger;
-    private final UnknownTransactions unknown;
+    private final ForgottenIssues forgotten;
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
 
@@ -33,13 +28,13 @@ public final class ForwardedEarnings {
             EarningStore store,
             CardPositions positions,
             LedgerRefunds ledger,
-            UnknownTransactions unknown,
+            ForgottenIssues forgotten,
             AssetOrders orders,
             IssuerAccounts issuers) {
         this.store = store;
         this.positions = positions;
         this.ledger = ledger;
-        this.unknown = unknown;
+        this.forgotten = forgotten;
         this.orders = orders;
         this.issuers = issuers;
     }
@@ -52,7 +47,8 @@ public final class ForwardedEarnings {
         }
         Account issuer = issuers.of(sale.asset());
         ledger.requireRead(sale.network(), issuer.key());
-        if (hasForgottenIssue(sale)) {
+        // The writer would not recognise an issue to the former account.
+        if (forgotten.exists(sale)) {
             return false;
         }
         List<AssetOperation> operations = ForwardedIssue.of(Earnings.issue(sale), present);
@@ -60,17 +56,5 @@ public final class ForwardedEarnings {
         PreparedTransfer prepared = orders.prepare(issuer, operations, sale.order(), key, Transition.WALLET);
         var _ = orders.order(prepared.withoutDeadline(), store.naming(List.of(sale.id())));
         return true;
-    }
-
-    /** The writer would not recognise an issue to the former account. Those of release 0.4 name no shop. */
-    private boolean hasForgottenIssue(Sale.Terms sale) {
-        return unknown.with(sale.network(), sale.holder()).stream()
-                .flatMap(each -> each instanceof AssetTransaction it ? it.operations().stream() : Stream.empty())
-                .anyMatch(each -> each instanceof Issue it
-                        && it.recipient().equals(sale.holder())
-                        && it.asset().equals(sale.asset())
-                        && it.amount() == sale.earned()
-                        && ShopMark.plainMemo(it).equals(sale.order())
-                        && Sale.idIn(sale.network(), it).map(sale.id()::equals).orElse(true));
     }
 }

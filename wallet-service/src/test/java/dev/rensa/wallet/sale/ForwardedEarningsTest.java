@@ -3,6 +3,7 @@ package dev.rensa.wallet.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation.HandOver;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
@@ -16,6 +17,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.store.books.JdbcBookStore;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,32 @@ class ForwardedEarningsTest {
         recover(cafe.hanako.key(), fresh.key());
         cafe.undo("1", null, null, null);
         assertThat(balance(fresh.key())).isEqualTo(500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "false, true"})
+    void shouldNotRepeatWhatAFormerIssuerHasGiven(boolean isForwarded, boolean hasReadBlocks) {
+        Account next =
+                cafe.shop.wallet.wallets().create("next").wallet().accounts().getFirst();
+        pay();
+        if (isForwarded) {
+            recover(cafe.hanako.key(), fresh.key());
+        }
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.settled("1");
+        cafe.shop.carryOut(cafe.issuer, new HandOver(cafe.points.id(), next.key(), ""));
+        cafe.putBack(snapshot);
+        cafe.shop.pass(Duration.ofMinutes(1));
+        if (hasReadBlocks) {
+            cafe.shop.wallet.round();
+        }
+
+        advance();
+
+        assertThat(cafe.settled("1").earning().isFinal()).isTrue();
+        // Any issue of the new issuer is final before this transfer.
+        cafe.shop.carryOut(next, standing(OperationKind.FREEZE));
+        assertThat(cafe.balance() + balance(fresh.key())).isEqualTo(430);
     }
 
     /** The second attempt has given the points, so a repetition of the first one does not find them. */

@@ -7,6 +7,7 @@ import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Lets a request wait until the wallet has read what a node has shown it. */
 public final class ReadBlocks {
@@ -20,7 +21,12 @@ public final class ReadBlocks {
 
     /** Refuses while a view of an account has transactions that the wallet has not read. */
     public static void require(ReconciliationStore store, BlockHash network, PublicKey account, AccountView view) {
-        for (int look = 1; store.isBehind(network, account, view); look++) {
+        require(() -> !store.isBehind(network, account, view));
+    }
+
+    /** The same for any condition on the blocks that the wallet has read. */
+    public static void require(BooleanSupplier isRead) {
+        for (int look = 1; !isRead.getAsBoolean(); look++) {
             if (look == MAX_LOOKS) {
                 throw TransferRefusedException.reconciling();
             }
