@@ -201,9 +201,7 @@ final class Auditor {
         return sumLots(operations.stream()
                 .flatMap(lot -> lot.quantity().stream()
                         .map(points -> new Sale(
-                                keyIn(lot.memo()),
-                                lot.kind(),
-                                points.value().longValueExact()))));
+                                keyIn(lot.memo()), lot.kind(), points.value().longValueExact()))));
     }
 
     /** A transaction has one operation for each lot. The earnings of several sales can share one transaction. */

@@ -38,7 +38,10 @@ public final class ExpiredLots {
      * @param later those to which recoveries have moved them, in their order
      * @param forwardedTo the one that has got the earned points in place of the sale's account
      */
-    record Route(Sale.Terms sale, List<PublicKey> later, @Nullable PublicKey forwardedTo) {}
+    record Route(
+            Sale.Terms sale,
+            List<PublicKey> later,
+            @Nullable PublicKey forwardedTo) {}
 
     /**
      * Empty if the books lack the lot of the sale's account. If they cannot tell that of a later account, all points
@@ -59,7 +62,10 @@ public final class ExpiredLots {
     }
 
     /** Points that several routes have in common count once. */
-    private record Source(PublicKey account, @Nullable PublicKey movedTo, @Nullable String forwardedSale) {
+    private record Source(
+            PublicKey account,
+            @Nullable PublicKey movedTo,
+            @Nullable String forwardedSale) {
 
         Source(PublicKey account, @Nullable PublicKey movedTo) {
             this(account, movedTo, null);

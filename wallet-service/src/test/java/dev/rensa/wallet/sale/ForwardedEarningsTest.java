@@ -74,8 +74,8 @@ class ForwardedEarningsTest {
         cafe.shop.carryOut(cafe.issuer, standing(OperationKind.UNFREEZE));
         cafe.putBack(snapshot);
 
-        cafe.shop.runUntil(() ->
-                cafe.shop.wallet.database().number("SELECT COUNT(*) FROM sale WHERE reconcile_at IS NULL") == 1);
+        cafe.shop.runUntil(
+                () -> cafe.shop.wallet.database().number("SELECT COUNT(*) FROM sale WHERE reconcile_at IS NULL") == 1);
 
         assertThat(cafe.sell("1", 120, 50).earning().isFinal()).isTrue();
         assertThat(cafe.balance()).isZero();
