@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.local.IsolationWarning;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.ProcessTable;
 import dev.rensa.cli.session.WalletSession;
@@ -33,6 +34,7 @@ public final class StatusCommand {
             terminal.say("");
             Status.print(home.settings().nodes(), terminal);
             session.statusIfAnswering().ifPresent(wallet -> WalletStatusReport.printProblem(wallet.json(), terminal));
+            IsolationWarning.print(home.settings(), terminal);
         }
     }
 }

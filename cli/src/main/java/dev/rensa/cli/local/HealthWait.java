@@ -63,13 +63,22 @@ public final class HealthWait {
                 }
                 String logged = LogTail.of(home.log(name))
                         .lastLine()
-                        .map(line -> line.substring(0, Math.min(line.length(), SHOWN_CHARACTERS)))
+                        .map(HealthWait::shorten)
                         .map(line -> "; the last line of its log: " + line)
                         .orElse("");
                 terminal.announce("  " + name + " is still starting after " + seconds() + " s" + logged);
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }
+    }
+
+    /** Cuts a long line after a whole word, if it has one, and marks the cut. */
+    static String shorten(String line) {
+        if (line.length() <= SHOWN_CHARACTERS) {
+            return line;
+        }
+        int space = line.lastIndexOf(' ', SHOWN_CHARACTERS);
+        return line.substring(0, space > 0 ? space : SHOWN_CHARACTERS) + " …";
     }
 
     private void requireAllAlive() {

@@ -17,7 +17,9 @@ public final class ProcessTable {
     /** Prints the table, and tells whether any process runs. */
     public static boolean print(NetworkHome home, Terminal terminal) throws IOException {
         if (!home.wasStarted()) {
-            throw CommandFailure.refused("no-network", "No network was started yet. Start one: ./rensa up.");
+            throw CommandFailure.refused(
+                    "no-network",
+                    "No network was started yet. Start one: ./rensa up. Or join one: ./rensa up --join TEXT.");
         }
         NetworkSettings network = home.settings();
         List<String> remarks = new ArrayList<>();

@@ -35,8 +35,8 @@ public final class ThisMachine {
                 ? new CommandFailure(
                         ExitStatus.UNAVAILABLE,
                         "no-network",
-                        "No network was started yet. Start one with `./rensa up --quorum 4`, or name another with "
-                                + option + ".")
+                        "No network was started yet. Start one with `./rensa up --quorum 4`, join one with"
+                                + " `./rensa up --join TEXT`, or name another with " + option + ".")
                 : CommandFailure.usage("The address of the service is missing. Give it with " + option + ".");
     }
 }

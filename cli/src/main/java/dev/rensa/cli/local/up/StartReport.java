@@ -1,6 +1,7 @@
 package dev.rensa.cli.local.up;
 
 import dev.rensa.cli.local.FirstNode;
+import dev.rensa.cli.local.IsolationWarning;
 import dev.rensa.cli.local.LaunchSettings;
 import dev.rensa.cli.local.LinkEntry;
 import dev.rensa.cli.local.MachineAddresses;
@@ -45,6 +46,7 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
                         : "Open the wallet, make a payment, and watch it travel in the explorer.");
         showTill();
         showInvitation();
+        IsolationWarning.print(network, terminal);
     }
 
     private void showRole(JsonObject status) {
