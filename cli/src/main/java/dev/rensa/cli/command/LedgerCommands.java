@@ -51,7 +51,7 @@ public final class LedgerCommands {
     @Command(
             name = "validator-key",
             preprocessor = PassedOn.class,
-            description = "Create your own validator's key, for a network that several organisations found.",
+            description = "Create your own validator's key, for a network of several organisations.",
             footer = "validator-key --name bank --address ledger.bank.example:7400")
     static void validatorKey(@Parameters @Nullable List<String> arguments, @Mixin Terminal terminal)
             throws IOException {
@@ -71,6 +71,7 @@ public final class LedgerCommands {
             name = "backup",
             description = {
                 "Add the new final blocks of a running node to a backup.",
+                "The backup has no keys of wallets or validators. Back those up separately.",
                 "./rensa verify FOLDER checks a backup completely, without a node. See docs/backup.md."
             },
             footer = {"backup ledger-backup", "backup ledger-backup --from https://node.example --hold"})
@@ -99,8 +100,9 @@ public final class LedgerCommands {
     @Command(
             name = "restore",
             description = {
-                "Restore a lost ledger from a backup. See docs/backup.md.",
-                "It asks, and checks the backup, before it stops anything. You can repeat it after an interruption."
+                "Restore a lost ledger from a backup. The wallet has its own restore. See docs/backup.md.",
+                "It asks before it replaces a ledger, unless you add --yes.",
+                "It checks the backup before it stops anything. You can repeat it after an interruption."
             },
             footer = "restore ledger-backup")
     static void restore(

@@ -182,7 +182,10 @@ public final class NetworkCommands {
 
     @Command(
             name = "reset",
-            description = "Stop the whole network, and delete the chain, the wallets and the logs. It asks first.",
+            description = {
+                "Stop the whole network, and delete the chain, the wallets and the logs.",
+                "It asks first, unless you add --yes."
+            },
             footer = "reset --yes")
     static void reset(@Mixin Terminal terminal) throws IOException {
         new HomeProcesses(NetworkHome.of(terminal), terminal).reset();

@@ -75,7 +75,7 @@ final class BackupFolder {
     Genesis genesis() throws IOException {
         Path file = folder.resolve(GENESIS);
         if (!Files.exists(file)) {
-            throw new MaintenanceException(folder + " is not a backup: it has no " + GENESIS + ".");
+            throw new MaintenanceException(folder + " is not a backup of a ledger: it has no " + GENESIS + ".");
         }
         try {
             return ChainBackup.requireQuorum(GenesisDocument.parse(Files.readString(file)));

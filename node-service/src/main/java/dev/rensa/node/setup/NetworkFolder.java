@@ -142,8 +142,9 @@ final class NetworkFolder {
 
     private List<String> stepsOfOneOperator(boolean inParts) {
         return List.of(
-                "Try it here:       ./rensa up --genesis " + folder.file(GENESIS),
-                "Run it in cluster: kubectl apply -f " + folder.file(SECRETS) + " && " + createParts(inParts)
+                "If you use ./rensa publish, replace helm/rensa below by the published chart (docs/kubernetes.md).",
+                "Try it here:         ./rensa up --genesis " + folder.file(GENESIS),
+                "Run it in a cluster: kubectl apply -f " + folder.file(SECRETS) + " && " + createParts(inParts)
                         + "helm install NAME helm/rensa -f " + folder.file(VALUES));
     }
 

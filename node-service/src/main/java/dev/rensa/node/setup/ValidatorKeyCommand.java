@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 /** Creates the key of one organisation's validator, so that no other organisation ever has it. */
 @Command(
         name = "validator-key",
-        description = "Creates the key of your own validator, for a network that several organisations found.",
+        description = "Creates the key of your own validator, for a network of several organisations.",
         sortOptions = false,
         usageHelpAutoWidth = true)
 final class ValidatorKeyCommand implements Callable<Integer> {

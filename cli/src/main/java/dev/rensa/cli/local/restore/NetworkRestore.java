@@ -116,7 +116,7 @@ public final class NetworkRestore {
             throw CommandFailure.usage("There is no folder " + backup + ".");
         }
         if (!Files.isReadable(backup.resolve("genesis.json"))) {
-            throw CommandFailure.usage(backup + " is not a backup: it has no genesis.json.");
+            throw CommandFailure.usage(backup + " is not a backup of a ledger: it has no genesis.json.");
         }
     }
 
