@@ -179,6 +179,7 @@ if [ -z "$WALLET" ]; then
 fi
 until_true "the wallet did not answer" wallet_answers
 account && a=$address a_id=$id
+say 'The test leaves its wallets, which have the label "helm test". The first is A.'
 say "A $a"
 fund
 account && b=$address

@@ -1,9 +1,10 @@
 {{- $validators := include "rensa.validatorsSecret" . }}
-{{- if $validators }}
 {{- $name := printf "%s-installation" (include "rensa.fullname" .) }}
 {{- $earlier := lookup "v1" "ConfigMap" .Release.Namespace $name }}
-{{- /* An upgrade never adds it, because Helm 3 cannot roll back to a kept object that the present revision lacks. */}}
-{{- if or .Release.IsInstall $earlier }}
+{{- /* An upgrade never adds it, because Helm cannot roll back to a kept object that the present revision lacks. */}}
+{{- /* For the same reason it stays in the release when the values lose the validators. */}}
+{{- $ours := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $earlier) .Release.Name }}
+{{- if or $ours (and $validators (or .Release.IsInstall $earlier)) }}
 # It stays when the release is deleted, so that a reinstallation does not count as the first start of these validators.
 apiVersion: v1
 kind: ConfigMap
@@ -17,6 +18,7 @@ metadata:
 data:
   {{- $network := sha256sum (printf "%s %s" $validators .Values.genesis.networkHash) }}
   {{- $kept := default dict (dig "data" dict $earlier) }}
+  {{- if not $validators }}{{ $network = get $kept "network" }}{{ end }}
   {{- $isSame := eq (get $kept "network") $network }}
   network: {{ quote $network }}
   {{- /* An upgrade ends the first start. It remembers a reinstallation, and that nodes of this network have run. */}}
@@ -27,5 +29,4 @@ data:
   {{- else if and $isSame (or $hasRun (eq (get $kept "new-network") "false")) }}
   new-network: "false"
   {{- end }}
-{{- end }}
 {{- end }}

@@ -49,7 +49,35 @@ class ChartNotesTest {
         assertThat(notes("wallet.enabled=true")).doesNotContain(warning);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"quorum":{"validators":["a"]}} | node.replicas=3                  | It makes no blocks | proof of work
+        {"quorum":{"validators":["a"]}} | node.validators.existingSecret=v | is installed       | no blocks
+        {"quorum":{"validators":["a"]}} | networkPolicy.outsidePeers[0].ipBlock.cidr=10.0.0.0/8 | is installed | no blocks
+        {"name":"quorum"}               | node.replicas=3                  | proof of work      | no blocks
+        ''                              | genesis.existingConfigMap=g      | If your genesis    | proof of work
+        """)
+    void shouldWarnAccordingToTheGenesis(String genesis, String values, String said, String notSaid) {
+        assertThat(notes("production=true,wallet.enabled=false," + values, genesis))
+                .contains(said)
+                .doesNotContain(notSaid);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "wallet.enabled=true,         Make a test payment. It leaves two wallets",
+        "genesis.existingConfigMap=g, only waits for a new final block",
+        "wallet.tls.existingSecret=t, The test makes no payment"
+    })
+    void shouldSayWhatTheTestDoes(String values, String said) {
+        assertThat(notes("wallet.admin.existingSecret=till," + values)).contains(said);
+    }
+
     private static String notes(String values) {
+        return notes(values, "");
+    }
+
+    private static String notes(String values, String genesis) {
         String output = KubeTools.helm(
                         "install",
                         "rensa",
@@ -57,6 +85,7 @@ class ChartNotesTest {
                         "--dry-run=client",
                         "--namespace",
                         "chain",
+                        "--set-literal=genesis.document=" + genesis,
                         "--set",
                         values)
                 .orFail();

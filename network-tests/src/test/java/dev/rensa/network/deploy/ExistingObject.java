@@ -24,6 +24,10 @@ record ExistingObject(String name, String json) {
                            {"name": "configmaps", "kind": "ConfigMap", "namespaced": true},
                            {"name": "secrets", "kind": "Secret", "namespaced": true}]}""";
 
+    private static final String APPS = """
+            {"kind": "APIResourceList", "groupVersion": "apps/v1",
+             "resources": [{"name": "statefulsets", "kind": "StatefulSet", "namespaced": true}]}""";
+
     /** Renders only one template, because the stand-in knows no other kinds of objects. */
     List<Manifest> render(Path directory, Scenario scenario, String template, String values, ExistingObject... others)
             throws IOException {
@@ -34,6 +38,8 @@ record ExistingObject(String name, String json) {
                 "{\"versions\": [\"v1\"]}",
                 "/api/v1",
                 RESOURCES,
+                "/apis/apps/v1",
+                APPS,
                 "/api/v1/namespaces/chain/" + name,
                 json));
         for (ExistingObject other : others) {
@@ -43,10 +49,9 @@ record ExistingObject(String name, String json) {
         server.createContext("/", call -> {
             try (call) {
                 call.getResponseHeaders().set("Content-Type", "application/json");
-                call.sendResponseHeaders(200, 0);
-                call.getResponseBody()
-                        .write(answers.getOrDefault(call.getRequestURI().getPath(), "{}")
-                                .getBytes(StandardCharsets.UTF_8));
+                String path = call.getRequestURI().getPath();
+                call.sendResponseHeaders(path.contains("/namespaces/") && !answers.containsKey(path) ? 404 : 200, 0);
+                call.getResponseBody().write(answers.getOrDefault(path, "{}").getBytes(StandardCharsets.UTF_8));
             }
         });
         server.start();
