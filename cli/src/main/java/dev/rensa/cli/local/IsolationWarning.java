@@ -42,7 +42,7 @@ public final class IsolationWarning {
         if (isMining) {
             terminal.note("Payments that you make now can be undone when it reconnects, even those shown as final.");
         }
-        terminal.note("It keeps trying. Check that the node at " + inviters.get().replace(",", " or ")
-                + " is reachable and still runs this network.");
+        terminal.note("It keeps trying. Check that the node at "
+                + inviters.get().replace(",", " or ") + " is reachable and still runs this network.");
     }
 }
