@@ -8,6 +8,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.Placeholders;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.AssetOrders;
@@ -98,7 +99,9 @@ public final class Earnings {
 
     /** Refuses a sale before anything is spent, if it is known that the issuer cannot give its points. */
     void requirePossible(Sale.Terms terms) {
-        String wallet = issuers.of(terms.asset()).wallet().value();
+        Account issuer = issuers.of(terms.asset());
+        requireNotGiven(terms, issuer);
+        String wallet = issuer.wallet().value();
         AssetDefinition asset = assets.definition(terms.asset());
         rules.policy(wallet).ifPresent(policy -> {
             rules.requireAllowedAtOnce(
@@ -119,8 +122,22 @@ public final class Earnings {
                 .orElse(0L);
     }
 
+    /** Prepares the issue of a new sale that spends nothing. */
+    PreparedTransfer prepareFirst(Sale.Terms terms, String actor) {
+        PreparedTransfer prepared = prepare(terms, 1, actor);
+        requireNotGiven(terms, prepared.request().from());
+        return prepared;
+    }
+
+    /** A till may repeat a sale that a restored database has forgotten. */
+    private void requireNotGiven(Sale.Terms terms, Account issuer) {
+        if (!issuer.key().equals(assets.definition(terms.asset()).creator())) {
+            forgotten.requireNoneOfFormerIssuer(terms, issuer.key());
+        }
+    }
+
     /** Prepares the issue. Attempts are counted from 1, and each has its own idempotency key. */
-    PreparedTransfer prepare(Sale.Terms terms, int attempt, String actor) {
+    private PreparedTransfer prepare(Sale.Terms terms, int attempt, String actor) {
         String key = key(terms.id(), attempt);
         return orders.prepare(
                 issuers.of(terms.asset()), assets.definition(terms.asset()), issue(terms), terms.order(), key, actor);
@@ -178,7 +195,7 @@ public final class Earnings {
         CurrentNetwork.require(nodes, "the sale", terms.network());
         boolean isNew = terms.atMillis() >= Math.max(startedMillis, clock.millis() - NEW_FOR_MILLIS);
         if (!isNew) {
-            forgotten.requireNoneOfFormerIssuer(terms);
+            assets.issuer(terms.asset()).ifPresent(issuer -> forgotten.requireNoneOfFormerIssuer(terms, issuer));
         }
         Optional<EarningStore.Found> found = earnings.found(terms).filter(line -> line.units() == terms.earned());
         if (found.isPresent()) {

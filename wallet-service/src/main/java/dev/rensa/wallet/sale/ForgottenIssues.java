@@ -1,5 +1,6 @@
 package dev.rensa.wallet.sale;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
@@ -7,10 +8,13 @@ import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.tracking.ReadBlocks;
 import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
 import jakarta.inject.Singleton;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -23,35 +27,53 @@ public final class ForgottenIssues {
     private final UnknownTransactions unknown;
     private final LedgerRefunds ledger;
     private final Assets assets;
+    private final SaleStore sales;
+    private final Map<AssetId, SeenIssuer> issuers = new ConcurrentHashMap<>();
 
-    public ForgottenIssues(UnknownTransactions unknown, LedgerRefunds ledger, Assets assets) {
+    /** Every transaction of a former issuer is in the blocks up to this height. */
+    private record SeenIssuer(PublicKey key, long height) {}
+
+    public ForgottenIssues(UnknownTransactions unknown, LedgerRefunds ledger, Assets assets, SaleStore sales) {
         this.unknown = unknown;
         this.ledger = ledger;
         this.assets = assets;
+        this.sales = sales;
     }
 
     boolean exists(Sale.Terms sale) {
-        return senders(sale).findAny().isPresent();
+        return issues(sale).findAny().isPresent();
     }
 
-    /** Refuses for now if a former issuer may have given the points. The present issuer's nonce does not show that. */
-    void requireNoneOfFormerIssuer(Sale.Terms sale) {
-        PublicKey creator = assets.definition(sale.asset()).creator();
-        PublicKey issuer = assets.issuer(sale.asset()).orElse(creator);
-        if (!issuer.equals(creator)) {
-            long height = assets.lots(sale.holder(), sale.asset()).height();
+    /** Refuses if a former issuer may have given the points. The present issuer's nonce does not show that. */
+    void requireNoneOfFormerIssuer(Sale.Terms sale, PublicKey issuer) {
+        requireHandOverRead(sale, issuer);
+        issues(sale).filter(each -> !each.sender().equals(issuer)).findAny().ifPresent(given -> {
+            throw sales.mayReturn(given.id())
+                    ? TransferRefusedException.reconciling()
+                    : new TransferRefusedException(
+                            WalletProblem.ORDER_TAKEN,
+                            "a former issuer has given the points of order " + sale.order() + " in transaction "
+                                    + given.id().toHex());
+        });
+    }
+
+    /** A busy wallet is always some blocks behind, so it does not wait for the newest block at each sale. */
+    private void requireHandOverRead(Sale.Terms sale, PublicKey issuer) {
+        SeenIssuer seen = issuers.get(sale.asset());
+        long known = seen != null && seen.key().equals(issuer) ? seen.height() : Long.MAX_VALUE;
+        if (ledger.followedHeight(sale.network()) < known) {
+            // A restored ledger can be shorter.
+            long height =
+                    Math.min(known, assets.lots(sale.holder(), sale.asset()).height());
+            issuers.put(sale.asset(), new SeenIssuer(issuer, height));
             ReadBlocks.require(() -> ledger.followedHeight(sale.network()) >= height);
         }
-        if (!senders(sale).allMatch(issuer::equals)) {
-            throw TransferRefusedException.reconciling();
-        }
     }
 
-    private Stream<PublicKey> senders(Sale.Terms sale) {
+    private Stream<Transaction> issues(Sale.Terms sale) {
         return unknown.with(sale.network(), sale.holder()).stream()
                 .filter(each -> each instanceof AssetTransaction it
-                        && it.operations().stream().anyMatch(operation -> gives(operation, sale)))
-                .map(Transaction::sender);
+                        && it.operations().stream().anyMatch(operation -> gives(operation, sale)));
     }
 
     /** The issues of release 0.4 name no shop. */

@@ -195,7 +195,7 @@ public final class Sales {
         Rows rows = new Rows(terms, due, limits);
         Acceptance acceptance = terms.spent() > 0
                 ? spend(spending.orElseGet(() -> prepareSpending(holder, id, charge)), rows)
-                : orders.order(earnings.prepare(terms, 1, seller.actor()).validAtMost(validFor()), rows);
+                : orders.order(earnings.prepareFirst(terms, seller.actor()).validAtMost(validFor()), rows);
         TransferId first = acceptance.transfer().id();
         if (acceptance.replayed()) {
             // The backup of an earlier version has the transfer without its sale.

@@ -111,6 +111,55 @@ class ForwardedEarningsTest {
         assertThat(cafe.balance() + balance(fresh.key())).isEqualTo(430);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, false", "0, true", "120, true"})
+    void shouldNotGivePointsAgainWhenATillRepeatsTheSaleOfAFormerIssuer(long spent, boolean hasReadBlocks) {
+        sellHandOverAndRestore(spent);
+        if (hasReadBlocks) {
+            cafe.shop.wallet.round();
+        }
+
+        Cafe.assertRefused("busy", () -> cafe.charge("1", spent, 50));
+
+        cafe.shop.runUntil(() -> cafe.shop.wallet.database().number("SELECT COUNT(*) FROM sale WHERE earned > 0") == 1);
+        assertThat(cafe.sell("1", spent, 50).earning().isFinal()).isTrue();
+        cafe.sell("2", 0, 1);
+        assertThat(cafe.balance()).isEqualTo(551 - spent);
+    }
+
+    @Test
+    void shouldRefuseTheOrderOfAFormerIssuerWhoseSaleCannotReturn() {
+        sellHandOverAndRestore(0);
+        cafe.shop.wallet.round();
+        cafe.shop.wallet.database().update("UPDATE unknown_transaction SET due_at = NULL");
+
+        Cafe.assertRefused("order-taken", () -> cafe.charge("1", 0, 50));
+    }
+
+    @Test
+    void shouldNotRepeatOwedPointsAfterTheAssetHasReturnedToItsCreator() {
+        cafe.shop.carryOut(cafe.issuer, new HandOver(cafe.points.id(), fresh.key(), ""));
+        pay();
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.settled("1");
+        cafe.shop.carryOut(fresh, new HandOver(cafe.points.id(), cafe.issuer.key(), ""));
+        cafe.putBack(snapshot);
+        cafe.shop.pass(Duration.ofMinutes(1));
+
+        advance();
+
+        cafe.settled("1");
+        cafe.sell("2", 0, 1);
+        assertThat(cafe.balance()).isEqualTo(431);
+    }
+
+    private void sellHandOverAndRestore(long spent) {
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.sell("1", spent, 50);
+        cafe.shop.carryOut(cafe.issuer, new HandOver(cafe.points.id(), fresh.key(), ""));
+        cafe.putBack(snapshot);
+    }
+
     /** The second attempt has given the points, so a repetition of the first one does not find them. */
     @Test
     void shouldNotForwardWhatTheFormerAccountHasGot() {
