@@ -121,7 +121,8 @@ class ForwardedEarningsTest {
 
         Cafe.assertRefused("busy", () -> cafe.charge("1", spent, 50));
 
-        cafe.shop.runUntil(() -> cafe.shop.wallet.database().number("SELECT COUNT(*) FROM sale WHERE earned > 0") == 1);
+        cafe.shop.runUntil(
+                () -> cafe.shop.wallet.database().number("SELECT COUNT(*) FROM sale WHERE reconcile_at IS NULL") == 1);
         assertThat(cafe.sell("1", spent, 50).earning().isFinal()).isTrue();
         cafe.sell("2", 0, 1);
         assertThat(cafe.balance()).isEqualTo(551 - spent);
