@@ -77,6 +77,8 @@ public enum RefusalReason {
     ORDER_TAKEN,
     /** The sale with this order number was undone, wholly or in part. */
     ORDER_UNDONE,
+    /** The ledger has this sale, but a restored wallet cannot show it. Do not charge it again. */
+    ORDER_PAID,
     /** The shop has no sale with this order number. */
     UNKNOWN_ORDER,
     /** The network's rules do not have this operation yet. */

@@ -100,7 +100,7 @@ public final class Earnings {
     /** Refuses a sale before anything is spent, if it is known that the issuer cannot give its points. */
     void requirePossible(Sale.Terms terms) {
         Account issuer = issuers.of(terms.asset());
-        requireNotGiven(terms, issuer);
+        forgotten.checkNew(terms, issuer.key());
         String wallet = issuer.wallet().value();
         AssetDefinition asset = assets.definition(terms.asset());
         rules.policy(wallet).ifPresent(policy -> {
@@ -125,15 +125,8 @@ public final class Earnings {
     /** Prepares the issue of a new sale that spends nothing. */
     PreparedTransfer prepareFirst(Sale.Terms terms, String actor) {
         PreparedTransfer prepared = prepare(terms, 1, actor);
-        requireNotGiven(terms, prepared.request().from());
+        forgotten.checkNew(terms, prepared.request().from().key());
         return prepared;
-    }
-
-    /** A till may repeat a sale that a restored database has forgotten. */
-    private void requireNotGiven(Sale.Terms terms, Account issuer) {
-        if (!issuer.key().equals(assets.definition(terms.asset()).creator())) {
-            forgotten.requireNoneOfFormerIssuer(terms, issuer.key());
-        }
     }
 
     /** Prepares the issue. Attempts are counted from 1, and each has its own idempotency key. */
@@ -195,7 +188,7 @@ public final class Earnings {
         CurrentNetwork.require(nodes, "the sale", terms.network());
         boolean isNew = terms.atMillis() >= Math.max(startedMillis, clock.millis() - NEW_FOR_MILLIS);
         if (!isNew) {
-            assets.issuer(terms.asset()).ifPresent(issuer -> forgotten.requireNoneOfFormerIssuer(terms, issuer));
+            forgotten.checkOwed(terms);
         }
         Optional<EarningStore.Found> found = earnings.found(terms).filter(line -> line.units() == terms.earned());
         if (found.isPresent()) {

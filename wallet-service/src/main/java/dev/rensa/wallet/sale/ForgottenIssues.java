@@ -45,15 +45,31 @@ public final class ForgottenIssues {
     }
 
     /** Refuses if a former issuer may have given the points. The present issuer's nonce does not show that. */
-    void requireNoneOfFormerIssuer(Sale.Terms sale, PublicKey issuer) {
-        requireHandOverRead(sale, issuer);
+    void checkOwed(Sale.Terms sale) {
+        PublicKey issuer = assets.issuer(sale.asset()).orElseThrow(TransferRefusedException::reconciling);
+        long height = assets.lots(sale.holder(), sale.asset()).height();
+        ReadBlocks.require(() -> ledger.followedHeight(sale.network()) >= height);
+        requireNoneOfOthers(sale, issuer);
+    }
+
+    /** The same for a request of a till, which may repeat a forgotten sale. It checks only after a hand-over. */
+    void checkNew(Sale.Terms sale, PublicKey issuer) {
+        if (issuer.equals(assets.definition(sale.asset()).creator())) {
+            issuers.remove(sale.asset());
+        } else {
+            requireHandOverRead(sale, issuer);
+            requireNoneOfOthers(sale, issuer);
+        }
+    }
+
+    private void requireNoneOfOthers(Sale.Terms sale, PublicKey issuer) {
         issues(sale).filter(each -> !each.sender().equals(issuer)).findAny().ifPresent(given -> {
             throw sales.mayReturn(given.id())
                     ? TransferRefusedException.reconciling()
                     : new TransferRefusedException(
-                            WalletProblem.ORDER_TAKEN,
+                            WalletProblem.ORDER_PAID,
                             "a former issuer has given the points of order " + sale.order() + " in transaction "
-                                    + given.id().toHex());
+                                    + given.id().toHex() + ": do not charge this sale again");
         });
     }
 

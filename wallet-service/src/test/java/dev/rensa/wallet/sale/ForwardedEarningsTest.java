@@ -134,7 +134,7 @@ class ForwardedEarningsTest {
         cafe.shop.wallet.round();
         cafe.shop.wallet.database().update("UPDATE unknown_transaction SET due_at = NULL");
 
-        Cafe.assertRefused("order-taken", () -> cafe.charge("1", 0, 50));
+        Cafe.assertRefused("order-paid", () -> cafe.charge("1", 0, 50));
     }
 
     @Test

@@ -109,7 +109,9 @@ public class SaleResource {
     @APIResponseSchema(value = SaleViews.SaleView.class, responseCode = "202", responseDescription = "The sale")
     @APIResponse(responseCode = "400", description = "card-mistyped, too-many-decimals or malformed-request")
     @APIResponse(responseCode = "404", description = "unknown-card, unknown-wallet or unknown-asset")
-    @APIResponse(responseCode = "409", description = "order-taken, order-undone, issuer-elsewhere or no-assets")
+    @APIResponse(
+            responseCode = "409",
+            description = "order-paid, order-taken, order-undone, issuer-elsewhere or no-assets")
     @APIResponse(responseCode = "410", description = "card-revoked")
     @APIResponse(
             responseCode = "422",
