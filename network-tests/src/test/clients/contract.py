@@ -1,6 +1,7 @@
 """What the contract test knows beyond the documents. Schemathesis loads it before it reads one."""
 
 import json
+import re
 from pathlib import Path
 
 import schemathesis
@@ -11,6 +12,7 @@ KNOWN = json.loads(Path("known.json").read_text())
 
 MAX_MEMO_BYTES = 256
 MANY_BLOCKS = range(3, 1001)
+VALIDATOR_KEY = "validator1p0xlxvlhemja6c4dqv22uapctqupfhlxm9h8z3k2e72q4k9hcz7vqn0fa2f"
 
 
 @schemathesis.hook
@@ -61,6 +63,8 @@ def before_call(context, case, kwargs):
     """Keeps to what JSON Schema cannot express, and spares the miners."""
     if isinstance(case.body, (dict, list)):
         case.body = fit(case.body)
+    if "nodeKey" in (case.path_parameters or {}):
+        case.path_parameters["nodeKey"] = fit_node_key(case.path_parameters["nodeKey"])
 
 
 def fit(value):
@@ -82,6 +86,15 @@ def fit_memo(memo):
 def fit_blocks(blocks):
     """To mine hundreds of blocks would take the time of all other requests."""
     return MANY_BLOCKS[0] if blocks in MANY_BLOCKS else blocks
+
+
+def fit_node_key(key):
+    """A key in the form validator1… ends with a checksum."""
+    if re.fullmatch("validator1[ac-hj-np-z02-9]{59}", str(key)):
+        return VALIDATOR_KEY
+    if re.fullmatch("VALIDATOR1[AC-HJ-NP-Z02-9]{59}", str(key)):
+        return VALIDATOR_KEY.upper()
+    return key
 
 
 FITTING = {"memo": fit_memo, "blocks": fit_blocks}

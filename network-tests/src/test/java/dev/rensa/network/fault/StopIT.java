@@ -112,7 +112,7 @@ class StopIT {
     private static List<String> partings(LocalNode peer, LocalNode from) {
         return read(peer.log())
                 .lines()
-                .filter(line -> line.contains("Disconnected from " + from.name()))
+                .filter(line -> line.contains("Disconnected from ") && line.contains(from.name()))
                 .toList();
     }
 
