@@ -71,16 +71,24 @@ function showStep(parts, request, step, isEarlier) {
   }
 }
 
-function showButtons(parts, { sale }, { state, isSlow }, isEarlier) {
+function showButtons(parts, { sale }, { state, isSlow, failure }, isEarlier) {
   parts.cancel.hidden = !sale || !(isSlow || ["unknown", "missing", "pending"].includes(state));
   parts.next.hidden = state === "sending" || state === "unknown" || (state === "missing" && Boolean(sale));
   parts.again.hidden = state !== "missing";
-  parts.change.hidden = !sale || isEarlier || !["refused", "failed"].includes(state);
+  parts.change.hidden = !sale || isEarlier || isRecorded(failure) || !["refused", "failed"].includes(state);
   setText(parts.next, say({ pending: "tillSetAside", missing: "tillDiscard" }[state] ?? "tillNext"));
+}
+
+/** The ledger has this sale although the wallet refuses it. A new order would charge the customer again. */
+function isRecorded(failure) {
+  return failure?.code === "order-paid";
 }
 
 /** The keys of the title and of the advice. */
 function wordsOf(request, { state, sale, failure }) {
+  if (isRecorded(failure)) {
+    return ["tillRecorded"];
+  }
   switch (state) {
     case "sending":
       return ["tillSending"];

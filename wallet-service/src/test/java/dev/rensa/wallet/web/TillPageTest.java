@@ -85,7 +85,9 @@ class TillPageTest extends PageTestBase {
         /** The wallet answers at once, without waiting for finality. */
         IMPATIENT,
         /** The wallet refuses orders, because the network makes no blocks. */
-        STANDSTILL
+        STANDSTILL,
+        /** The wallet refuses orders, because the ledger already has them. */
+        ORDER_PAID
     }
 
     private final String points = AssetSteps.freshSymbol();
@@ -335,6 +337,11 @@ class TillPageTest extends PageTestBase {
         charge("5", Line.STANDSTILL);
         assertThat(answer()).containsText("Not charged 5 " + points + " The network makes no blocks.");
         line = Line.OPEN;
+
+        charge("6", Line.ORDER_PAID);
+        assertThat(title()).hasText("Already recorded");
+        assertThat(button(till, "Change the amount")).isHidden();
+        line = Line.OPEN;
     }
 
     private void resumesARequestOfTheLastRelease() {
@@ -526,6 +533,10 @@ class TillPageTest extends PageTestBase {
             route.fulfill(new Route.FulfillOptions()
                     .setStatus(503)
                     .setBody("{\"code\":\"standstill\",\"detail\":\"the network makes no blocks\"}"));
+        } else if (line == Line.ORDER_PAID && orders) {
+            route.fulfill(new Route.FulfillOptions()
+                    .setStatus(409)
+                    .setBody("{\"code\":\"order-paid\",\"detail\":\"do not charge this sale again\"}"));
         } else if (line == Line.IMPATIENT) {
             Map<String, String> headers = new HashMap<>(route.request().headers());
             headers.put("prefer", "handling=strict");
