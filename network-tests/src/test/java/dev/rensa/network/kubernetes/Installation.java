@@ -58,7 +58,8 @@ final class Installation {
                                 chart.toString(),
                                 "--wait",
                                 "--timeout=6m",
-                                "--set=image.registry=,image.tag=" + tag),
+                                // The hash of a commit may have only digits.
+                                "--set-string=image.registry=,image.tag=" + tag),
                         Stream.of(arguments))
                 .toArray(String[]::new));
     }
