@@ -1,17 +1,17 @@
 # Adds an AOT cache to images: loaded and linked classes (JEP 483) and method profiles (JEP 515).
 # A cache is valid only for the JVM, flags and files that it was recorded with, so it is recorded inside its image.
 
+IMAGE_CACHE_PREFIX=rensa-recording-$$
 IMAGE_CACHE_START_SECONDS=300
 # The cache is written when the recorded process ends.
 IMAGE_CACHE_END_SECONDS=300
 
 # Runs a small network of the three images under load. Then each named service gets a layer with its cache.
 image_cache_add() {
-    local service status work=$home/image-cache prefix=rensa-recording-$$ recorded=" $* "
+    local service status work=$home/image-cache prefix=$IMAGE_CACHE_PREFIX recorded=" $* "
     rm -rf "$work"
     (
-        trap '"$container_program" rm --force "$prefix"-{load,explorer,wallet,node} >/dev/null 2>&1 || true
-            "$container_program" rm --force "$prefix-peer" >/dev/null 2>&1 || true' EXIT
+        trap image_cache_remove_containers EXIT
         trap 'exit 130' INT TERM
         image_cache_train
         for service in "$@"; do
@@ -33,6 +33,14 @@ image_cache_add() {
             || fail "The cache could not be added to the image of the $service. The reason is above."
     done
     rm -rf "$work"
+}
+
+# Podman 4 removes nothing if one of several names is missing. The peer goes last, because the others use its network.
+image_cache_remove_containers() {
+    local name
+    for name in load explorer wallet node peer; do
+        "$container_program" rm --force "$IMAGE_CACHE_PREFIX-$name" >/dev/null 2>&1 || true
+    done
 }
 
 # The containers share one loopback interface and have no other network.

@@ -171,6 +171,7 @@ class ImagesIT {
     void shouldStartFromACacheByDefault() {
         build(CACHED_TAG);
 
+        assertThat(engine.run("ps", "--all", "--format", "{{.Image}}")).doesNotContain(CACHED_TAG);
         for (String memory : List.of("1g", "2g")) {
             // With this mode a JVM that cannot use its cache does not start.
             ContainerEngine.Answer verify = once(
