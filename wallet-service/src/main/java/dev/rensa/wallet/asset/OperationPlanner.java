@@ -11,6 +11,7 @@ import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.execution.LotChange;
 import dev.rensa.protocol.execution.OperationRules;
 import dev.rensa.protocol.execution.StateOverlay;
+import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -122,6 +123,16 @@ public final class OperationPlanner {
     public Optional<Rejection> refusal(List<AssetOperation> operations) {
         return applyAll(
                 operations.stream().filter(each -> !(each instanceof Clear)).toList());
+    }
+
+    /** Whether operations clear a lot that has not expired. A node that lies can cause such a plan. */
+    public boolean clearsTooEarly(List<AssetOperation> operations) {
+        return operations.stream().anyMatch(each -> each instanceof Clear it && isUnexpired(it.asset(), it.lastDay()));
+    }
+
+    private boolean isUnexpired(AssetId id, Day lastDay) {
+        AssetState asset = initial.assets().get(id);
+        return asset != null && !lastDay.isBefore(asset.definition().dayAt(initial.timeMillis()));
     }
 
     /**
@@ -347,7 +358,7 @@ public final class OperationPlanner {
     private void addClearing(List<AssetOperation> planned) {
         Set<AssetId> named = planned.stream().map(AssetOperation::asset).collect(Collectors.toSet());
         for (LotKey lot : expired.stream()
-                .filter(each -> named.contains(each.asset()))
+                .filter(each -> named.contains(each.asset()) && !isUnexpired(each.asset(), each.lastDay()))
                 .limit(MAX_CLEARED)
                 .toList()) {
             Clear clear = new Clear(lot.asset(), lot.holder(), lot.lastDay(), "");

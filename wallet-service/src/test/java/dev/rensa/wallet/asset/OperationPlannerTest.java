@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OperationPlannerTest {
 
+    private static final long SECOND_DAY_MILLIS = 86_400_000;
     private static final PublicKey HOLDER = PublicKey.fromHex("11".repeat(32));
     private static final PublicKey FRIEND = PublicKey.fromHex("22".repeat(32));
     private static final AssetDefinition POINT = OutsideIssuer.definition(FRIEND, "POINT");
@@ -106,11 +107,11 @@ class OperationPlannerTest {
                 .toList();
         OperationList order = OperationList.of(Map.of(POINT.id(), POINT), List.of(send(1, "")), 0);
 
-        assertThat(planner(Transaction.LARGEST_BYTES, 1, _ -> 5, expired)
+        assertThat(planner(Transaction.LARGEST_BYTES, 2, _ -> 5, expired, SECOND_DAY_MILLIS)
                         .plan(order)
                         .operations())
                 .containsExactly(
-                        new Send(POINT.id(), FRIEND, new Day(0), 1, ""),
+                        new Send(POINT.id(), FRIEND, new Day(1), 1, ""),
                         new AssetOperation.Clear(POINT.id(), HOLDER, new Day(0), ""));
     }
 
@@ -123,11 +124,11 @@ class OperationPlannerTest {
     }
 
     private static OperationPlanner planner(int maxBytes, int lotCount, IntToLongFunction amounts) {
-        return planner(maxBytes, lotCount, amounts, List.of());
+        return planner(maxBytes, lotCount, amounts, List.of(), 0);
     }
 
     private static OperationPlanner planner(
-            int maxBytes, int lotCount, IntToLongFunction amounts, List<LotKey> expired) {
+            int maxBytes, int lotCount, IntToLongFunction amounts, List<LotKey> expired, long timeMillis) {
         NavigableMap<LotKey, Long> lots = new TreeMap<>();
         IntStream.range(0, lotCount)
                 .forEach(day -> lots.put(new LotKey(HOLDER, POINT.id(), new Day(day)), amounts.applyAsLong(day)));
@@ -135,7 +136,7 @@ class OperationPlannerTest {
                 new PlanningState(
                         HOLDER,
                         0,
-                        0,
+                        timeMillis,
                         true,
                         "RNS",
                         maxBytes,

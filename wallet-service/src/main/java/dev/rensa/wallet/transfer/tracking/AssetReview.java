@@ -126,9 +126,9 @@ final class AssetReview {
         state.open().queue(current.sender()).underWay().stream()
                 .filter(other -> nonceOf(other) >= planningState.nextNonce() && nonceOf(other) < nonceOf(current))
                 .forEach(other -> earlier.add(other.sender(), other.paidOperations()));
-        if (new OperationPlanner(planningState, earlier)
-                .refusal(current.paidOperations())
-                .isEmpty()) {
+        OperationPlanner check = new OperationPlanner(planningState, earlier);
+        List<AssetOperation> signed = current.paidOperations();
+        if (check.refusal(signed).isEmpty() && !check.clearsTooEarly(signed)) {
             return Optional.empty();
         }
         try {

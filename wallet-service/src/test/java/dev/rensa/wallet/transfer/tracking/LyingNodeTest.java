@@ -8,6 +8,7 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.ReversalsView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -243,6 +244,26 @@ class LyingNodeTest {
         honest.setDown(false);
 
         assertThat(paid(repeated).transaction()).isEqualTo(first.transaction());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldPayAlthoughANodeCallsALotExpired(boolean claimsLaterDay) {
+        start(List.of(honest, liar));
+        Day lastDay = points.dayAt(chain.timeMillis() + Duration.ofDays(2).toMillis());
+        AssetClient issuer = new AssetClient(wallet, cafe);
+        paid(issuer.request("stock", new AssetOperation.Issue(points.id(), customer.key(), lastDay, 5, "")));
+        Duration ahead = Duration.ofDays(claimsLaterDay ? 9 : 0);
+        lie = (_, answer) -> answer instanceof LotsView it ? expired(it, ahead) : answer;
+        honest.setDown(true);
+        wallet.round();
+
+        Transfer transfer = accept(issuer.prepare("more", 0, issue()));
+        assertThat(transfer.paidOperations()).hasSize(claimsLaterDay ? 2 : 1);
+        honest.setDown(false);
+
+        paid(transfer);
+        assertThat(issuer.lots(customer.key())).containsExactly(5L, 1L);
     }
 
     @Test
@@ -524,6 +545,14 @@ class LyingNodeTest {
         assertThat(wallet.events(NoticeType.CHAIN_BEHIND, NoticeType.CHAIN_AHEAD))
                 .as("seed %d", seed)
                 .isEmpty();
+    }
+
+    private static LotsView expired(LotsView it, Duration ahead) {
+        List<LotsView.LotView> lots = it.lots().stream()
+                .map(lot -> new LotsView.LotView(lot.asset(), lot.lastDay(), lot.amount(), true))
+                .toList();
+        long time = it.timeMillis() + ahead.toMillis();
+        return new LotsView(it.address(), it.known(), it.nextNonce(), lots, it.standings(), null, it.height(), time);
     }
 
     private static Object withNonce(Object answer, long nonce) {
