@@ -287,7 +287,8 @@ class PeerTransportTest {
         a.close();
 
         assertThat(b.nextDisconnected().reason()).isEqualTo(RejectionReason.SHUTTING_DOWN);
-        assertThat(reason(b.dial(a))).isEqualTo(RejectionReason.UNREACHABLE);
+        // The event loop closes the port a moment later.
+        PeerNode.await("a closed port", () -> reason(b.dial(a)) == RejectionReason.UNREACHABLE);
     }
 
     @Test
