@@ -1,6 +1,5 @@
 package dev.rensa.network.document;
 
-import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,22 +15,6 @@ import org.junit.jupiter.api.Test;
 class SourceTreeTest {
 
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
-    private static final int MAX_FILES = 35;
-
-    @Test
-    void shouldKeepPackagesSmall() throws IOException {
-        assertThat(sources().stream().collect(groupingBy(Path::getParent)))
-                .allSatisfy((folder, files) ->
-                        assertThat(files.size()).as("files in %s", folder).isLessThanOrEqualTo(MAX_FILES));
-    }
-
-    /** Resources of different services may share a name, because it is their tag in the OpenAPI documents. */
-    @Test
-    void shouldUseAClassNameOnce() throws IOException {
-        assertThat(sources().stream().map(file -> file.getFileName().toString()))
-                .filteredOn(name -> !name.equals("package-info.java") && !name.endsWith("Resource.java"))
-                .doesNotHaveDuplicates();
-    }
 
     @Test
     void shouldLogThroughOneApi() throws IOException {

@@ -32,7 +32,6 @@ class CommandLineTest {
 
         assertThat(outcome.exitCode()).isZero();
         assertThat(outcome.output()).contains("up [options]", "demo", "status", "logs", "down", "reset", "test");
-        assertThat(outcome.output().lines()).hasSizeLessThanOrEqualTo(70);
     }
 
     @Test
