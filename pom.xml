@@ -101,9 +101,13 @@
         <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g -XX:ReservedCodeCacheSize=1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.tmpdir} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
 
         <test.timeout>10m</test.timeout>
-        <!-- The JUnit tags that select *Test and *IT classes; see the profiles quick and rest. -->
-        <test.tags>any() | none()</test.tags>
-        <it.tags>!(cluster | images)</it.tags>
+        <!-- The JUnit tags that select *Test and *IT classes. CONTRIBUTING.md explains them. By default a build runs
+             what needs only a JDK, and the demo. -->
+        <test.tags>!(postgres | browser | system | slow | long)</test.tags>
+        <it.tags>smoke</it.tags>
+        <!-- With -Dtest=… and -am, most modules lack the named test. -->
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <service.cache>false</service.cache>
 
         <errorprone.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.rensa</errorprone.main>
@@ -388,6 +392,8 @@
                             <!-- A test that hangs must fail with its name, long before CI gives up. -->
                             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
                             <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
+                            <!-- Without it, each answer of a fake server waits 40 ms for an acknowledgement. -->
+                            <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
                             <!-- The default is one folder in /tmp, which may belong to another user. -->
                             <quarkus.http.body.uploads-directory>${project.build.directory}/uploads</quarkus.http.body.uploads-directory>
                         </systemPropertyVariables>
@@ -703,12 +709,43 @@
                 </pluginManagement>
             </build>
         </profile>
-        <!-- ./rensa test: what needs only a JDK, and one run of real processes. CONTRIBUTING.md explains the tags. -->
+        <!-- A named test also runs if it is not a quick one. -->
         <profile>
-            <id>quick</id>
+            <id>named-test</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
             <properties>
-                <test.tags>!(postgres | browser | system | slow | long)</test.tags>
-                <it.tags>smoke</it.tags>
+                <test.tags>any() | none()</test.tags>
+            </properties>
+        </profile>
+        <profile>
+            <id>named-process-test</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <it.tags>!(cluster | images)</it.tags>
+            </properties>
+        </profile>
+        <!-- ./rensa test all -->
+        <profile>
+            <id>all</id>
+            <properties>
+                <test.tags>any() | none()</test.tags>
+                <it.tags>!(cluster | images)</it.tags>
+            </properties>
+        </profile>
+        <!-- .ci/run: the default tests and those of ci in one run, so that each test application is built once. -->
+        <profile>
+            <id>with-ci</id>
+            <properties>
+                <test.tags>!long</test.tags>
+                <it.tags>smoke | !(long | cluster | images)</it.tags>
             </properties>
         </profile>
         <!-- ./rensa test rest: everything else, and the simulations again, because they play more seeds here. -->
@@ -725,7 +762,7 @@
         <profile>
             <id>ci</id>
             <properties>
-                <test.tags>(postgres | browser | system | slow) &amp; !(long | simulation)</test.tags>
+                <test.tags>(postgres | browser | system | slow) &amp; !long</test.tags>
                 <it.tags>!(smoke | long | cluster | images)</it.tags>
             </properties>
         </profile>

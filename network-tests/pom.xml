@@ -56,15 +56,16 @@
     </build>
 
     <profiles>
+        <!-- These dependencies add nothing to the class path. They make Maven package the services before the tests start
+             them. A run that packages nothing need not wait for the services' own tests. -->
         <profile>
-            <id>tests</id>
+            <id>after-services</id>
             <activation>
                 <property>
-                    <name>!maven.test.skip</name>
+                    <name>!quarkus.build.skip</name>
                 </property>
             </activation>
             <dependencies>
-                <!-- Not on the class path: they only make the reactor package the services before these tests start them. -->
                 <dependency>
                     <groupId>dev.rensa</groupId>
                     <artifactId>rensa-node</artifactId>
@@ -104,6 +105,16 @@
                         </exclusion>
                     </exclusions>
                 </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <id>tests</id>
+            <activation>
+                <property>
+                    <name>!maven.test.skip</name>
+                </property>
+            </activation>
+            <dependencies>
                 <dependency>
                     <groupId>org.junit.jupiter</groupId>
                     <artifactId>junit-jupiter</artifactId>
@@ -218,8 +229,6 @@
                                 </goals>
                                 <configuration>
                                     <groups>images</groups>
-                                    <!-- -Dit.test=… may have named others. -->
-                                    <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
                                 </configuration>
                             </execution>
                         </executions>

@@ -24,7 +24,8 @@ test_tools_install() {
     # These two go into RENSA_HOME. Tests that run at once would each download them.
     kubetools_find || say "The tests of the chart are skipped."
     # The generators take a minute to install, and only a test with the tag long uses them.
-    [ "${what:-}" = ci ] || clienttools_find || say "The tests of generated clients are skipped."
+    case ${what:-} in ci | with-ci) return 0 ;; esac
+    clienttools_find || say "The tests of generated clients are skipped."
 }
 
 test_tools_offer() {

@@ -1,7 +1,7 @@
 # ./rensa test: selects tests, runs them, and reports the result.
 
-# The share of each story's seeds that the short run plays.
-TEST_QUICK_PERCENT=15
+# The share of each story's seeds that the check of every change plays. The quick tests play one seed.
+TEST_CI_PERCENT=15
 # One thread per service. They wait often enough to share two cores.
 TEST_THREADS=3
 
@@ -12,7 +12,7 @@ test_command() {
             for argument in "$@"; do
                 case $argument in
                     -*) ;;
-                    all | rest | ci | long | images | checks | cluster | native | upgrade | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
+                    changed | all | rest | ci | long | images | checks | cluster | native | upgrade | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
                 esac
             done
             ;;
@@ -22,17 +22,38 @@ test_command() {
         tools) clienttools_find && say "$clienttools" ;;
         java) other_java_find "$@" ;;
         cluster | native | upgrade) "${what}_test" "$@" ;;
-        quick) test_prepare && test_run "$TEST_QUICK_PERCENT" -Dunchecked -Pquick verify "$(test_exclusions quick)" "$@" ;;
-        all) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks verify "$@" ;;
+        quick) test_quick "$@" ;;
+        changed) test_changed "$@" ;;
+        all) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks,all verify "$@" ;;
         rest) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks,rest verify "$(test_exclusions rest)" "$@" ;;
-        ci | long)
-            test_prepare && test_tools_install "$@" \
-                && test_run 100 -Dunchecked "-Pbenchmarks,$what" verify "$(test_exclusions "$what")" "$@"
-            ;;
+        ci) test_tier ci "$TEST_CI_PERCENT" "$@" ;;
+        long) test_tier long 100 "$@" ;;
         images) test_tools_install -Dcontainers=true "$@" && test_named ImagesIT -Dcontainers=true "$@" ;;
         checks) test_checks "$@" ;;
         *) test_named "$what" "$@" ;;
     esac
+}
+
+test_quick() {
+    local argument arguments=()
+    for argument in "$@"; do
+        [ "$argument" = --with-ci ] || arguments+=("$argument")
+    done
+    if [ ${#arguments[@]} = $# ]; then
+        test_prepare
+        test_run '' -Dunchecked verify "$(test_exclusions quick)" "$@"
+    else
+        test_tier with-ci "$TEST_CI_PERCENT" ${arguments[@]+"${arguments[@]}"}
+    fi
+}
+
+# Takes a profile of pom.xml, the percentage of seeds, and options.
+test_tier() {
+    local what=$1 percent=$2
+    shift 2
+    test_prepare
+    test_tools_install "$@"
+    test_run "$percent" -Dunchecked "-Pbenchmarks,$what" verify "$(test_exclusions "$what")" "$@"
 }
 
 test_prepare() {
@@ -51,6 +72,7 @@ test_exclusions() (
             quick) grep -qE '^@Tag\("(postgres|browser|system|slow|long)"\)' "$file" ;;
             rest | long) test_has_no_tag "$file" ;;
             ci) test_has_no_tag "$file" || grep -q '^@Tag("long")' "$file" ;;
+            with-ci) grep -q '^@Tag("long")' "$file" ;;
         esac || continue
         printf ',%s' "${file#*/src/test/java/}"
     done
@@ -86,7 +108,7 @@ test_checks() {
     fi
     test_prepare
     test_checked
-    build_maven --threads 1C -Pbenchmarks -DskipTests -Dquarkus.build.skip verify "$@" || fail "The static checks failed."
+    build_maven --threads 1C -Pbenchmarks -DskipTests -Dquarkus.build.skip=true verify "$@" || fail "The static checks failed."
     say "The static checks have passed."
 }
 
@@ -97,14 +119,14 @@ test_named() {
     # A nested class is in the file of its outer class.
     path=$(printf '%s' "${class%%\$*}" | tr . /)
     files=$(cd "$root" && find ./*/src/test/java -path "*/$path.java")
-    [ -n "$files" ] || fail "There is no test class '$class'. Usage: ./rensa test [all | rest | checks | CLASS[#METHOD]]"
+    [ -n "$files" ] || fail "There is no test class '$class'. Usage: ./rensa test [changed | all | rest | checks | CLASS[#METHOD]]"
     modules=$(printf '%s\n' "$files" | cut -d / -f 2 | sort -u | paste -s -d , -)
     name=$(printf '%s' "$name" | tr . /)
     test_prepare
-    set -- -Dunchecked -Pbenchmarks -pl "test-fixtures,$modules" -am -Dsurefire.failIfNoSpecifiedTests=false "$@"
+    set -- -Dunchecked -Pbenchmarks -pl "test-fixtures,$modules" -am "$@"
     case $class in
-        *IT) test_run 100 "$@" verify -Dtest=none "-Dit.test=$name" -Dfailsafe.failIfNoSpecifiedTests=false ;;
-        *) test_run 100 "$@" test "-Dtest=$name" ;;
+        *IT) test_run 100 "$@" verify -Dtest=none "-Dit.test=$name" ;;
+        *) test_run 100 "$@" test -Dquarkus.build.skip "-Dtest=$name" ;;
     esac
 }
 
@@ -115,11 +137,10 @@ test_packaged() {
     for name in $(printf '%s' "$1" | tr , '\n' | grep -x '[A-Za-z]*'); do
         [ -n "$(find "$root/network-tests/src/test/java" -name "$name.java")" ] || fail "There is no test class '$name'."
     done
-    test_run 100 -Dunchecked -pl network-tests -am verify -Dquarkus.build.skip \
-        -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false "-Dit.test=$1" -Dfailsafe.failIfNoSpecifiedTests=false "${@:2}"
+    test_run 100 -Dunchecked -pl network-tests -am verify -Dquarkus.build.skip -Dtest=none "-Dit.test=$1" "${@:2}"
 }
 
-# Takes the percentage of seeds, then the options of ./rensa test and Maven's arguments.
+# Takes the percentage of seeds, or nothing for one seed. Then come the options of ./rensa test and Maven's arguments.
 test_run() {
     local percent=$1 seed=$((RANDOM * 32768 + RANDOM)) strict=false arguments=() built=true
     shift

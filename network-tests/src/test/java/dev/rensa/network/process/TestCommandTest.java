@@ -18,7 +18,9 @@ class TestCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --seed 7                          | -Dseed=7 -Dsimulation.percent=15 -Dunchecked -Pquick verify
+            --seed 7                          | -Dseed=7 -Dunchecked verify
+            --strict --with-ci --seed 7       | -Dseed=7 -Dsimulation.percent=15 -Dunchecked -Pbenchmarks,with-ci verify
+            all                               | -Dsimulation.percent=100 -Pbenchmarks,all verify
             rest --seed 7                     | -Dseed=7 -Dsimulation.percent=100 -Pbenchmarks,rest verify
             ci                                | -Dunchecked -Pbenchmarks,ci verify
             long                              | -Dsimulation.percent=100 -Dunchecked -Pbenchmarks,long verify

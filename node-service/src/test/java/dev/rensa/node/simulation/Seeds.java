@@ -14,9 +14,9 @@ import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 
 /**
- * Plays a story with many seeds, as many at once as there are cores; each world has one thread. {@code -Dseed=} alone plays
- * the one seed that a failure names. {@code -Dsimulation.percent=} plays that share of each story's usual seeds, and
- * {@code -Dsimulation.seeds=} that many for every story. {@code -Dsimulation.trace=true} prints everything that happens.
+ * Plays a story with one seed, which {@code -Dseed=} can name, or with many. {@code -Dsimulation.percent=} plays that
+ * share of each story's usual seeds, and {@code -Dsimulation.seeds=} that many for every story. Each world has one thread
+ * and one core. {@code -Dsimulation.trace=true} prints everything that happens.
  */
 final class Seeds {
 
@@ -60,7 +60,7 @@ final class Seeds {
         if (settings.containsKey("simulation.percent")) {
             return Math.ceilDiv(usualCount * Integer.parseInt(settings.getProperty("simulation.percent")), 100);
         }
-        return settings.containsKey("seed") ? 1 : usualCount;
+        return 1;
     }
 
     /** Takes one seed after the other. A failure lets nobody begin another. */

@@ -12,7 +12,7 @@ class SeedsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "200, '', 200",
+        "200, '', 1",
         "200, seed=7, 1",
         "200, seed=7 simulation.percent=100, 200",
         "200, seed=7 simulation.percent=15, 30",

@@ -34,7 +34,7 @@ class ShopYearsTest {
     static LongStream seeds() {
         long first = Long.getLong("seed", System.nanoTime());
         int percent = Integer.getInteger("simulation.percent", 0);
-        int few = percent == 0 && System.getProperty("seed") != null ? 1 : FEW_SEEDS;
+        int few = percent == 0 ? 1 : FEW_SEEDS;
         int count = Integer.getInteger("simulation.seeds", percent == 100 ? ALL_SEEDS : few);
         System.out.println("seeds " + first + " to " + (first + count - 1));
         return LongStream.range(first, first + count);

@@ -1,0 +1,93 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which tests {@code ./rensa test changed} selects. */
+class ChangedTestsTest {
+
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            wallet-service/src/test/java/PayTest.java | wallet-service
+            wallet-service/src/main/java/Pay.java     | benchmarks network-tests wallet-service
+            client/pom.xml                            | benchmarks cli client client-junit network-tests node-service transport
+            scripts/jdk.sh                            | network-tests
+            docs/metrics.md                           | network-tests node-service
+            docs/api-node.md                          | network-tests node-service
+            protocol/src/test/resources/new.csv       | cli client explorer-service network-tests node-service protocol
+            """)
+    void shouldFollowTheDependenciesOfThisCheckout(String file, String modules) throws IOException {
+        var outcome = ScriptParts.run(home, "console test-changed", "echo " + file + " | changed_modules");
+
+        assertThat(outcome.output().lines()).containsOnly(modules.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            touch a/src/test/java/New.java                  | a
+            git rm -q b/src/test/java/Old.java              | b
+            git mv b/src/test/java/Old.java a/src/test/java | a, b
+            touch b/src/test/java/New.java; commit          | b
+            touch pom.xml                                   | a, b, network-tests
+            """)
+    void shouldFindEachKindOfChange(String change, String modules) throws IOException {
+        assertThat(inRepository(change + "\ntest_changed").output()).contains("can affect: " + modules + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "README.md, false",
+        "a/src/test/java/New.java, false",
+        "a/src/New.java, true",
+        "network-tests/src/test/java/New.java, true",
+        "rensa, true"
+    })
+    void shouldPlayTheDemoOnlyIfTheChangeCanReachIt(String file, boolean played) throws IOException {
+        String output = inRepository("touch " + file + "\ntest_changed").output();
+
+        assertThat(output).contains("MAVEN");
+        assertThat(output.contains("-DskipITs")).as(output).isNotEqualTo(played);
+    }
+
+    @Test
+    void shouldRunOnlyTheTestsOfTheAffectedModules() throws IOException {
+        assertThat(inRepository("touch a/src/test/java/New.java\ntest_changed --seed 7").output())
+                .contains(" -pl test-fixtures,a -am -Dsurefire.includes=dev/rensa/a/**/*Test.java ")
+                .endsWith(" --seed 7\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--since HEAD, true", "--since nowhere, false", "--since, false"})
+    void shouldRunNothingWithoutAChangeOrACommit(String options, boolean succeeds) throws IOException {
+        var outcome = inRepository("touch pom.xml; commit\ntest_changed " + options);
+
+        assertThat(outcome.succeeded()).as(outcome.output()).isEqualTo(succeeds);
+        assertThat(outcome.output()).doesNotContain("MAVEN");
+    }
+
+    private RensaScript.Outcome inRepository(String lines) throws IOException {
+        return ScriptParts.run(home, "console test-changed", """
+                export GIT_CONFIG_GLOBAL=/dev/null
+                unset GIT_DIR GIT_INDEX_FILE GIT_WORK_TREE
+                root=$home/checkout
+                for module in a b network-tests; do
+                    mkdir -p "$root/$module/src/test/java/dev/rensa/$module"
+                    touch "$root/$module/pom.xml"
+                done
+                cd "$root"
+                echo old >b/src/test/java/Old.java
+                commit() { git add --all && git -c user.name=test -c user.email=test@example.com commit -qm step; }
+                git init -q -b main && commit && git checkout -qb work
+                test_quick() { echo "MAVEN $*"; }
+                """ + lines);
+    }
+}

@@ -1,0 +1,89 @@
+# ./rensa test changed: runs the quick tests of the modules that a change can affect.
+
+test_changed() {
+    local since='' options=() files modules
+    while [ $# -gt 0 ]; do
+        case $1 in
+            --since) since=${2:-} && { [ -n "$since" ] || fail "--since needs a commit."; } && shift ;;
+            --since=?*) since=${1#*=} ;;
+            *) options+=("$1") ;;
+        esac
+        shift
+    done
+    since=$(changed_base "$since") || exit 1
+    files=$(changed_files "$since") || fail "Git cannot list the changes. The reason is above."
+    if [ -z "$files" ]; then
+        say "Nothing has changed since commit ${since:0:8}. --since COMMIT compares with an earlier one."
+        return
+    fi
+    modules=$(printf '%s\n' "$files" | changed_modules | sort -u | paste -s -d , -)
+    say "The changes since commit ${since:0:8} can affect: ${modules//,/, }"
+    set -- -Pbenchmarks -pl "test-fixtures,$modules" -am "-Dsurefire.includes=$(changed_test_patterns "$modules")"
+    # Documents and the tests of other modules cannot change what the packaged services do.
+    if ! printf '%s\n' "$files" | sed 's|^network-tests/src/test/||' | grep -vE '\.md$|^docs/.*\.png$|^[^/]*/src/test/' >/dev/null; then
+        set -- "$@" -DskipITs -Dquarkus.build.skip
+    fi
+    test_quick "$@" ${options[@]+"${options[@]}"}
+}
+
+# Takes a commit or nothing, and prints the last commit that HEAD shares with it. The default is what has been pushed.
+changed_base() {
+    local candidate
+    git -C "$root" rev-parse --verify --quiet HEAD >/dev/null 2>&1 \
+        || fail "This command needs a Git checkout. ./rensa test runs the tests of all modules."
+    for candidate in ${1:-'@{upstream}' origin/HEAD main HEAD}; do
+        ! git -C "$root" merge-base HEAD "$candidate" 2>/dev/null || return 0
+    done
+    fail "'$1' is not a commit of this checkout."
+}
+
+# A moved file counts in both places.
+changed_files() {
+    git -C "$root" -c core.quotePath=false diff --name-only --no-renames --relative "$1" -- \
+        && git -C "$root" -c core.quotePath=false ls-files --others --exclude-standard
+}
+
+# Reads paths, and prints the modules that they can affect. A module may appear several times.
+changed_modules() (
+    cd "$root" || exit
+    visited=' '
+    while IFS= read -r file; do
+        module=${file%%/*}
+        [ -f "$module/pom.xml" ] || module=
+        case $file in
+            pom.xml | mvnw | .mvn/*) printf '%s\n' */pom.xml | cut -d / -f 1 ;;
+            "$module"/src/test/resources/*) say "$module" && changed_readers "$module/src/test/resources" ;;
+            "$module"/src/test/java/*) say "$module" ;;
+            "$module"/pom.xml | "$module"/src/*) changed_dependents "$module" && say network-tests ;;
+            # That module tests the scripts, the chart and the documents.
+            *) say network-tests ;;
+        esac
+        case $file in *.java | *pom.xml) ;; *) changed_readers "${file##*/}" ;; esac
+    done
+)
+
+# Prints a module, and those that depend on it directly or indirectly.
+changed_dependents() {
+    local pom
+    case $visited in *" $1 "*) return 0 ;; esac
+    visited="$visited$1 "
+    say "$1"
+    for pom in */pom.xml; do
+        ! grep -qF "<artifactId>rensa-${1%-service}</artifactId>" "$pom" || changed_dependents "${pom%/*}"
+    done
+}
+
+# Prints the modules whose tests have this part of a path in a string, because some tests read files of other modules.
+changed_readers() {
+    grep -rlF --include '*.java' -e "\"$1\"" -e "/$1\"" -e "\"$1/" -e "../$1/" ./*/src/test/java | cut -d / -f 2
+}
+
+# Takes modules, separated by commas. Maven also builds the modules that they need, and these patterns skip their tests.
+changed_test_patterns() {
+    local module package
+    for module in ${1//,/ }; do
+        for package in "$root/$module"/src/test/java/dev/rensa/*; do
+            printf 'dev/rensa/%s/**/*Test.java\n' "${package##*/}"
+        done
+    done | paste -s -d , -
+}
