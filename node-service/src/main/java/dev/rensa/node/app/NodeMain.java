@@ -5,6 +5,7 @@ import dev.rensa.node.app.settings.TemporaryFolder;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.service.node.NameMemory;
 import dev.rensa.transport.ServiceRoute;
+import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusBindException;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -32,11 +33,12 @@ public final class NodeMain {
         Quarkus.run(null, NodeMain::exit, arguments);
     }
 
-    private static void exit(int status, @Nullable Throwable failure) {
+    /** Quarkus decides whether the JVM ends. In dev mode it outlasts each reload. */
+    static void exit(int status, @Nullable Throwable failure) {
         if (failure != null) {
             tell(failure);
         }
-        System.exit(status);
+        ApplicationLifecycleManager.getDefaultExitCodeHandler().accept(status, failure);
     }
 
     /** Logs a problem that the operator can fix as one sentence. A stack trace would only hide it. */
