@@ -10,9 +10,10 @@ ARCHIVE_CONTENT=(rensa scripts LICENSE README.md README.ja.md CHANGELOG.md SECUR
     examples/typescript/{package.json,package-lock.json,pay.ts,tsconfig.json})
 # A service that was started in its folder has left its data there.
 ARCHIVE_PROGRAMS=({node,wallet,explorer}-service/target/quarkus-app/{quarkus-run.jar,app,lib,quarkus} cli/target/rensa-cli/{rensa,lib})
+ARCHIVE_BUILD=target/archive-build
 
 archive_command() {
-    local folder='' build=yes argument missing name partial
+    local folder='' build=yes argument programs=$root missing name partial
     for argument in "$@"; do
         case $argument in
             --no-build) build=no ;;
@@ -24,7 +25,7 @@ archive_command() {
     mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ] || fail "The archive cannot be written to $folder. Name another folder."
     build_hold
     [ "$build" = no ] || archive_build
-    missing=$(archive_missing)
+    missing=$(root=$programs archive_missing)
     [ -z "$missing" ] || fail "$missing is not built. Leave --no-build out, or run ./mvnw package -DskipTests."
     name=rensa-$(RENSA_TAG='' images_tag)
     partial=$(mktemp -d "$folder/.partial.XXXXXX")
@@ -32,23 +33,32 @@ archive_command() {
     (
         trap 'rm -rf "$partial"' EXIT
         trap 'exit 130' INT TERM
-        archive_collect "$partial/$name" "${name#rensa-}" && archive_pack "$partial" "$name" \
+        archive_collect "$partial/$name" "${name#rensa-}" "$programs" && archive_pack "$partial" "$name" \
             && mv "$partial/$name.tar.gz" "$folder/"
     ) || fail "The archive could not be written to $folder. The reason is above."
     say "The archive is $folder/$name.tar.gz."
-    archive_runs_on_macos \
+    root=$programs archive_runs_on_macos \
         || say "It runs only on Linux, because the build lacks $MAVEN_MACOS_LIBRARY. docs/archive.md says how to add it." >&2
+    rm -rf "$root/$ARCHIVE_BUILD"
 }
 
+# Sets programs to the folder that has the build. A copy of the sources leaves the files of a running network alone.
 archive_build() {
+    local path
+    build_is_stale || ! archive_runs_on_macos || return 0
     jdk_use
-    if build_is_stale || archive_runs_on_macos || build_network_runs; then
-        build_if_needed
-    else
-        # A build by ./rensa test or ./mvnw is current, but has only the libraries of this system.
-        say "Building with the library for macOS …"
-        build_product || fail "The build failed."
-    fi
+    say "Building for Linux and macOS …"
+    programs=$root/$ARCHIVE_BUILD
+    rm -rf "$programs"
+    for path in "$root"/{mvnw,.mvn,pom.xml,*/pom.xml,*/src/main,service-base/src/pages}; do
+        archive_copy "$root" "$programs" "${path#"$root"/}" || fail "The sources could not be copied to $programs."
+    done
+    root=$programs build_product "$MAVEN_WITH_MACOS" || fail "The build failed."
+}
+
+# Takes two folders, and the path to copy from the first to the second.
+archive_copy() {
+    mkdir -p "$2/$(dirname "$3")" && cp -R "$1/$3" "$2/$3"
 }
 
 # The other native libraries have all systems in one jar.
@@ -60,12 +70,12 @@ archive_runs_on_macos() {
     done
 }
 
-# Takes the folder to fill and the version.
+# Takes the folder to fill, the version, and the folder that has the build.
 archive_collect() {
     local path
     tracked_copy "$1" "${ARCHIVE_CONTENT[@]}" || return 1
     for path in "${ARCHIVE_PROGRAMS[@]}"; do
-        mkdir -p "$1/$(dirname "$path")" && cp -R "$root/$path" "$1/$path" || return 1
+        archive_copy "$3" "$1" "$path" || return 1
     done
     printf '%s\n' "$2" >"$1/VERSION" && chmod -R u+w,go-w,a+rX "$1" \
         && archive_share "$1/node-service" "$1/wallet-service" && archive_share "$1/wallet-service" "$1/explorer-service"

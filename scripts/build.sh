@@ -65,7 +65,8 @@ build_if_still_needed() {
     say "Building …"
     mkdir -p "$home"
     touch "$home/built.new"
-    build_product ${1:+"-P$1"} || fail "The build failed."
+    # Jars that stay on this machine are written and read faster without compression.
+    build_product -Dquarkus.package.jar.compress=false ${1:+"-P$1"} || fail "The build failed."
     mv "$home/built.new" "$home/built${1:+-$1}"
     say "Built in $((SECONDS - began)) s."
 }
@@ -158,7 +159,7 @@ build_wait() {
 
 # Packages only what runs. Tests and static checks are neither run nor downloaded.
 build_product() {
-    build_maven "$MAVEN_WITH_MACOS" --threads 1C -Dmaven.test.skip -Dunchecked "$@" package
+    build_maven "$@" --threads 1C -Dmaven.test.skip -Dunchecked package
 }
 
 # For commands that delete files before Maven runs, or use its results afterwards.

@@ -55,7 +55,7 @@ cli_build() {
     build_product --projects cli --also-make || fail "The build failed."
 }
 
-# Takes the arguments of up. The command line checks them before the long build of the services.
+# Takes the arguments of up.
 cli_build_network() {
     case " $* " in
         *' help '* | *' -h '* | *' --help '* | *' --check '* | *' --no-build '*) ;;
@@ -72,9 +72,28 @@ cli_build_services() {
         say "The sources are newer than the running network. ./rensa down and ./rensa up build them."
         return
     fi
-    if ! cli_is_usable || [ -n "$(find "$root/cli/src/main" -newer "$(build_artifact cli)")" ]; then
-        cli_build
+    # The command line refuses wrong options before the long build. Only a likely mistake is worth a build of its own.
+    if cli_is_current || { cli_has_unknown_option "$@" && cli_build; }; then
+        (cli_start up "$@" --check >/dev/null) || exit
     fi
-    (cli_start up "$@" --check >/dev/null) || exit
     build_if_needed
+}
+
+cli_is_current() {
+    cli_is_usable && [ -z "$(find "$root/cli/src/main" -newer "$(build_artifact cli)")" ]
+}
+
+# Whether an argument looks like an option that the sources of up do not name.
+cli_has_unknown_option() {
+    local word
+    for word in "$@"; do
+        word=${word%%=*}
+        case $word in
+            -[!0-9]*)
+                grep -rqsF -e "\"$word\"" -e "\"--${word#--no-}\"" "$root"/cli/src/main/java/dev/rensa/cli/{local/up,terminal} \
+                    || return 0
+                ;;
+        esac
+    done
+    return 1
 }

@@ -9,7 +9,7 @@ MAVEN_ATTEMPTS=3
 MAVEN_BROKEN_DOWNLOAD='^(\[(ERROR|FATAL)\].*(Could not transfer|failed to transfer|Could not acquire lock)|(wget|curl): Failed to fetch)'
 # A failed upload has the same words, but another attempt would be refused too.
 MAVEN_FAILED_UPLOAD='^\[ERROR\].*Failed to (deploy|retrieve remote metadata|update metadata)'
-# As the first argument, it adds the library for signatures on macOS. Some mirrors lack it, so a build can do without it.
+# As the first argument, it adds the archive's library for signatures on macOS. Some mirrors lack it, so a build can do without it.
 MAVEN_WITH_MACOS=-Pnatives-macos
 MAVEN_MACOS_LIBRARY=secp256k1-kmp-jni-jvm-darwin
 # How long the terminal stays silent while files arrive or tests pass.

@@ -84,6 +84,31 @@ class ArchiveTest {
     }
 
     @Test
+    void shouldBuildForMacOsAndLeaveTheBuildOfTheCheckoutAlone() throws IOException {
+        var outcome = run("""
+                mkdir -p .mvn cli/src/main service-base/src/pages && touch pom.xml cli/pom.xml
+                cat >mvnw <<'END'
+                #!/bin/bash
+                [[ $* = *-Pnatives-macos* ]] || exit 1
+                library=secp256k1-kmp-jni-jvm-darwin.jar
+                mkdir -p cli/target/rensa-cli/lib && touch cli/target/rensa-cli/{rensa,lib/{rensa-cli.jar,$library}}
+                for app in {node,wallet,explorer}-service/target/quarkus-app; do
+                    mkdir -p $app/{app,lib/main,quarkus} && touch $app/{quarkus-run.jar,lib/main/$library}
+                done
+                END
+                chmod +x mvnw
+                ./rensa archive out
+                tar -tzf out/rensa-7.1.0.tar.gz
+                """);
+
+        assertThat(outcome.output())
+                .contains("lib/main/secp256k1-kmp-jni-jvm-darwin.jar")
+                .doesNotContain("only on Linux");
+        assertThat(home.resolve("checkout/node-service/target/quarkus-app/lib")).isEmptyDirectory();
+        assertThat(home.resolve("checkout/target/archive-build")).doesNotExist();
+    }
+
+    @Test
     void shouldWarnThatItCannotTellAddedFilesWithoutGit() throws IOException {
         assertThat(run("./rensa archive --no-build").output()).contains("Check the result for keys", "The archive is");
     }

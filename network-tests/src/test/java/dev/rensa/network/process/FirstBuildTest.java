@@ -108,7 +108,7 @@ class FirstBuildTest {
 
     @Test
     void shouldBuildWithoutTheLibraryForMacOsIfTheRepositoryLacksIt() throws IOException {
-        var outcome = build("""
+        var outcome = run("build_product $MAVEN_WITH_MACOS", """
                 case $* in *-Pnatives-macos*)
                     echo '[ERROR] Could not find artifact fr.acinq.secp256k1:secp256k1-kmp-jni-jvm-darwin:jar:1.0'
                     exit 1
@@ -118,6 +118,35 @@ class FirstBuildTest {
         assertThat(outcome.output()).contains("cannot sign on macOS").doesNotContain("ERROR");
         assertThat(outcome.succeeded()).isTrue();
         assertThat(calls()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--quorum=4 --no-lab --no-serve --port-offset -100 --json --yes"})
+    void shouldRunMavenOnceAndOnlyForThisMachineAtTheFirstUp(String options) throws IOException {
+        var outcome = firstUp(options);
+
+        assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
+        assertThat(calls()).singleElement().asString().doesNotContain("--projects", "macos");
+    }
+
+    @Test
+    void shouldRefuseAMistypedOptionBeforeItBuildsTheServices() throws IOException {
+        var outcome = firstUp("--qourum 4");
+
+        assertThat(outcome.output()).contains("--qourum 4 --check");
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(calls()).singleElement().asString().contains("--projects cli");
+    }
+
+    /** An older Java must get as far as the rule that names JDK 25. */
+    @Test
+    void shouldStartAJavaThatDoesNotKnowAnOptionForMaven() {
+        Path options = Path.of(System.getProperty("rensa.root"), ".mvn/jvm.config");
+
+        var outcome = RensaScript.at(Path.of(System.getProperty("java.home"), "bin/java"))
+                .run("@" + options, "--of-a-later-java=allow", "-version");
+
+        assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
     }
 
     /** Outside the profile {@code tests}, the first start would download it. */
@@ -142,13 +171,30 @@ class FirstBuildTest {
     }
 
     private RensaScript.Outcome build(String maven) throws IOException {
+        return run("build_product", maven);
+    }
+
+    /** The command line that this build leaves prints its arguments, and its check refuses them. */
+    private RensaScript.Outcome firstUp(String options) throws IOException {
+        Files.createSymbolicLink(
+                Files.createDirectory(checkout.resolve("cli")).resolve("src"),
+                Path.of(System.getProperty("rensa.root"), "cli/src"));
+        return run("""
+                jdk_use() { :; }
+                cli_is_usable() { [ -e "$root/calls" ]; }
+                cli_run up up\s""" + options, """
+                mkdir -p cli/target/rensa-cli
+                echo 'echo "$*" >&2; [[ $* != *--check ]]' >cli/target/rensa-cli/rensa
+                """);
+    }
+
+    private RensaScript.Outcome run(String lines, String maven) throws IOException {
         Path mvnw = Files.writeString(checkout.resolve("mvnw"), "#!/bin/sh\necho \"$*\" >>calls\n" + maven + "\n");
         Files.setPosixFilePermissions(mvnw, PosixFilePermissions.fromString("rwxr-xr-x"));
-        return ScriptParts.run(checkout, "console maven build", """
+        return ScriptParts.run(checkout, "console maven build cli", """
                 root=$home home=$home/missing
                 sleep() { :; }
-                build_product
-                """);
+                """ + lines);
     }
 
     private List<String> calls() throws IOException {
