@@ -22,7 +22,7 @@ class HouseRulesTest extends PackageRules {
                         "member",
                         Set.of("terminal", "session", "local"),
                         "command",
-                        Set.of("terminal", "session", "local", "demo", "status", "member"),
+                        Set.of("terminal", "session", "local", "demo", "status", "member", "training"),
                         "demo",
                         Set.of("rest", "local"),
                         "status",

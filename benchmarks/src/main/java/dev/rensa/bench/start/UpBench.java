@@ -3,14 +3,9 @@ package dev.rensa.bench.start;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.report.Rounds;
-import dev.rensa.cli.local.BackgroundTraining;
-import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.ServiceKind;
-import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalPorts;
 import dev.rensa.network.cluster.RensaScript;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,20 +22,17 @@ public final class UpBench {
 
     private static final int ROUNDS = 3;
     private static final int CALLS_PER_ROUND = 3;
-    private static final Duration TRAINING_BOUND = Duration.ofMinutes(30);
 
     /** The compilers of new services would disturb the short commands. */
     private static final Duration SETTLING = Duration.ofSeconds(3);
 
     private final Path checkout;
-    private final Path home;
     private final RensaScript script;
     private final String offset = Integer.toString(LocalPorts.freeOffset());
     private final Map<String, List<Double>> millis = new LinkedHashMap<>();
 
     private UpBench(Path checkout, Path home, String packaging) {
         this.checkout = checkout.toAbsolutePath();
-        this.home = home;
         this.script = RensaScript.at(this.checkout.resolve("rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home)
@@ -53,18 +45,15 @@ public final class UpBench {
                 && Stream.of(ServiceKind.values()).allMatch(kind -> Files.exists(kind.jar(checkout)));
     }
 
-    /** The AOT cache stays in the folder for the next run. */
     public static void run(Report report, Path folder, Path checkout, Optional<Path> release) {
-        UpBench own = new UpBench(checkout, folder.resolve("current"), "cache");
+        UpBench own =
+                new UpBench(checkout, folder.resolve("current"), System.getenv().getOrDefault("RENSA_PACKAGING", ""));
         Optional<UpBench> other = release.map(it -> new UpBench(it, folder.resolve("release"), "jvm"));
         List<UpBench> versions = Stream.concat(other.stream(), Stream.of(own)).toList();
         // The services ignore Ctrl+C.
         Thread cleanUp = new Thread(() -> versions.forEach(version -> version.script.run("down")));
         Runtime.getRuntime().addShutdownHook(cleanUp);
-        versions.forEach(version -> version.startFirst(report));
-        if (!Files.exists(own.network().aotCache())) {
-            report.progress("up has recorded no AOT cache; memory or disk space may be short");
-        }
+        versions.forEach(UpBench::startFirst);
         for (int round = 0; round < ROUNDS; round++) {
             versions.forEach(UpBench::startAgain);
         }
@@ -79,25 +68,10 @@ public final class UpBench {
         }
     }
 
-    private void startFirst(Report report) {
+    private void startFirst() {
         call("reset", "--yes");
         up("first up");
-        BackgroundTraining training = new BackgroundTraining(network());
-        if (isRunning(training)) {
-            report.progress("waiting for the AOT cache");
-            Await.until("the training has ended", TRAINING_BOUND, training.log()::toString, () -> !isRunning(training));
-        } else if (Files.exists(network().aotCache())) {
-            // It had the cache of an earlier run, which a user's first start lacks.
-            millis.clear();
-        }
-        if (training.hasFailed()) {
-            throw new IllegalStateException("The training has failed. See " + training.log());
-        }
         call("down");
-    }
-
-    private NetworkHome network() {
-        return new NetworkHome(home, checkout, Map.of());
     }
 
     private void startAgain() {
@@ -130,14 +104,6 @@ public final class UpBench {
         RensaScript.Outcome outcome = script.run(arguments);
         if (!outcome.succeeded()) {
             throw new IllegalStateException(arguments[0] + " failed in " + checkout + ": " + outcome.output());
-        }
-    }
-
-    private static boolean isRunning(BackgroundTraining training) {
-        try {
-            return training.isRunning();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

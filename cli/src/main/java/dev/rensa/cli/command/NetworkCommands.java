@@ -1,6 +1,7 @@
 package dev.rensa.cli.command;
 
 import dev.rensa.cli.demo.Demo;
+import dev.rensa.cli.local.AotCache;
 import dev.rensa.cli.local.ChildProgram;
 import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.local.HomeProcesses;
@@ -15,6 +16,8 @@ import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.UserFiles;
+import dev.rensa.cli.training.AotTraining;
 import dev.rensa.client.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +48,9 @@ public final class NetworkCommands {
     static void up(@Mixin UpOptions options, @Mixin Terminal terminal) throws IOException {
         NetworkHome home = NetworkHome.of(terminal);
         NetworkSettings network = new NetworkStart(home, options, terminal).run();
+        if (!options.onlyChecks()) {
+            new HomeProcesses(home, terminal).missingCache().ifPresent(cache -> record(cache, terminal));
+        }
         if (terminal.wantsJson()) {
             terminal.result(fields(network.names(), network::url)
                     .with("join", Invitation.line(home).orElse(null))
@@ -236,5 +242,18 @@ public final class NetworkCommands {
             result = result.with(name.toString(), fact.apply(name).toString());
         }
         return result;
+    }
+
+    /** The network does not need the cache, so a failure is only noted. */
+    private static void record(AotCache cache, Terminal terminal) {
+        terminal.note("The network is ready. Recording its AOT cache takes a few minutes; Ctrl+C ends only that.");
+        try {
+            new AotTraining(cache).run();
+        } catch (IOException | RuntimeException | LinkageError e) {
+            String reason = e instanceof IOException failed ? UserFiles.reason(failed) + "." : e.getMessage();
+            ("The cache cannot be recorded in " + cache.folder() + ": " + reason)
+                    .lines()
+                    .forEach(terminal::note);
+        }
     }
 }

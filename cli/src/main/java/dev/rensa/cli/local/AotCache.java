@@ -30,7 +30,7 @@ public final class AotCache {
 
     private final Path folder;
     private final Path root;
-    private final Map<ServiceKind, Optional<List<String>>> checked = new ConcurrentHashMap<>();
+    private final Map<ServiceKind, List<String>> checked = new ConcurrentHashMap<>();
 
     /** Takes the folder of the caches, and the checkout or archive that has the services. */
     public AotCache(Path folder, Path root) {
@@ -42,9 +42,12 @@ public final class AotCache {
         return folder;
     }
 
-    /** The arguments of Java that run a service with its cache; empty if none fits. Each cache is checked once. */
+    /** The arguments of Java that run a service with its cache; empty if none fits. One that fits is checked once. */
     public Optional<List<String>> arguments(ServiceKind kind) {
-        return isUsable() ? checked.computeIfAbsent(kind, this::check) : Optional.empty();
+        return isUsable()
+                ? Optional.ofNullable(
+                        checked.computeIfAbsent(kind, _ -> check(kind).orElse(null)))
+                : Optional.empty();
     }
 
     /** Java takes a colon in the path of a cache for a separator, and refuses to start. */
@@ -52,7 +55,7 @@ public final class AotCache {
         return !folder.toString().contains(File.pathSeparator);
     }
 
-    public boolean isComplete() {
+    boolean isComplete() {
         return Stream.of(ServiceKind.values()).allMatch(kind -> arguments(kind).isPresent());
     }
 

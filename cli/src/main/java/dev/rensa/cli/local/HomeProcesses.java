@@ -2,7 +2,6 @@ package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.protocol.member.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,6 +161,7 @@ public final class HomeProcesses {
                 LaunchSettings.ofService(name, home, network).toMap();
         ServiceCommand command = new ServiceCommand(name.kind(), settings, home.environment());
         return switch (packaging()) {
+            case "" -> (isForDevelopment(network) ? command.withQuickStart() : command).ofJar(home.root());
             case "cache" ->
                 cache.arguments(name.kind()).map(command::ofJava).orElseGet(() -> command.ofJar(home.root()));
             case "jvm" -> command.ofJar(home.root());
@@ -171,32 +171,20 @@ public final class HomeProcesses {
         };
     }
 
-    /** A job of a CI service seldom starts its network twice. */
+    /** Empty if the user has chosen none. A systemd unit always names one. */
     private String packaging() {
-        boolean isCi = !terminal.variable("CI").orElse("false").equals("false");
-        return terminal.variable("RENSA_PACKAGING")
-                .orElse(isCi || !ServiceEnvironment.allowsCache(home.environment()) ? "jvm" : "cache")
-                .toLowerCase(Locale.ROOT);
+        return terminal.variable("RENSA_PACKAGING").orElse("").toLowerCase(Locale.ROOT);
     }
 
-    /** Records missing AOT caches in the background. The network does not need them, so a failure is only noted. */
-    public void prepareNextStart() {
-        if (!packaging().equals("cache") || !cache.isUsable() || cache.isComplete()) {
-            return;
-        }
-        BackgroundTraining training = new BackgroundTraining(home);
-        try (var _ = HomeAccess.lock(home, terminal)) {
-            if (training.start()) {
-                terminal.note("For a few minutes, a background job records a cache that shortens later starts.");
-            }
-            // The command down does not wait for the lock.
-            if (!anyRuns()) {
-                training.stop();
-            }
-        } catch (IOException e) {
-            terminal.note("The cache for faster starts cannot be recorded in " + home.aotCache() + ": "
-                    + UserFiles.reason(e) + ".");
-        }
+    /** Only test networks have the lab by default. A network that other machines use may run for months. */
+    private boolean isForDevelopment(NetworkSettings network) {
+        OutsideLinks links = network.links();
+        return network.hasLab() && !home.runsArchive() && !links.isShared() && !links.has(LinkEntry.SERVE);
+    }
+
+    /** The cache that the user has asked for, if it must still be recorded. */
+    public Optional<AotCache> missingCache() {
+        return Optional.of(cache).filter(_ -> packaging().equals("cache") && cache.isUsable() && !cache.isComplete());
     }
 
     private void prepareFiles(ProcessName name) throws IOException {
@@ -245,7 +233,6 @@ public final class HomeProcesses {
     public List<ProcessName> stopAll(Consumer<String> report) throws IOException {
         List<RunningProcess> running = running();
         stop(running, report);
-        new BackgroundTraining(home).stop();
         Files.deleteIfExists(home.restartMark());
         return running.stream().map(RunningProcess::name).toList();
     }

@@ -50,6 +50,11 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         return new NetworkHome(folder, root, others);
     }
 
+    /** Only an unpacked archive has this file. */
+    boolean runsArchive() {
+        return Files.exists(root.resolve("VERSION"));
+    }
+
     /** Whether {@code up} has run here since the last reset. */
     public boolean wasStarted() {
         return Files.exists(settingsFile());

@@ -25,6 +25,10 @@ public final class ServiceCommand {
             "-XX:MetaspaceSize=128m",
             "--sun-misc-unsafe-memory-access=allow");
 
+    /** The optimising compiler takes a third of a start's processor time. */
+    private static final List<String> QUICK_START =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:-BytecodeVerificationRemote");
+
     private static final Pattern HEAP = Pattern.compile("-Xmx.*|-XX:Max(HeapSize|RAM|RAMPercentage)=.*");
     private static final Pattern COLLECTOR = Pattern.compile("-XX:[+-]Use(Serial|Parallel|G1|Z|Shenandoah)GC");
 
@@ -33,6 +37,7 @@ public final class ServiceCommand {
     private final List<String> inheritedOptions;
     private final List<String> options = new ArrayList<>();
     private boolean limitsHeap = true;
+    private boolean startsQuickly;
 
     /**
      * Prepares a command line.
@@ -48,6 +53,12 @@ public final class ServiceCommand {
     /** Adds JVM options, which also replace defaults. */
     public ServiceCommand with(List<String> jvmOptions) {
         options.addAll(jvmOptions);
+        return this;
+    }
+
+    /** Trades peak speed and the verification of bytecode for a shorter start. */
+    ServiceCommand withQuickStart() {
+        startsQuickly = true;
         return this;
     }
 
@@ -72,6 +83,10 @@ public final class ServiceCommand {
         List<String> command = new ArrayList<>();
         command.add(java());
         command.add("--enable-native-access=ALL-UNNAMED");
+        if (startsQuickly) {
+            // It must precede the option that needs it, so a user's own cannot replace it.
+            command.add("-XX:+UnlockDiagnosticVMOptions");
+        }
         Set<String> chosen = Stream.concat(inheritedOptions.stream(), options.stream())
                 .map(ServiceCommand::purpose)
                 .collect(Collectors.toSet());
@@ -103,7 +118,7 @@ public final class ServiceCommand {
                 .redirectInput(new File("/dev/null"));
     }
 
-    static String java() {
+    private static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
@@ -112,7 +127,10 @@ public final class ServiceCommand {
         if (limitsHeap) {
             defaults.add(heap());
         }
-        if (kind != ServiceKind.NODE) {
+        if (startsQuickly) {
+            defaults.addAll(QUICK_START);
+        }
+        if (startsQuickly || kind != ServiceKind.NODE) {
             defaults.add("-XX:+UseSerialGC");
         }
         return defaults;

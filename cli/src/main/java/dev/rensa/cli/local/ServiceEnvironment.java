@@ -34,9 +34,6 @@ final class ServiceEnvironment {
 
     private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*\"|'[^']*')+");
 
-    private static final Pattern FIT_FOR_CACHE = Pattern.compile(
-            "-D(?!java\\.system\\.class\\.loader).*|-X(mx|ms|mn|ss|log).*|-XX:(MaxRAM|TieredStopAtLevel).*");
-
     private ServiceEnvironment() {}
 
     static Map<String, String> of(Map<String, String> ofCommand) {
@@ -55,11 +52,6 @@ final class ServiceEnvironment {
         return JVM_VARIABLES.stream()
                 .flatMap(variable -> words(environment.getOrDefault(variable, "")).stream())
                 .toList();
-    }
-
-    /** With other options, such as an agent or {@code -Xshare}, Java may reject a cache or refuse to start. */
-    static boolean allowsCache(Map<String, String> environment) {
-        return jvmOptions(environment).stream().allMatch(FIT_FOR_CACHE.asMatchPredicate());
     }
 
     /** Splits options as Java does: at spaces outside of quotes. */

@@ -1,7 +1,6 @@
 package dev.rensa.cli.training;
 
 import dev.rensa.cli.local.AotCache;
-import dev.rensa.cli.local.BackgroundTraining;
 import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.local.HealthProbe;
 import dev.rensa.cli.local.LogTail;
@@ -15,19 +14,21 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Records the missing caches of an {@link AotCache} in a network of its own, which it deletes afterwards. */
 public final class AotTraining {
@@ -35,6 +36,16 @@ public final class AotTraining {
     private static final Duration STEP_BOUND = Duration.ofMinutes(10);
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final String RECORDING = "-XX:AOTConfiguration=recording";
+
+    /**
+     * Becomes its arguments, and kills them when its input ends. So they end with this JVM, even after SIGKILL. If memory
+     * runs out, Linux kills them before any real service.
+     */
+    private static final String ATTACHED = """
+        { echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null
+        { read -r _; kill -KILL $$; } <&0 2>/dev/null &
+        exec "$@"
+        """;
 
     private final AotCache cache;
     private final Path scratch;
@@ -45,17 +56,20 @@ public final class AotTraining {
 
     public AotTraining(AotCache cache) {
         this.cache = cache;
-        this.scratch = cache.folder().resolve(BackgroundTraining.SCRATCH);
+        this.scratch = cache.folder().resolve("scratch");
     }
 
-    /** Takes the folder of the caches, and the checkout or archive. {@link BackgroundTraining} calls it. */
-    public static void main(String[] arguments) throws IOException {
-        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
-        new AotTraining(new AotCache(Path.of(arguments[0]), Path.of(arguments[1]))).run();
-    }
-
-    /** Only one training at a time may use a folder. */
+    /** Waits while another process records in the same folder. */
     public void run() throws IOException {
+        Path folder = Files.createDirectories(cache.folder());
+        try (var lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            lock.lock();
+            Files.writeString(folder.resolve(".gitignore"), "*\n");
+            recordMissing();
+        }
+    }
+
+    private void recordMissing() throws IOException {
         for (ServiceKind kind : ServiceKind.values()) {
             if (cache.arguments(kind).isEmpty()) {
                 missing.put(kind, cache.name(kind));
@@ -70,7 +84,8 @@ public final class AotTraining {
             sendLoad();
             // A process writes its recording when it ends. One at a time needs less memory.
             for (Process process : List.copyOf(processes.values()).reversed()) {
-                process.destroy();
+                // Process.destroy would also close its input.
+                process.toHandle().destroy();
                 awaitEnd(process);
             }
             for (var each : missing.entrySet()) {
@@ -138,10 +153,19 @@ public final class AotTraining {
 
     private Process spawn(String name, ServiceCommand service) throws IOException {
         List<String> command = service.ofJava(List.of("@result/" + AotCache.PROGRAM_FILE));
-        Process process = BackgroundTraining.isolate(ServiceCommand.logging(command, log(name)))
+        Process process = attached(command, log(name))
                 .directory(scratch.resolve(name).toFile())
                 .start();
         processes.put(name, process);
+        return process;
+    }
+
+    /** The process gets none of the user's variables, because one of them may name a real database, key or peer. */
+    static ProcessBuilder attached(List<String> command, Path log) throws IOException {
+        List<String> shell = Stream.concat(Stream.of("bash", "-c", ATTACHED, "rensa"), command.stream())
+                .toList();
+        ProcessBuilder process = ServiceCommand.logging(shell, log).redirectInput(ProcessBuilder.Redirect.PIPE);
+        process.environment().keySet().retainAll(Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "LD_LIBRARY_PATH"));
         return process;
     }
 

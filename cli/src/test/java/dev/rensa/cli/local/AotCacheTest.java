@@ -34,22 +34,20 @@ class AotCacheTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "CI=false, true",
-        "CI=true, false",
-        "RENSA_PACKAGING=jvm, false",
-        "RENSA_SERVICE_JAVA_TOOL_OPTIONS=-Xmx1g -Da=b, true",
-        "RENSA_SERVICE_JAVA_TOOL_OPTIONS=-Xmx1g -Xshare:off, false"
-    })
-    void shouldUseACacheUnlessTheEnvironmentExcludesIt(String variable, boolean isUsed) throws IOException {
-        assertThat(command("home", variable)).contains(isUsed ? "-XX:AOTCache=" + entry.resolve("app.aot") : "-jar");
+    @CsvSource({"cache, true", "jvm, false", "'', false"})
+    void shouldRecordAndUseACacheOnlyOnRequest(String packaging, boolean isWanted) throws IOException {
+        TestHome user = new TestHome(temp.resolve("home"), "RENSA_PACKAGING=" + packaging);
+
+        assertThat(user.processes().missingCache().isPresent()).isEqualTo(isWanted);
+        assertThat(user.processes().command(ProcessName.WALLET, user.home.settings()))
+                .contains(isWanted ? "-XX:AOTCache=" + entry.resolve("app.aot") : "-jar");
     }
 
     @Test
     void shouldIgnoreAndThenReplaceTheCacheOfAnotherBuild() throws IOException {
         Files.setLastModifiedTime(test.write(APP + "lib/main/protocol.jar", "other"), FileTime.fromMillis(1_000));
 
-        assertThat(command("home", "CI=")).contains("-jar");
+        assertThat(command("home")).contains("-jar");
         assertThat(record()).exists();
         assertThat(entry).doesNotExist();
     }
@@ -58,7 +56,7 @@ class AotCacheTest {
     void shouldIgnoreTheCacheOfAnotherPlace() throws IOException {
         Files.move(temp.resolve("home"), temp.resolve("moved"));
 
-        assertThat(command("moved", "CI=")).contains("-jar");
+        assertThat(command("moved")).contains("-jar");
     }
 
     @Test
@@ -66,21 +64,20 @@ class AotCacheTest {
         test = new TestHome(temp.resolve("12:00"), "RENSA_PACKAGING=cache");
         test.write(APP + "quarkus-run.jar", "runner");
 
-        test.processes().prepareNextStart();
-        assertThat(test.home.aotCache()).doesNotExist();
+        assertThat(test.processes().missingCache()).isEmpty();
 
         record();
-        assertThat(command("12:00", "CI=")).contains("-jar");
+        assertThat(command("12:00")).contains("-jar");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"app.aot", "app.args", "checksum"})
     void shouldIgnoreADamagedCache(String file) throws IOException {
         Files.writeString(entry.resolve(file), "clasSes");
-        assertThat(command("home", "CI=")).contains("-jar");
+        assertThat(command("home")).contains("-jar");
 
         Files.delete(entry.resolve(file));
-        assertThat(command("home", "CI=")).contains("-jar");
+        assertThat(command("home")).contains("-jar");
     }
 
     private Path record() throws IOException {
@@ -92,8 +89,8 @@ class AotCacheTest {
         return cache.folder().resolve(name);
     }
 
-    private List<String> command(String folder, String variable) throws IOException {
-        TestHome user = new TestHome(temp.resolve(folder), "RENSA_PACKAGING=", variable);
+    private List<String> command(String folder) throws IOException {
+        TestHome user = new TestHome(temp.resolve(folder), "RENSA_PACKAGING=cache");
         return user.processes().command(ProcessName.WALLET, user.home.settings());
     }
 }

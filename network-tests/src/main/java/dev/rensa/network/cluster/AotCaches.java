@@ -1,15 +1,10 @@
 package dev.rensa.network.cluster;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import dev.rensa.cli.local.AotCache;
 import dev.rensa.cli.local.ServiceKind;
 import dev.rensa.cli.training.AotTraining;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -23,9 +18,7 @@ final class AotCaches {
 
     /** Records the caches first if they do not fit the build. Another JVM that needs them waits. */
     static synchronized List<String> arguments(ServiceKind kind) {
-        try (FileChannel lock =
-                FileChannel.open(Files.createDirectories(CACHE.folder()).resolve("lock"), CREATE, WRITE)) {
-            lock.lock();
+        try {
             new AotTraining(CACHE).run();
             return CACHE.arguments(kind).orElseThrow();
         } catch (IOException e) {

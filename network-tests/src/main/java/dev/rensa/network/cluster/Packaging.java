@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public enum Packaging {
     /** The jar that Maven builds. */
     JVM,
-    /** The same jars with an AOT cache, as in the images and in a second {@code ./rensa up}. */
+    /** The same jars with an AOT cache, as in the images. */
     CACHE,
     /** The program that {@code ./rensa native} builds. */
     NATIVE;

@@ -25,10 +25,9 @@ public final class RensaScript {
         this.environment = Map.copyOf(environment);
     }
 
-    /** The script in this process's environment. Its networks record no AOT cache, which would take minutes each. */
+    /** The script in this process's environment. */
     public static RensaScript at(Path script) {
-        return new RensaScript(script, System.getenv())
-                .with("RENSA_PACKAGING", System.getenv().getOrDefault("RENSA_PACKAGING", "jvm"));
+        return new RensaScript(script, System.getenv());
     }
 
     /** The same script with one more variable set. */

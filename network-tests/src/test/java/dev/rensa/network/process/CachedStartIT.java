@@ -2,13 +2,11 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalPorts;
 import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,10 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class CachedStartIT {
 
-    /** The training has a low priority, so other tests delay it. */
-    private static final Duration TRAINING = Duration.ofMinutes(30);
-
-    private static final String TRAINING_NOTE = "a background job records a cache";
+    private static final String TRAINING_NOTE = "Recording its AOT cache";
 
     @TempDir
     Path work;
@@ -38,8 +33,7 @@ class CachedStartIT {
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home)
                 .with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
-                .without("RENSA_PACKAGING")
-                .without("CI");
+                .with("RENSA_PACKAGING", "cache");
         done(ScriptParts.run(work, "console", """
                 "$root/rensa" archive --no-build "$home"
                 mkdir "$home/my rensa"
@@ -56,10 +50,10 @@ class CachedStartIT {
     void shouldRecordACacheAfterTheFirstStartAndUseItInTheSecond() throws IOException {
         String offset = Integer.toString(LocalPorts.freeOffset());
         assertThat(done(rensa.run("up", "--quorum", "1", "--nodes", "1", "--port-offset", offset)))
-                .as("a training needs the memory and disk space that docs/local-network.md names")
-                .contains(TRAINING_NOTE);
+                .contains(TRAINING_NOTE)
+                .doesNotContain("cannot be recorded");
+        assertThat(home.resolve("aot-cache/scratch")).doesNotExist();
         done(rensa.run("wallet", "create", "hanako", "--coins", "5"));
-        awaitTraining();
         done(rensa.run("down"));
 
         // Java ignores a cache that does not fit, so the command lines would prove nothing.
@@ -74,14 +68,6 @@ class CachedStartIT {
         }
         done(rensa.run("wallet", "create", "taro"));
         done(rensa.run("pay", "1", "--from", "hanako", "--to", "taro"));
-    }
-
-    private void awaitTraining() throws IOException {
-        Path cache = home.resolve("aot-cache");
-        Path log = cache.resolve("training.log");
-        Await.until("the training ends", TRAINING, log::toString, () -> Files.notExists(cache.resolve("training.pid")));
-        assertThat(cache.resolve("failed")).as(Files.readString(log)).doesNotExist();
-        assertThat(cache.resolve("scratch")).doesNotExist();
     }
 
     private static String done(RensaScript.Outcome outcome) {

@@ -77,9 +77,6 @@ public final class NetworkStart {
             terminal.announce(StartReport.row(name, state));
         }
         Files.deleteIfExists(home.joinBlockFile());
-        if (network.names().stream().anyMatch(wait::hasStarted)) {
-            processes.prepareNextStart();
-        }
         return network;
     }
 

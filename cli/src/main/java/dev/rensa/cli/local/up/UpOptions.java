@@ -117,6 +117,10 @@ public final class UpOptions {
     @Option(names = "--check", description = "only check the options, the settings and the ports")
     boolean onlyChecks;
 
+    public boolean onlyChecks() {
+        return onlyChecks;
+    }
+
     void requireConsistent() throws IOException {
         requireUpTo("--nodes", nodes, ProcessName.MAX_NODES);
         requireUpTo("--quorum", quorum, ProcessName.MAX_NODES);
