@@ -66,6 +66,8 @@ native_images() {
         options+=(--pull=false --build-arg BASE=rensa/base:own)
     fi
     for service in "$@"; do
+        # The image's user does not own the program. COPY --chmod would need BuildKit.
+        chmod 755 "$(build_native_artifact "$service")"
         "$container_program" build "${options[@]}" --tag "rensa/$service:$(images_tag)" \
             --file "$root/$service-service/src/main/docker/Dockerfile.native-micro" "$root/$service-service" >/dev/null \
             || fail "The image could not be built. The reason is above. Without access to a registry, use --own-base."

@@ -135,7 +135,10 @@ class NativeRegistrationsIT {
         assertThat(lines)
                 .contains("ARG BASE=quay.io/quarkus/ubi9-quarkus-micro-image:2.0")
                 .contains("USER " + settings.getProperty("quarkus.jib.user"))
-                .contains("EXPOSE " + settings.getProperty("quarkus.jib.ports").replace(',', ' '));
+                .contains("EXPOSE " + settings.getProperty("quarkus.jib.ports").replace(',', ' '))
+                .anyMatch(line -> line.startsWith("ENTRYPOINT [\"/work/application\""))
+                .as("a COPY without options needs no BuildKit")
+                .contains("COPY target/*-runner /work/application");
     }
 
     private static String artifact(String module) {

@@ -19,6 +19,20 @@ class NativeBuildTest {
         assertThat(buildOn("Linux")).contains("-Dnative").doesNotContain("resources.includes");
     }
 
+    @Test
+    void shouldLetTheUserOfTheImageRunTheProgram() throws IOException {
+        String output = ScriptParts.run(home, "console images native", """
+                unset GRAALVM_HOME
+                root=$home own_base=no container_program=engine RENSA_TAG=1
+                build_native_artifact() { echo "$home/runner"; }
+                native_build() { touch "$home/runner" && chmod 700 "$home/runner"; }
+                engine() { ls -l "$home/runner" >&2; }
+                native_images node
+                """).output();
+
+        assertThat(output).contains("-rwxr-xr-x");
+    }
+
     private String buildOn(String system) throws IOException {
         return ScriptParts.run(home, "console native", """
                 root=$home GRAALVM_HOME=$home
