@@ -13,7 +13,7 @@ chart_make() {
     local helm=helm
     chart_confirm_replacing "$1/helm/rensa/README.md" "$1/helm/rensa/README.md" '^<!-- values -->$'
     chart_confirm_replacing "$1/k8s/base" "$1/k8s/base/kustomization.yaml" '^# Generated from helm/rensa'
-    ! kubetools_find || helm=$kubetools/helm
+    ! kubetools_find || helm=${kubetools%%:*}/helm
     command -v "$helm" >/dev/null || fail "Helm is needed to generate these files."
     mkdir -p "$1/helm/rensa"
     chart_readme >"$1/helm/rensa/README.md.new"

@@ -7,13 +7,14 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Helm and kubectl, as {@code ./rensa} fetches them; without them a test is skipped. */
+/** Helm and kubectl, as {@code ./rensa} finds or fetches them; without them a test is skipped. */
 final class KubeTools {
 
     static final Path ROOT = Path.of(System.getProperty("rensa.root"));
@@ -55,7 +56,11 @@ final class KubeTools {
     private static Answer call(String tool, String... arguments) {
         RensaScript.Outcome found = Holder.FOUND;
         assumeTrue(found.succeeded(), () -> "Tests of the chart are skipped: " + found.output());
-        Path binary = Path.of(found.output().strip()).resolve(tool);
+        Path binary = Stream.of(found.output().strip().split(":", -1))
+                .map(folder -> Path.of(folder, tool))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow();
         List<String> command = Stream.concat(Stream.of(binary.toString()), Stream.of(arguments))
                 .toList();
         try {
