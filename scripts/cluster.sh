@@ -29,7 +29,7 @@ cluster_test() {
         cluster_test_short "${@:2}"
         return
     fi
-    RENSA_TAG=$CLUSTER_TAG images_build --own-base --aot
+    RENSA_TAG=$CLUSTER_TAG images_build_for_trial --own-base --aot
     cluster_build_postgresql
     local tests='Cluster*IT,RollingUpgradeIT' images=(rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG")
     if git -C "$root" cat-file -e "$CLUSTER_RELEASED^{commit}" 2>/dev/null; then
@@ -49,7 +49,7 @@ cluster_test() {
 
 # Runs the shared part of ./rensa kind and ./rensa minikube, and both kinds of discovery.
 cluster_test_short() {
-    RENSA_TAG=$CLUSTER_TAG images_build --own-base --no-aot
+    RENSA_TAG=$CLUSTER_TAG images_build_for_trial --own-base --no-aot
     images_load "$RENSA_CLUSTER_LOAD" rensa/{node,wallet,explorer}:"$CLUSTER_TAG"
     test_packaged ClusterQuickStartIT,ClusterDiscoveryIT -Dit.tags=cluster "-Dcluster.tag=$CLUSTER_TAG" "$@"
 }

@@ -37,6 +37,7 @@ help_test() {
 Usage: ./rensa test [WHAT] [options]
 
   (nothing)                   the tests that need only a JDK, in less than ten minutes
+  changed [--since COMMIT]    the quick tests of the modules that uncommitted and unpushed changes can affect
   all                         also the static checks, PostgreSQL, the browser, other releases of Java, more processes and seeds
   rest                        only these additions
   ci                          the additional tests that .ci/run performs
@@ -76,10 +77,12 @@ Usage: ./rensa $1 [options]
 
 Creates the cluster rensa with $1, builds and loads the images, installs the chart, and makes a test payment.
 It needs $1, helm, kubectl, and docker or podman with 4 GB of memory. Run it again to install your changes; the ledger stays.
+It then starts a stopped cluster, and builds only the images whose sources have changed.
 
   --quorum N                  N validators (1 to 9) instead of three nodes that mine; later runs keep them
   --native                    native images; their build takes 15 to 45 minutes and 8 GB of memory
-  --no-aot                    leave the AOT cache out, which saves three minutes
+  --aot                       images with an AOT cache, and services at full speed; the build takes three minutes longer
+  --no-aot                    no AOT cache, and only the JVM's quick compiler (the default)
   --own-base                  use this machine's JDK and libraries as the images' base, which needs no registry
 
 All other options go to helm upgrade, such as --set node.replicas=5 or --values FILE. Repeat them in each run.

@@ -30,6 +30,19 @@ images_program() {
 }
 
 images_build() {
+    images_make -Pimages "$@"
+    say "The contents of each image are listed in *-service/target/*-cyclonedx.json (CycloneDX)."
+}
+
+# For images that stay on this machine. Their SBOMs would take over half of the build.
+images_build_for_trial() {
+    images_make '' "$@"
+}
+
+# Takes Maven's option for SBOMs, which may be empty, and then the arguments of ./rensa images.
+images_make() {
+    local sbom=$1
+    shift
     local services=() options=() own_base=no form=default service
     while [ $# -gt 0 ]; do
         case $form:$1 in
@@ -66,7 +79,6 @@ images_build() {
             || fail "The build succeeded, but $container_program has no image rensa/$service:$(images_tag)."
         say "  rensa/$service:$(images_tag)"
     done
-    say "The contents of each image are listed in *-service/target/*-cyclonedx.json (CycloneDX)."
 }
 
 # The default goes on after a failure, because an engine on another machine may be unable to record.
@@ -103,7 +115,7 @@ images_build_jvm() {
     platform=$(images_platform) || exit 1
     # The SBOM of another version has another name, and would stay.
     for module in "$@"; do
-        rm -f "$root/$module"/target/*-cyclonedx.json
+        [ -z "$sbom" ] || rm -f "$root/$module"/target/*-cyclonedx.json
     done
     set -- -Dquarkus.container-image.build=true "-Dquarkus.container-image.tag=$(images_tag)" \
         "-Dquarkus.jib.docker-executable-name=$container_program" "-Dquarkus.jib.platforms=$platform"
@@ -113,7 +125,7 @@ images_build_jvm() {
         base_image_make
         set -- "$@" "-Dquarkus.jib.base-jvm-image=tar://$base_image"
     fi
-    build_product -Pimages -pl "${modules// /,}" -am "$@" ${options[@]+"${options[@]}"} \
+    build_product ${sbom:+"$sbom"} -pl "${modules// /,}" -am "$@" ${options[@]+"${options[@]}"} \
         || fail "The images could not be built. The reason is above. Without access to a registry, use --own-base."
 }
 
@@ -138,5 +150,9 @@ images_load() {
     # shellcheck disable=SC2086
     "$container_program" "${save[@]}" --output "$archive" "${@/#/docker.io/}" && $load "$archive" || status=$?
     rm -f "$archive"
-    [ "$status" = 0 ] || fail "The images could not be loaded into the cluster. Check that its disk has room for them."
+    [ "$status" = 0 ] || images_fail_to_load
+}
+
+images_fail_to_load() {
+    fail "The images could not be loaded into the cluster. Check that its disk has room for them."
 }

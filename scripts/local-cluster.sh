@@ -1,5 +1,6 @@
 # ./rensa kind and ./rensa minikube: check this machine, create a cluster of containers, and bring the images there.
-# Each program has a function that creates the cluster, and one that loads images. local-release.sh does the rest.
+# Each program has a function that creates or starts the cluster, and one that looks for an image in it.
+# local-images.sh and local-release.sh do the rest.
 
 # Kubernetes itself, and one service on the JVM. The native compiler may run in the same engine.
 LOCAL_CLUSTER_BASE_MIB=1500
@@ -8,31 +9,43 @@ LOCAL_CLUSTER_COMPILER_MIB=6000
 
 kind_up() {
     local program=kind context=kind-rensa site=https://kind.sigs.k8s.io deletion='kind delete cluster --name rensa'
+    local loading='kind load image-archive --name rensa'
     local_cluster_up "$@"
 }
 
-kind_create() {
+# A new cluster has one machine, which becomes ready during the build.
+kind_start() {
+    local machines
     export KIND_EXPERIMENTAL_PROVIDER=${container_program##*/}
     [ "$KIND_EXPERIMENTAL_PROVIDER" = docker ] || deletion="KIND_EXPERIMENTAL_PROVIDER=$KIND_EXPERIMENTAL_PROVIDER $deletion"
-    if kind get clusters 2>/dev/null | grep -qx rensa; then
-        kind export kubeconfig --name rensa || local_cluster_is_silent
+    machines=$(kind get nodes --name rensa 2>/dev/null | sort)
+    if [ -z "$machines" ]; then
+        kind create cluster --name rensa
     else
-        kind create cluster --name rensa --config "$root/k8s/overlays/kind/cluster.yaml" --wait 180s
+        # shellcheck disable=SC2086
+        "$container_program" start $machines >/dev/null && kind export kubeconfig --name rensa
     fi
 }
 
-kind_load() {
-    images_load 'kind load image-archive --name rensa' "$@"
+# Takes two names. True if they name the same image on every machine.
+kind_has_image() {
+    local machines machine
+    machines=$(kind get nodes --name rensa) || return
+    for machine in $machines; do
+        "$container_program" exec "$machine" ctr --namespace k8s.io images list \
+            | awk -v a="$1" -v b="$2" '{ digest[$1] = $3 } END { exit (digest[a] == "" || digest[a] != digest[b]) }' || return
+    done
 }
 
 minikube_up() {
     local program=minikube context=rensa site=https://minikube.sigs.k8s.io deletion='minikube delete --profile rensa'
+    local loading='minikube image load --profile rensa'
     local_cluster_up "$@"
 }
 
 # kindnet gives pods addresses in the range of their machine, where the nodes probe. The default network does not.
 # Without limits of its own the cluster shares the engine's memory, as that of kind does.
-minikube_create() {
+minikube_start() {
     if minikube status --profile rensa >/dev/null 2>&1; then
         minikube update-context --profile rensa
     else
@@ -41,19 +54,14 @@ minikube_create() {
     fi
 }
 
-# minikube reports success even if it has loaded nothing. A name that only this archive has shows whether it arrived.
-minikube_load() {
-    local marker=rensa/loaded:$$-$RANDOM
-    "$container_program" tag "$1" "$marker"
-    images_load 'minikube image load --profile rensa' "$marker" "$@"
-    "$container_program" rmi "docker.io/$marker" "$marker" >/dev/null 2>&1 || true
-    minikube image ls --profile rensa | grep -qxF "docker.io/$marker" \
-        || fail "The images could not be loaded into the cluster. minikube logs --profile rensa may say why."
+# Takes two names. The list has one flat object per image, with all its names.
+minikube_has_image() {
+    minikube image ls --profile rensa --format json | tr '}' '\n' | grep -F "\"$1\"" | grep -qF "\"$2\""
 }
 
 # Everything that can be refused is checked before the images are built.
 local_cluster_up() {
-    local quorum='' form='' base='' helm_options=() namespace=rensa helm kubectl tag ranges
+    local quorum='' form='' base='' helm_options=() namespace=rensa helm kubectl tag ranges source_images unbuilt
     local_cluster_read_options "$@"
     command -v "$program" >/dev/null 2>&1 || fail "$program is missing. $site explains how to install it."
     tag=$(images_tag "${form#--}")
@@ -63,21 +71,25 @@ local_cluster_up() {
     local_cluster_find_tools
     # Helm reads its options before it shows its help.
     "$helm" upgrade --help ${helm_options[@]+"${helm_options[@]}"} >/dev/null || local_cluster_usage "Helm refuses an option."
-    build_check_nothing_runs
-    "${program}_create" || fail "The cluster could not be created. The reason is above; see also docs/local-cluster.md."
-    ranges=$(local_release_kubectl get nodes --output 'jsonpath={.items[*].spec.podCIDR}') || local_cluster_is_silent
+    local_images_find
+    [ -z "$unbuilt" ] || build_check_nothing_runs
+    "${program}_start" || fail "The cluster could not be started. The reason is above; see also docs/local-cluster.md."
+    say "Waiting for the cluster …"
+    local_release_await local_cluster_read_ranges \
+        || fail "The cluster runs, but does not answer. Restart $container_program, and repeat the command; the ledger stays."
     local_release_prepare "$ranges"
     local_cluster_check_memory "$release_pods"
-    images_build ${form:+"$form"} ${base:+"$base"}
-    say "Loading the images into the cluster …"
-    "${program}_load" rensa/{explorer,wallet,node}:"$tag"
+    local_images_build
+    local_images_load "$loading"
     local_release_install
     say
     say "To delete the cluster and its ledger: $deletion"
 }
 
-local_cluster_is_silent() {
-    fail "The cluster exists, but does not answer. Start its containers with $container_program start, or delete it: $deletion"
+# Sets ranges to the address ranges of the pods. A new machine gets its range some seconds after its start.
+local_cluster_read_ranges() {
+    local_release_kubectl get --raw /readyz --request-timeout 10s \
+        && ranges=$(local_release_kubectl get nodes --output 'jsonpath={.items[*].spec.podCIDR}') && [ -n "$ranges" ]
 }
 
 local_cluster_read_options() {
@@ -103,6 +115,7 @@ local_cluster_read_options() {
         previous=''
         shift
     done
+    form=${form:---no-aot}
     case $quorum in
         '' | [1-9]) ;;
         *) local_cluster_usage "--quorum needs a number of validators from 1 to 9, and got $quorum." ;;
@@ -111,7 +124,7 @@ local_cluster_read_options() {
 
 local_cluster_usage() {
     say "$1" >&2
-    fail "Usage: ./rensa $program [--quorum N] [--native | --no-aot] [--own-base] [options of helm upgrade]"
+    fail "Usage: ./rensa $program [--quorum N] [--native | --aot] [--own-base] [options of helm upgrade]"
 }
 
 # Takes the number of pods. On macOS and Windows the engine has only a part of the computer's memory.
@@ -144,7 +157,7 @@ local_cluster_tool() {
     if command -v "$1" >/dev/null 2>&1; then
         printf '%s' "$1"
     else
-        kubetools_find || fail "$1 is missing. $2 explains how to install it."
+        kubetools_download || fail "$1 is missing. $2 explains how to install it."
         printf '%s' "$kubetools/$1"
     fi
 }

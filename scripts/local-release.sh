@@ -1,8 +1,22 @@
 # The release of ./rensa kind and ./rensa minikube: installs the chart, makes a test payment, and says how to connect.
-# It works on any cluster. The caller sets program, context, namespace, quorum, helm, kubectl and helm_options.
+# It works on any cluster. The caller sets program, context, namespace, deletion, quorum, helm, kubectl and helm_options,
+# and has called local_images_find.
 
 # The cluster keeps the values and keys of its validators. They then end with it, and every checkout finds them.
 LOCAL_RELEASE_NETWORK=rensa-local-network
+LOCAL_RELEASE_SERVICES='app.kubernetes.io/instance=rensa,app.kubernetes.io/component in (node,wallet,explorer)'
+# As long as Helm waits.
+LOCAL_RELEASE_WAIT_SECONDS=600
+
+# Repeats a command until it succeeds. Only the last attempt shows its errors.
+local_release_await() {
+    local began=$SECONDS
+    while [ $((SECONDS - began)) -lt "$LOCAL_RELEASE_WAIT_SECONDS" ]; do
+        ! "$@" >/dev/null 2>&1 || return 0
+        sleep 2
+    done
+    "$@" >/dev/null
+}
 
 local_release_kubectl() {
     "$kubectl" --context "$context" --namespace "$namespace" "$@"
@@ -16,14 +30,23 @@ local_release_prepare() {
         | local_release_kubectl apply --filename - >/dev/null || fail "The namespace $namespace could not be created."
     local_release_check_idle
     local_release_choose_network
-    : >"$release_folder/images.yaml"
+    local_images_values >"$release_folder/images.yaml"
     helm_command=("$helm" upgrade rensa "$root/helm/rensa" --install --kube-context "$context" --namespace "$namespace")
+    local_release_choose_apply
     [ -z "$quorum" ] || helm_command+=(--values "$release_folder/network.yaml")
     # The user's files come later, and so override these. They could not override a --set.
     local_release_values "$1" >"$release_folder/cluster.yaml"
     helm_command+=(--values "$root/k8s/local-values.yaml" --values "$release_folder/cluster.yaml")
     helm_command+=(--values "$release_folder/images.yaml" --wait --timeout 10m ${helm_options[@]+"${helm_options[@]}"})
     local_release_check_values
+}
+
+# With server-side apply, Helm 4 refuses to change what kubectl scale or edit has set. Without it, it acts as Helm 3 does.
+# The release remembers that for the user's own upgrades. --force-conflicts works only with server-side apply.
+local_release_choose_apply() {
+    local option=--server-side=false
+    case " ${helm_options[*]:-}" in *' --force-conflicts'*) option=--server-side=true ;; esac
+    ! "$helm" upgrade --help "$option" >/dev/null 2>&1 || helm_command+=("$option")
 }
 
 local_release_values() {
@@ -40,6 +63,7 @@ local_release_check_idle() {
 }
 
 # A ledger that exists stays, with or without --quorum. Only the volumes show whether one exists.
+# Deleting the namespace is no advice: minikube may keep the files of its volumes, and give them to the next network.
 local_release_choose_network() {
     local validators claims
     validators=$(local_release_stored validators) \
@@ -47,8 +71,8 @@ local_release_choose_network() {
         || fail "The namespace $namespace could not be read."
     if [ -n "$claims" ]; then
         [ "${quorum:-$validators}" = "$validators" ] \
-            || fail "The cluster already has a network with ${validators:-no} validators. Leave --quorum out, or delete that ledger:" \
-                "$(quoted "$kubectl" --context "$context" delete namespace "$namespace")"
+            || fail "The cluster already has a network with ${validators:-no} validators. Leave --quorum out," \
+                "or delete the cluster and its ledger: $deletion"
         quorum=$validators
     else
         local_release_kubectl delete configmap "$LOCAL_RELEASE_NETWORK" --ignore-not-found >/dev/null
@@ -92,12 +116,14 @@ local_release_check_values() {
 }
 
 local_release_install() {
+    local messages
     local_release_create_key
-    local_release_image_ids >"$release_folder/images.yaml"
     say "Installing the chart, and waiting for its pods:"
     say "  $(quoted "${helm_command[@]}")"
     # The chart's notes lack the context, and this command ends with its own.
-    "${helm_command[@]}" >/dev/null || local_release_fail "The network did not become ready."
+    messages=$("${helm_command[@]}" 2>&1 >/dev/null) || local_release_fail "Helm could not install the chart. $messages"
+    [ -z "$messages" ] || say "$messages" >&2
+    local_release_await local_release_is_ready || local_release_fail "The network did not become ready."
     say "Making a test payment …"
     "$helm" test rensa --kube-context "$context" --namespace "$namespace" --logs --timeout 10m >"$release_folder/test.log" \
         || { cat "$release_folder/test.log" >&2 && local_release_fail "The test payment failed."; }
@@ -106,13 +132,16 @@ local_release_install() {
     local_release_explain
 }
 
-# A new build has the same tag. These annotations restart the pods whose image has changed.
-local_release_image_ids() {
-    local service id
-    for service in node wallet explorer; do
-        id=$("$container_program" image inspect --format '{{.Id}}' "$(images_full_name "$service")") || exit 1
-        printf '%s:\n  podAnnotations:\n    checksum/image: "%s"\n' "$service" "$id"
+# After a restart, the cluster at first reports its pods as they were, and Helm believes that. Only a pod that runs can exec.
+local_release_is_ready() {
+    local pods pod
+    pods=$(local_release_kubectl get pods --selector "$LOCAL_RELEASE_SERVICES" \
+        --field-selector 'status.phase!=Failed,status.phase!=Succeeded' --output name) || return
+    for pod in $pods; do
+        local_release_kubectl exec "$pod" -- bash -c : || return
     done
+    # shellcheck disable=SC2086
+    [ -z "$pods" ] || local_release_kubectl wait --for condition=Ready --timeout 10s $pods
 }
 
 # Without a key the wallet serves no other pod, so helm test could not pay.
@@ -125,7 +154,8 @@ local_release_create_key() {
 
 local_release_fail() {
     local_release_kubectl get pods >&2 || true
-    fail "$1 The pods' events may say why: $(quoted "$kubectl" --context "$context" --namespace "$namespace" describe pods)"
+    say "To see the pods' events: $(quoted "$kubectl" --context "$context" --namespace "$namespace" describe pods)" >&2
+    fail "$1"
 }
 
 # Values can rename services, remove them, or give them TLS, so the lines follow what is installed.

@@ -94,14 +94,15 @@ class ClusterQuickStartIT {
     }
 
     private RensaScript.Outcome run(Namespace namespace, String validators) throws IOException {
-        return ScriptParts.run(home, "console jdk build images local-release", """
-            RENSA_TAG=%s namespace=%s quorum=%s
-            program=test helm=helm kubectl=kubectl helm_options=(%s) context=$(kubectl config current-context)
+        return ScriptParts.run(home, "console jdk build images image-cache local-images local-release", """
+            RENSA_TAG=%s namespace=%s quorum=%s form=--no-aot base='' deletion=''
+            program=test helm=helm kubectl=kubectl helm_options=() context=$(kubectl config current-context)
             build_if_needed() { :; }
             images_program
+            local_images_find
             local_release_prepare %s
             local_release_install
             """.formatted(
-                        Namespace.TAG, namespace.name(), validators, Installation.SHORT_LIVED, podRange(namespace)));
+                        Namespace.TAG, namespace.name(), validators, podRange(namespace)));
     }
 }

@@ -33,7 +33,7 @@ class ImageNamesTest {
             """.formatted(engine, field, processor));
 
         assertThat(outcome.output())
-                .contains("-Dquarkus.jib.platforms=" + platform, "-Dquarkus.jib.base-jvm-image=mine");
+                .contains("-Pimages", "-Dquarkus.jib.platforms=" + platform, "-Dquarkus.jib.base-jvm-image=mine");
     }
 
     @ParameterizedTest

@@ -10,65 +10,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code ./rensa kind} and {@code ./rensa minikube} with stand-ins. {@code ClusterQuickStartIT} has a real cluster. */
 class LocalClusterTest {
 
-    private static final String STAND_INS = """
-            unset RENSA_TAG GRAALVM_HOME
-            export RENSA_CONTAINERS=docker
-            memory=8000 exists=false loads=true volumes='' stored='' rendered='' attempt='' pays=true
-            : >"$home/calls"
-            note() { echo "$*" >>"$home/calls"; }
-            docker() {
-                case $1 in
-                    info) echo $((memory * 1048576)) ;;
-                    image) echo sha256:new ;;
-                    save) note "save $*" && printf '%s\\n' "$@" | tee "$home/saved" >"$home/images.tar" ;;
-                esac
-            }
-            podman() { docker "$@"; }
-            kind() { note "kind $* with $KIND_EXPERIMENTAL_PROVIDER" && if [ "$1" = get ] && $exists; then echo rensa; fi; }
-            minikube() {
-                note "minikube $*"
-                case "$1 $2" in
-                    status*) $exists ;;
-                    'image ls') if $loads; then cat "$home/saved"; else grep -E 'node|wallet|explorer' "$home/saved"; fi ;;
-                esac
-            }
-            kubectl() {
-                case $* in
-                    *'get nodes'*) echo 10.244.0.0/24 10.244.1.0/24 ;;
-                    *'get pvc'*) echo "$volumes" ;;
-                    *data.validators*) echo "$stored" ;;
-                    *pending-install*) echo "$attempt" ;;
-                    *apply*) cat >/dev/null ;;
-                esac
-            }
-            helm() {
-                case $* in
-                    *--unknown*) false ;;
-                    *--help*) ;;
-                    *--dry-run*) echo "$rendered" ;;
-                    test*) $pays ;;
-                    *) printf '%s\\n' "$@" >"$home/helm-arguments" ;;
-                esac
-            }
-            jdk_use() { :; }
-            build_if_needed() { :; }
-            build_check_nothing_runs() { :; }
-            local_release_genesis() { note "genesis $quorum" && mkdir "$1" && touch "$1"/{secrets,values}.yaml; }
-            images_build() { note "build $RENSA_TAG $*"; }
-            """;
+    private static final String PARTS = "console jdk images image-cache local-cluster local-images local-release";
+    private static final String STAND_INS = ". \"$root/network-tests/src/test/resources/scripts/local-cluster.sh\"\n";
 
     @TempDir
     Path home;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            RENSA_TAG=mine kind_up          | mine             | ''
-            kind_up --native                | .+-native        | --native
-            minikube_up --no-aot --own-base | [0-9.]+[-A-Z]*   | --no-aot --own-base
+            RENSA_TAG=mine kind_up          | mine             | container-image.tag=mine
+            kind_up --native                | .+-native        | -Dnative
+            minikube_up --no-aot --own-base | [0-9.]+[-A-Z]*   | base-jvm-image=tar://own
             """)
     void shouldInstallTheImagesThatItHasBuiltAndLoaded(String command, String pattern, String options)
             throws IOException {
@@ -78,23 +35,89 @@ class LocalClusterTest {
         String tag = values.replaceAll("(?s).*tag: \"(.*)\".*", "$1");
         assertThat(tag).matches(pattern);
         assertThat(values).contains("cidrs: [10.244.0.0/24, 10.244.1.0/24]");
-        assertThat(read("calls")).contains("build " + tag + " " + options + "\n", "docker.io/rensa/node:" + tag + "\n");
+        assertThat(read("calls")).contains(options);
+        assertThat(home.resolve("cluster/node:" + tag)).hasSameTextualContentAs(home.resolve("engine/node:" + tag));
         assertThat(home.resolve("images.tar")).doesNotExist();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            kind_up                              | kind create cluster      | --multi-image-archive
-            RENSA_CONTAINERS=podman kind_up      | --wait 180s with podman  | with docker
-            exists=true kind_up                  | kind load image-archive  | kind create
-            RENSA_CONTAINERS=podman minikube_up  | --driver podman          | --driver docker
-            exists=true minikube_up              | minikube image load      | minikube start
+            RENSA_CONTAINERS=docker kind_up      | kind create cluster                     | --multi-image-archive
+            RENSA_CONTAINERS=podman kind_up      | create cluster --name rensa with podman | with docker
+            RENSA_CONTAINERS=podman minikube_up  | --driver podman                         | --driver docker
             """)
     void shouldCreateAMissingClusterInTheEngineThatBuilds(String command, String called, String notCalled)
             throws IOException {
         succeed(command);
 
         assertThat(read("calls")).contains(called).doesNotContain(notCalled);
+    }
+
+    @Test
+    void shouldWriteNoSbomAndRecordCachesOnlyOnRequest() throws IOException {
+        succeed("kind_up");
+        assertThat(read("calls")).contains("build ").doesNotContain("-Pimages", "record ");
+        assertThat(read("kind/images.yaml")).containsPattern("jvmOptions: -XX:MaxRAM.* -XX:TieredStopAtLevel=1");
+
+        succeed("kind_up --aot");
+
+        assertThat(read("calls")).contains("record node wallet explorer").doesNotContain("-Pimages");
+        assertThat(read("kind/images.yaml")).doesNotContain("jvmOptions");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kind", "minikube"})
+    void shouldBuildLoadAndRestartOnlyWhatHasChanged(String program) throws IOException {
+        String up = "RENSA_TAG=1 " + program + "_up";
+        String values = program + "/images.yaml";
+        succeed(up);
+        String first = read(values);
+
+        succeed("touch checkout/pom.xml; " + up + " --no-aot");
+        assertThat(read("calls")).doesNotContain("build ", "save ", "kind create", "minikube start");
+        assertThat(read(values)).isEqualTo(first);
+
+        succeed("touch checkout/wallet-service/src/main/new; " + up);
+        assertThat(read("calls")).contains("-pl wallet-service -am", "rensa/wallet:1").doesNotContain("rensa/node");
+        assertThat(read(values).lines().filter(line -> !first.contains(line))).hasSize(1);
+
+        succeed("rm checkout/wallet-service/src/main/new; " + up);
+        assertThat(read("cluster/wallet:1")).isEqualTo(read("engine/wallet:1"));
+        assertThat(read(values)).isEqualTo(first);
+        assertThat(succeed("ls engine")).containsOnlyOnce("wallet:sources-");
+    }
+
+    @Test
+    void shouldLoadItsOwnImagesIntoANewClusterWithoutABuild() throws IOException {
+        succeed("RENSA_TAG=1 kind_up");
+        String image = read("cluster/node:1");
+
+        succeed("rm machines cluster/*; echo other >engine/node:1; RENSA_TAG=1 kind_up");
+
+        assertThat(read("calls")).doesNotContain("build ");
+        assertThat(read("cluster/node:1")).isEqualTo(image);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kind_up, start plane worker", "minikube_up, minikube start"})
+    void shouldStartAStoppedClusterAndWaitForItsPods(String command, String call) throws IOException {
+        succeed("echo plane worker >machines; touch stopped; silent_api=2 silent_pod=2; " + command);
+
+        assertThat(read("calls")).contains(call).doesNotContain("kind create");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kind_up", "helm_release=3 kind_up", "kind_up --force-conflicts"})
+    void shouldUpgradeAfterKubectlScale(String command) throws IOException {
+        assertThat(succeed("scaled=true " + command)).contains("The network is running");
+    }
+
+    @Test
+    void shouldEndWithTheErrorOfHelm() throws IOException {
+        RensaScript.Outcome outcome = run("refusal='a field is immutable' kind_up");
+
+        assertThat(outcome.output()).endsWith("Error: a field is immutable\n").doesNotContain("did not become ready");
+        assertThat(outcome.exitCode()).isEqualTo(1);
     }
 
     @Test
@@ -141,6 +164,8 @@ class LocalClusterTest {
             kind_up --kube-context=production        | --kube-context is not possible
             minikube_up -n other                     | -n is not possible
             volumes=data kind_up --quorum 4          | already has a network with no validators
+            volumes=data minikube_up --quorum 4      | its ledger: minikube delete --profile rensa
+            silent_api=1000; kind_up                 | repeat the command; the ledger stays
             volumes=data stored=1 kind_up --quorum 4 | already has a network with 1 validators
             rendered="  image: other/node:1" kind_up | other/node:1, which this command does not build
             """)
@@ -168,7 +193,7 @@ class LocalClusterTest {
     }
 
     private RensaScript.Outcome run(String command) throws IOException {
-        return ScriptParts.run(home, "console images local-cluster local-release", STAND_INS + command);
+        return ScriptParts.run(home, PARTS, STAND_INS + command);
     }
 
     private String read(String file) throws IOException {
