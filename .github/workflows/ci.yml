@@ -61,7 +61,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [kind --quorum 4, minikube --no-aot]
+        command:
+          - .ci/release kind
+          # These use the published base image.
+          - ./rensa kind --quorum 4 --aot
+          - ./rensa minikube && minikube stop --profile rensa && ./rensa minikube
     steps:
       - uses: actions/checkout@v6
         with:
@@ -71,4 +75,4 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: ./rensa ${{ matrix.command }}
+      - run: ${{ matrix.command }}

@@ -19,7 +19,7 @@ class ReleaseChecksTest {
         RensaScript.Outcome outcome = release("");
 
         assertThat(outcome.output().lines().filter(line -> line.startsWith("ran ")))
-                .hasSize(8)
+                .hasSize(9)
                 .doesNotHaveDuplicates();
         assertThat(outcome.output()).containsPattern("cluster +FAILED").containsPattern("rehearsal +passed");
         assertThat(outcome.exitCode()).isEqualTo(1);
@@ -42,10 +42,23 @@ class ReleaseChecksTest {
         assertThat(outcome.exitCode()).isEqualTo(2);
     }
 
+    @Test
+    void shouldLeaveTheUsersClusterOfKindAlone() throws IOException {
+        RensaScript.Outcome outcome = ScriptParts.run(home, "", """
+                kind() { echo "ran kind $*" >&2 && echo rensa; }
+                export -f kind
+                RENSA_HOME=$home "$root/.ci/quick-start"
+                """);
+
+        assertThat(outcome.output().lines().filter(line -> line.startsWith("ran ")))
+                .containsExactly("ran kind get clusters");
+        assertThat(outcome.exitCode()).isEqualTo(1);
+    }
+
     private RensaScript.Outcome release(String parts) throws IOException {
         return ScriptParts.run(home, "", """
                 cd "$home" && mkdir .ci && cp "$root/.ci/release" .ci
-                for script in rensa .ci/{run,lint,cluster,native,rehearsal}; do
+                for script in rensa .ci/{run,lint,quick-start,cluster,native,rehearsal}; do
                     printf '%s\\n' '#!/bin/sh' 'echo ran "$0" "$@"' '[ "$0" != .ci/cluster ]' >"$script"
                     chmod +x "$script"
                 done
