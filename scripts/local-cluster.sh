@@ -59,7 +59,7 @@ minikube_has_image() {
     minikube image ls --profile rensa --format json | tr '}' '\n' | grep -F "\"$1\"" | grep -qF "\"$2\""
 }
 
-# Everything that can be refused is checked before the images are built.
+# Everything that can be refused is checked before the images are built, except for the values of new validators.
 local_cluster_up() {
     local quorum='' form='' base='' helm_options=() namespace=rensa helm kubectl tag ranges source_images unbuilt
     local_cluster_read_options "$@"

@@ -17,7 +17,7 @@ local_images_find() {
 # Takes a service. The dates of files do not count, so every checkout of the same sources finds the same image.
 local_images_inputs() (
     cd "$root" || exit
-    find pom.xml {protocol,service-base,transport,"$1-service"}/{pom.xml,src/main} service-base/src/pages \
+    find pom.xml {protocol,client,service-base,transport,"$1-service"}/{pom.xml,src/main} service-base/src/pages \
         scripts/{images,image-cache,base-image,native}.sh -type f -exec cksum {} +
     say "$form $base ${MAVEN_ARGS:-}"
     env | sed -n '/^QUARKUS_/p'
@@ -32,7 +32,7 @@ local_images_service() {
 
 local_images_build() {
     local image older
-    [ -n "$unbuilt" ] || { say "The images are up to date." && return; }
+    [ -n "$unbuilt" ] || return 0
     # shellcheck disable=SC2086
     images_build_for_trial "$form" $base $unbuilt
     for image in $source_images; do
@@ -43,6 +43,7 @@ local_images_build() {
         done
         "$container_program" tag "${image%:*}:$RENSA_TAG" "$image"
     done
+    unbuilt=''
 }
 
 # Takes the command that loads an archive.

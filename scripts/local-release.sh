@@ -88,8 +88,8 @@ local_release_stored() {
 local_release_create_network() {
     local folder=$release_folder/new-network status=0
     rm -rf "$folder"
-    jdk_use
-    build_if_needed
+    # The genesis needs the packaged node. The images bring it, so that the services are not packaged twice.
+    [ "$form" = --native ] || local_images_build
     local_release_genesis "$folder" \
         && local_release_kubectl create --filename "$folder/secrets.yaml" >/dev/null \
         && local_release_kubectl create configmap "$LOCAL_RELEASE_NETWORK" "--from-literal=validators=$quorum" \

@@ -8,9 +8,9 @@ silent_api=0 silent_pod=0
 # A small checkout, which tests may change.
 cd "$home"
 if [ ! -d checkout ]; then
-    mkdir -p engine cluster checkout/{protocol,service-base,transport,{node,wallet,explorer}-service}/src/{main,pages}
-    touch release checkout/{.,protocol,service-base,transport,{node,wallet,explorer}-service}/pom.xml
-    ln -s "$root"/{scripts,helm,k8s} checkout
+    mkdir -p engine cluster checkout/{protocol,client,service-base,transport,{node,wallet,explorer}-service}/src/{main,pages}
+    touch release checkout/{.,protocol,client,service-base,transport,{node,wallet,explorer}-service}/pom.xml
+    tar -c -f - -C "$root" scripts helm/rensa/{Chart,values}.yaml k8s/overlays/kind | tar -x -f - -C checkout
 fi
 root=$home/checkout
 : >calls
@@ -20,7 +20,6 @@ sleep() { SECONDS=$((SECONDS + 10)); }
 jdk_use() { JAVA_HOME=$home; }
 base_image_make() { base_image=own; }
 build_prepare() { :; }
-build_if_needed() { :; }
 build_check_nothing_runs() { :; }
 images_platform() { :; }
 images_revision() { false; }
@@ -41,7 +40,7 @@ docker() {
     local id
     case $1 in
         info) echo $((memory * 1048576)) ;;
-        image) [ -e "engine/${3##*/}" ] ;;
+        image) id=${!#} && [ -e "engine/${id##*/}" ] ;;
         images) for id in engine/*; do echo "rensa/${id#*/}"; done ;;
         rmi) rm "engine/${2##*/}" ;;
         tag) read -r id <"engine/${2##*/}" && echo "$id" >"engine/${3##*/}" ;;

@@ -94,10 +94,10 @@ class ClusterQuickStartIT {
     }
 
     private RensaScript.Outcome run(Namespace namespace, String validators) throws IOException {
-        return ScriptParts.run(home, "console jdk build images image-cache local-images local-release", """
+        return ScriptParts.run(home, "console jdk images image-cache local-images local-release", """
             RENSA_TAG=%s namespace=%s quorum=%s form=--no-aot base='' deletion=''
             program=test helm=helm kubectl=kubectl helm_options=() context=$(kubectl config current-context)
-            build_if_needed() { :; }
+            local_images_build() { :; }
             images_program
             local_images_find
             local_release_prepare %s

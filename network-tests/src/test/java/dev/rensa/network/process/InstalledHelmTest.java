@@ -29,7 +29,8 @@ class InstalledHelmTest {
                 kubetools_download() { kubetools=download; }
                 PATH=$home/a:$home/b
                 kubetools_find && echo "$kubetools"
-                """.formatted(programs, status)).output();
+                """.formatted(programs, status))
+                .output();
 
         assertThat(output.strip().replace(home + "/", "")).isEqualTo(folders);
     }

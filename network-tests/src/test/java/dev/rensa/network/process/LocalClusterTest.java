@@ -78,7 +78,9 @@ class LocalClusterTest {
         assertThat(read(values)).isEqualTo(first);
 
         succeed("touch checkout/wallet-service/src/main/new; " + up);
-        assertThat(read("calls")).contains("-pl wallet-service -am", "rensa/wallet:1").doesNotContain("rensa/node");
+        assertThat(read("calls"))
+                .contains("-pl wallet-service -am", "rensa/wallet:1")
+                .doesNotContain("rensa/node");
         assertThat(read(values).lines().filter(line -> !first.contains(line))).hasSize(1);
 
         succeed("rm checkout/wallet-service/src/main/new; " + up);
@@ -140,7 +142,7 @@ class LocalClusterTest {
     @Test
     void shouldCreateValidatorsOnceAndLeaveTheirKeysOnlyInTheCluster() throws IOException {
         succeed("kind_up --quorum 4");
-        assertThat(read("calls")).contains("genesis 4");
+        assertThat(read("calls")).contains("genesis 4").containsOnlyOnce("build ");
         assertThat(home.resolve("kind/new-network")).doesNotExist();
 
         succeed("volumes=data stored=4 kind_up");
