@@ -9,17 +9,17 @@ LOCAL_CLUSTER_COMPILER_MIB=6000
 
 kind_up() {
     local program=kind context=kind-rensa site=https://kind.sigs.k8s.io deletion='kind delete cluster --name rensa'
-    local loading='kind load image-archive --name rensa'
+    local machines loading='kind load image-archive --name rensa'
     local_cluster_up "$@"
 }
 
-# A new cluster has one machine, which becomes ready during the build.
+# Sets machines. A new cluster has one, which becomes ready during the build.
 kind_start() {
-    local machines
     export KIND_EXPERIMENTAL_PROVIDER=${container_program##*/}
     [ "$KIND_EXPERIMENTAL_PROVIDER" = docker ] || deletion="KIND_EXPERIMENTAL_PROVIDER=$KIND_EXPERIMENTAL_PROVIDER $deletion"
     machines=$(kind get nodes --name rensa 2>/dev/null | sort)
     if [ -z "$machines" ]; then
+        machines=rensa-control-plane
         kind create cluster --name rensa
     else
         # shellcheck disable=SC2086
@@ -29,8 +29,7 @@ kind_start() {
 
 # Takes two names. True if they name the same image on every machine.
 kind_has_image() {
-    local machines machine
-    machines=$(kind get nodes --name rensa) || return
+    local machine
     for machine in $machines; do
         "$container_program" exec "$machine" ctr --namespace k8s.io images list \
             | awk -v a="$1" -v b="$2" '{ digest[$1] = $3 } END { exit (digest[a] == "" || digest[a] != digest[b]) }' || return
