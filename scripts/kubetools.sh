@@ -8,8 +8,8 @@ KUBETOOLS_SHA256=ccfe163c2eff9d4f6e58f416faba27abc03066bf2f6a41977d617630a240b71
 # Sets kubetools to their folders, in the form of PATH. Fails, having said why, if there are none.
 kubetools_find() {
     local helm kubectl
-    # A version manager may have a helm on the path that has no program behind it.
-    if helm=$(type -P helm) && kubectl=$(type -P kubectl) && "$helm" version >/dev/null 2>&1; then
+    # Helm 3 shows a chart's notes only with a cluster, and would ask the user's.
+    if helm=$(type -P helm) && kubectl=$(type -P kubectl) && [[ $("$helm" version --short 2>/dev/null) == v[4-9].* ]]; then
         kubetools=${helm%/*}
         [ "${kubectl%/*}" = "$kubetools" ] || kubetools=$kubetools:${kubectl%/*}
     else
@@ -22,7 +22,7 @@ kubetools_download() {
     kubetools=$home/tools/kubectl-v35-$KUBETOOLS_VERSION
     [ ! -x "$kubetools/helm" ] || return 0
     if [ "$(uname -sm)" != "Linux x86_64" ]; then
-        say "Install Helm and kubectl. They can be downloaded only for Linux on x86-64, not for $(uname -sm)." >&2
+        say "Install Helm 4 and kubectl. They can be downloaded only for Linux on x86-64, not for $(uname -sm)." >&2
         return 1
     fi
     command -v unzip >/dev/null || { say "unzip is needed to unpack helm and kubectl." >&2 && return 1; }

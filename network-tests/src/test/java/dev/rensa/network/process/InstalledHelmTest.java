@@ -15,21 +15,21 @@ class InstalledHelmTest {
     Path home;
 
     @ParameterizedTest
-    @CsvSource({
-        "a/helm a/kubectl, 0, a",
-        "a/helm b/kubectl, 0, a:b",
-        "a/helm a/kubectl, 127, download",
-        "b/kubectl, 0, download"
-    })
-    void shouldDownloadOnlyWithoutInstalledProgramsThatWork(String programs, int status, String folders)
+    @CsvSource(textBlock = """
+            a/helm a/kubectl, v4.2.0,  a
+            a/helm b/kubectl, v4.2.0,  a:b
+            a/helm a/kubectl, v3.19.0, download
+            b/kubectl,        v4.2.0,  download
+            """)
+    void shouldDownloadOnlyWithoutInstalledProgramsThatWork(String programs, String version, String folders)
             throws IOException {
         String output = ScriptParts.run(home, "console kubetools", """
                 cd "$home" && mkdir a b
-                for program in %s; do { echo '#!/bin/sh' && echo exit %s; } >$program && chmod +x $program; done
+                for program in %s; do { echo '#!/bin/sh' && echo echo %s; } >$program && chmod +x $program; done
                 kubetools_download() { kubetools=download; }
                 PATH=$home/a:$home/b
                 kubetools_find && echo "$kubetools"
-                """.formatted(programs, status))
+                """.formatted(programs, version))
                 .output();
 
         assertThat(output.strip().replace(home + "/", "")).isEqualTo(folders);
