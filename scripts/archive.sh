@@ -39,7 +39,7 @@ archive_command() {
     say "The archive is $folder/$name.tar.gz."
     root=$programs archive_runs_on_macos \
         || say "It runs only on Linux, because the build lacks $MAVEN_MACOS_LIBRARY. docs/archive.md says how to add it." >&2
-    rm -rf "$root/$ARCHIVE_BUILD"
+    rm -rf "${root:?}/$ARCHIVE_BUILD"
 }
 
 # Sets programs to the folder that has the build. A copy of the sources leaves the files of a running network alone.

@@ -38,8 +38,8 @@ public final class AotTraining {
     private static final String RECORDING = "-XX:AOTConfiguration=recording";
 
     /**
-     * Becomes its arguments, and kills them when its input ends. So they end with this JVM, even after SIGKILL. If memory
-     * runs out, Linux kills them before any real service.
+     * Becomes its arguments, and kills them when its input ends. So they end with this JVM, even after SIGKILL. If
+     * memory runs out, Linux kills them before any real service.
      */
     private static final String ATTACHED = """
         { echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null
