@@ -158,7 +158,7 @@ final class CafeStory {
             printer.say("This network has no lab, so the demo waits %d s for midnight.", seconds);
         }
         StoryPrinter.await(
-                DemoStage.WALLET_LIMIT.plusSeconds(seconds),
+                DemoStage.STEP_LIMIT.plusSeconds(seconds),
                 () -> rensa.assets().get(symbol).today().isAfter(day),
                 () -> "The day has not ended");
         expect(500);
@@ -197,7 +197,7 @@ final class CafeStory {
 
     private void expect(long amount) {
         StoryPrinter.await(
-                DemoStage.WALLET_LIMIT,
+                DemoStage.STEP_LIMIT,
                 () -> customer.balance(symbol).equals(points(amount)),
                 () -> "B has " + customer.balance(symbol) + ", not " + amount);
         String lots = customer.holdings(symbol).stream()

@@ -26,17 +26,8 @@ import java.util.stream.Collectors;
 /** The network that a story plays on, and what every story does with it. */
 record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, StoryPrinter printer) {
 
-    /** On one machine news travel in milliseconds; this only bounds how long a broken network is watched. */
-    static final Duration GOSSIP_LIMIT = Duration.ofSeconds(15);
-
-    /** Nodes look for each other every 20 s, so all are connected by then. */
-    private static final Duration DISCOVERY_LIMIT = Duration.ofSeconds(45);
-
-    /** The wallet looks after its transfers every few seconds. */
-    static final Duration WALLET_LIMIT = Duration.ofSeconds(30);
-
-    /** A node that returns finds its peers at its first look or at its second. */
-    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(45);
+    /** How long a step waits. Most take milliseconds, but a busy machine must not look like a broken network. */
+    static final Duration STEP_LIMIT = Duration.ofMinutes(2);
 
     private static final Amount COIN = Amount.ofCoins(1);
 
@@ -69,7 +60,7 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
     /** Waits until every node has found the others, and checks that all are of one network. */
     void meet() {
         await(
-                DISCOVERY_LIMIT,
+                STEP_LIMIT,
                 () -> nodes.stream().allMatch(node -> node.status().peers() >= nodes.size() - 1),
                 () -> "Not every node found the others: " + describe(nodes, status -> status.peers() + " peers"));
         String network = first().status().networkHash();
@@ -108,7 +99,7 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
         }
         String tip = first().status().tip();
         Duration taken = await(
-                RECOVERY_LIMIT,
+                STEP_LIMIT,
                 () -> victim().block(tip).map(BlockView::canonical).orElse(false),
                 () -> "%s has not caught up; its tip is %s, that of %s %s"
                         .formatted(victim(), victim().status().tip(), first(), tip));
@@ -125,7 +116,7 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
                 .send()
                 .id();
         await(
-                WALLET_LIMIT,
+                STEP_LIMIT,
                 () -> isSubmitted(transfer),
                 () -> "The wallet has not submitted the transfer; it is "
                         + wallet.payments().get(transfer).state().code());
@@ -145,7 +136,7 @@ record DemoStage(List<NodeClient> nodes, Rensa wallet, HomeProcesses processes, 
 
     void agree(List<NodeClient> among) {
         await(
-                GOSSIP_LIMIT,
+                STEP_LIMIT,
                 () -> among.stream().map(node -> node.status().tip()).distinct().count() == 1,
                 () -> "The nodes do not agree: " + describe(among, StatusView::tip));
     }

@@ -57,7 +57,7 @@ final class FinalityStory {
         Amount funded = DemoStage.balance(stage.first(), stage.a()).plus(TWO_COINS);
         stage.wallet().faucet(Coins.ofMon(TWO_COINS.mon()), stage.a().address()).send();
         Duration taken = await(
-                DemoStage.GOSSIP_LIMIT,
+                DemoStage.STEP_LIMIT,
                 () -> stage.nodes().stream()
                         .allMatch(node -> DemoStage.balance(node, stage.a()).equals(funded)),
                 () -> "The coins are not on every node");
@@ -67,7 +67,7 @@ final class FinalityStory {
     private void payAndWait(RensaWallet from, RensaWallet to, Amount amount, List<NodeClient> among) {
         transaction = stage.pay(from, to, amount, Amount.ZERO);
         Duration taken = await(
-                DemoStage.GOSSIP_LIMIT,
+                DemoStage.STEP_LIMIT,
                 () -> among.stream().allMatch(this::isFinal),
                 () -> "The payment did not become final on every node");
         printer.say("Transaction %s", transaction);
@@ -77,7 +77,7 @@ final class FinalityStory {
 
     private void awaitFinalInTheWallet(RensaWallet from) {
         await(
-                DemoStage.WALLET_LIMIT,
+                DemoStage.STEP_LIMIT,
                 () -> from.sent(Where.coins()).items().stream()
                         .filter(payment -> payment.transactionId().equals(Optional.of(transaction)))
                         .anyMatch(Payment::isFinal),

@@ -106,7 +106,7 @@ final class TransferStory {
         Amount earned = DemoStage.balance(stage.first(), stage.a());
 
         Duration taken = await(
-                DemoStage.GOSSIP_LIMIT,
+                DemoStage.STEP_LIMIT,
                 () -> nodes.stream()
                         .allMatch(node -> DemoStage.balance(node, stage.a()).equals(earned)),
                 () -> "A's reward is not on every node");
@@ -118,7 +118,7 @@ final class TransferStory {
     private void payOneCoin() {
         transaction = stage.pay(stage.a(), stage.b(), COIN, fee);
         Duration taken = await(
-                DemoStage.GOSSIP_LIMIT,
+                DemoStage.STEP_LIMIT,
                 () -> nodes.stream().allMatch(node -> isIn(node, transaction, "pending")),
                 () -> "The transaction is not in every mempool: "
                         + nodes.stream().map(this::whereTheTransactionIs).collect(Collectors.joining(", ")));
@@ -146,7 +146,7 @@ final class TransferStory {
         // The fee is B's to pay, so B must have more than what it sends.
         transaction = stage.pay(stage.b(), stage.a(), HALF_A_COIN.minus(fee), fee);
         await(
-                DemoStage.GOSSIP_LIMIT,
+                DemoStage.STEP_LIMIT,
                 () -> stage.survivors().stream().allMatch(node -> isIn(node, transaction, "pending")),
                 () -> "The transaction is not in every mempool that is left");
         String block = mineTransaction(stage.survivors());
@@ -170,7 +170,7 @@ final class TransferStory {
     private String mineTransaction(List<NodeClient> among) {
         String block = stage.first().mine(1).getFirst().hash();
         Duration taken = await(
-                DemoStage.GOSSIP_LIMIT,
+                DemoStage.STEP_LIMIT,
                 () -> among.stream().allMatch(node -> node.status().tip().equals(block)),
                 () -> "The block %s is not everywhere: %s"
                         .formatted(block, DemoStage.describe(among, StatusView::tip)));
