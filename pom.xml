@@ -89,8 +89,10 @@
         <test.log.manager>java.util.logging.LogManager</test.log.manager>
         <!-- Filled by Quarkus with what it needs; empty elsewhere. -->
         <argLine/>
-        <!-- Most tests end before the optimising compiler pays off. The node's tests and the benchmarks switch it on. -->
+        <!-- Most tests end before the optimising compiler pays off. Some modules switch it on. -->
         <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
+        <!-- At 20 times its thresholds, that compiler ignores most code of Quarkus' build. -->
+        <test.jvm.optimising>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=8 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.jvm.optimising>
         <!-- See the profile huge-pages. -->
         <test.jvm.pages/>
         <!-- See the profile temporary-folder. -->
@@ -394,6 +396,8 @@
                             <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
                             <!-- Without it, each answer of a fake server waits 40 ms for an acknowledgement. -->
                             <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
+                            <!-- It would also close an idle connection just when a request comes. Nodes do not. -->
+                            <sun.net.httpserver.idleInterval>86400</sun.net.httpserver.idleInterval>
                             <!-- The default is one folder in /tmp, which may belong to another user. -->
                             <quarkus.http.body.uploads-directory>${project.build.directory}/uploads</quarkus.http.body.uploads-directory>
                         </systemPropertyVariables>

@@ -15,8 +15,8 @@
 
     <properties>
         <test.log.manager>org.jboss.logmanager.LogManager</test.log.manager>
-        <!-- Simulations need the optimising compiler. At 20 times its thresholds it ignores most code of Quarkus' build. -->
-        <test.jvm.compiler>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=8 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.jvm.compiler>
+        <!-- Simulations need it. -->
+        <test.jvm.compiler>${test.jvm.optimising}</test.jvm.compiler>
     </properties>
 
     <dependencies>

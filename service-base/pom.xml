@@ -103,11 +103,6 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
-                    <groupId>org.awaitility</groupId>
-                    <artifactId>awaitility</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
                     <groupId>dev.rensa</groupId>
                     <artifactId>rensa-test-fixtures</artifactId>
                     <scope>test</scope>

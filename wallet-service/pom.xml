@@ -15,6 +15,8 @@
 
     <properties>
         <test.log.manager>org.jboss.logmanager.LogManager</test.log.manager>
+        <!-- Argon2 and PBKDF2 need it. -->
+        <test.jvm.compiler>${test.jvm.optimising}</test.jvm.compiler>
     </properties>
 
     <dependencies>
@@ -178,11 +180,6 @@
                 <dependency>
                     <groupId>org.assertj</groupId>
                     <artifactId>assertj-core</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>org.awaitility</groupId>
-                    <artifactId>awaitility</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

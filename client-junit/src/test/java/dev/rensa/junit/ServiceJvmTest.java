@@ -3,11 +3,11 @@ package dev.rensa.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,7 @@ class ServiceJvmTest {
         try {
             service.process().getOutputStream().close();
 
-            assertThat(service.process().onExit()).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(service.process().onExit()).succeedsWithin(Patience.BOUND);
             assertThat(network).doesNotExist();
         } finally {
             service.kill();

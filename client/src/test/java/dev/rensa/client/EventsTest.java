@@ -12,6 +12,7 @@ import dev.rensa.client.event.EventSelection;
 import dev.rensa.client.event.EventSubscription;
 import dev.rensa.client.event.RensaEvent;
 import dev.rensa.client.event.WebhookVerifier;
+import dev.rensa.fixture.Patience;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,8 +25,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class EventsTest {
-
-    private static final Duration BOUND = Duration.ofMinutes(1);
 
     private final ScriptedWallet wallet = new ScriptedWallet();
     private final Rensa rensa = wallet.client().build();
@@ -47,10 +46,10 @@ class EventsTest {
                 problem(401, "credentials-refused"));
 
         try (EventSubscription events = rensa.events(EventSelection.all())) {
-            assertThat(events.next(BOUND).orElseThrow().memo()).isEqualTo("連鎖");
-            assertThat(events.next(BOUND).orElseThrow().type()).isEqualTo("transfer.final");
-            assertThat(events.next(BOUND).orElseThrow().isGap()).isTrue();
-            assertThatThrownBy(() -> events.next(BOUND)).isInstanceOf(RefusalException.class);
+            assertThat(events.next(Patience.BOUND).orElseThrow().memo()).isEqualTo("連鎖");
+            assertThat(events.next(Patience.BOUND).orElseThrow().type()).isEqualTo("transfer.final");
+            assertThat(events.next(Patience.BOUND).orElseThrow().isGap()).isTrue();
+            assertThatThrownBy(() -> events.next(Patience.BOUND)).isInstanceOf(RefusalException.class);
         }
 
         assertThat(wallet.header("Last-Event-ID")).containsExactly(null, "7-1", "7-2", "7-2", "8-1");
@@ -69,7 +68,7 @@ class EventsTest {
 
         CompletableFuture<Boolean> waiting = CompletableFuture.supplyAsync(all::hasNext);
         events.close();
-        assertThat(waiting).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(false);
+        assertThat(waiting).succeedsWithin(Patience.BOUND).isEqualTo(false);
         assertThat(wallet.header("Last-Event-ID")).containsExactly("7-9");
     }
 
@@ -81,7 +80,7 @@ class EventsTest {
 
         rensa.close();
 
-        assertThat(waiting).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(false);
+        assertThat(waiting).succeedsWithin(Patience.BOUND).isEqualTo(false);
     }
 
     @Test
@@ -94,7 +93,7 @@ class EventsTest {
 
         wallet.answers(stream("id: 7-1\n\n"), page);
         try (EventSubscription events = rensa.events(EventSelection.all())) {
-            assertThatThrownBy(() -> events.next(BOUND)).isInstanceOf(RefusalException.class);
+            assertThatThrownBy(() -> events.next(Patience.BOUND)).isInstanceOf(RefusalException.class);
             assertThat(events.position()).isEqualTo("7-1");
         }
     }

@@ -4,14 +4,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.rensa.fixture.PackageRules;
 import org.junit.jupiter.api.Test;
 
 /** The rules of the house that this module keeps. */
 class HouseRulesTest {
     private static final String HOME = "dev.rensa.network";
 
-    private static final JavaClasses OURS = new ClassFileImporter().importPackages(HOME);
+    private static final JavaClasses OURS = PackageRules.read("target/classes", "target/test-classes");
 
     @Test
     void shouldSeeTheServicesFromOutsideOnly() {

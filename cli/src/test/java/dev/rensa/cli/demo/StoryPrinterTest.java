@@ -3,6 +3,7 @@ package dev.rensa.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -54,9 +55,10 @@ class StoryPrinterTest {
     @Test
     void shouldMeasureHowLongItWaited() {
         AtomicInteger asked = new AtomicInteger();
+        long began = System.nanoTime();
 
-        Duration taken = StoryPrinter.await(Duration.ofSeconds(10), () -> asked.incrementAndGet() > 2, () -> "");
+        Duration taken = StoryPrinter.await(Patience.BOUND, () -> asked.incrementAndGet() > 2, () -> "");
 
-        assertThat(taken).isBetween(Duration.ofMillis(30), Duration.ofSeconds(5));
+        assertThat(taken).isBetween(Duration.ofMillis(30), Duration.ofNanos(System.nanoTime() - began));
     }
 }

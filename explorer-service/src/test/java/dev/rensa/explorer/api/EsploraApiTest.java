@@ -20,9 +20,9 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.notNullValue;
 
 import dev.rensa.explorer.api.query.AccountReader;
-import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.SplitNetwork;
 import dev.rensa.explorer.fixture.TestNetwork;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.TransactionProofView;
 import dev.rensa.protocol.block.Block;
@@ -43,7 +43,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -216,7 +215,7 @@ class EsploraApiTest {
 
     @Test
     void shouldReplayWhatWasSeen() {
-        Eventually.until(
+        Patience.until(
                 "the nodes' heads are kept",
                 () -> get("/api/replay?from=0")
                         .jsonPath()
@@ -268,7 +267,7 @@ class EsploraApiTest {
         HttpRequest request = HttpRequest.newBuilder(URI.create(base + "api/events"))
                 .header("Accept", "text/event-stream")
                 .header("Last-Event-ID", "1-1")
-                .timeout(Duration.ofSeconds(10))
+                .timeout(Patience.BOUND)
                 .build();
 
         try (HttpClient http = HttpClient.newHttpClient();

@@ -13,8 +13,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
-import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.SplitNetwork;
+import dev.rensa.fixture.Patience;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -43,7 +43,7 @@ class LabApiTest {
     @BeforeEach
     void waitUntilEveryNodeIsSeen() {
         SplitNetwork.untilSeen();
-        Eventually.until(
+        Patience.until(
                 "three nodes are seen",
                 () -> get("/api/lab").jsonPath().getList("nodes").size() == 3);
         List<String> keys = get("/api/lab").jsonPath().getList("nodes.nodeKey");
@@ -76,7 +76,7 @@ class LabApiTest {
     void shouldShowTheOthersWhenOneNodeAnswersNothing() {
         get(nodes.getFirst() + "/test/empty-lab").then().statusCode(200);
         try {
-            Eventually.until("the first node's links are not known", () -> {
+            Patience.until("the first node's links are not known", () -> {
                 var answer = get("/api/lab");
                 return answer.statusCode() == 200 && answer.jsonPath().get("nodes[0].links") == null;
             });
@@ -84,8 +84,7 @@ class LabApiTest {
         } finally {
             get(nodes.getFirst() + "/test/full-lab").then().statusCode(200);
         }
-        Eventually.until(
-                "they are known again", () -> get("/api/lab").jsonPath().get("nodes[0].links") != null);
+        Patience.until("they are known again", () -> get("/api/lab").jsonPath().get("nodes[0].links") != null);
     }
 
     @Test

@@ -6,8 +6,8 @@ import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.explorer.api.live.LiveEvents;
-import dev.rensa.explorer.fixture.Eventually;
-import dev.rensa.explorer.fixture.LivingNetwork;
+import dev.rensa.explorer.fixture.SplitNetwork;
+import dev.rensa.fixture.Patience;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -26,11 +26,16 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Clients leave whenever they like, also in the middle of an answer: that is no fault of the explorer. */
+/**
+ * A client that leaves in the middle of an answer is no fault of the explorer. This test mines, so it follows those that
+ * read the chain.
+ */
 @QuarkusTest
-@WithTestResource(value = LivingNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
+@WithTestResource(value = SplitNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
+@Order(Order.DEFAULT + 1)
 class LeavingClientsTest {
 
     private static final int CLIENTS = 20;
@@ -46,9 +51,7 @@ class LeavingClientsTest {
 
     @Test
     void shouldNotLogThatClientsLeft() throws IOException {
-        Eventually.until(
-                "the chain is indexed",
-                () -> get("/api/index").jsonPath().getString("state").equals("current"));
+        SplitNetwork.untilSeen();
         Complaints complaints = new Complaints();
         Logger root = Logger.getLogger("");
         root.addHandler(complaints);
@@ -58,15 +61,16 @@ class LeavingClientsTest {
             for (int i = 0; i < CLIENTS; i++) {
                 listeners.add(ask("/api/events"));
             }
-            Eventually.until("all listen", () -> events.clientCount() == before + CLIENTS);
+            Patience.until("all listen", () -> events.clientCount() == before + CLIENTS);
             for (Socket listener : listeners) {
                 reset(listener);
-                nodes.forEach(node -> get(node + "/test/mine").then().statusCode(200));
+                nodes.subList(0, 2)
+                        .forEach(node -> get(node + "/test/mine").then().statusCode(200));
             }
             for (int i = 0; i < CLIENTS; i++) {
                 reset(ask("/api/address/" + address(ALICE) + "/txs.csv"));
             }
-            Eventually.until("all are gone", () -> events.clientCount() <= before);
+            Patience.until("all are gone", () -> events.clientCount() <= before);
             get("/api/status").then().statusCode(200);
         } finally {
             root.removeHandler(complaints);

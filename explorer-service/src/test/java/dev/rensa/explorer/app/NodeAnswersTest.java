@@ -1,18 +1,15 @@
 package dev.rensa.explorer.app;
 
-import static io.restassured.RestAssured.get;
-import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.hamcrest.Matchers.allOf;
-import static org.hamcrest.Matchers.containsString;
-import static org.hamcrest.Matchers.equalTo;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.rensa.explorer.fixture.Eventually;
+import dev.rensa.explorer.fixture.FakeNode;
+import dev.rensa.explorer.fixture.FakeNodeServer;
 import dev.rensa.explorer.fixture.JoinedNetwork;
-import dev.rensa.explorer.fixture.TestNetwork;
+import dev.rensa.explorer.fixture.SplitNetwork;
 import dev.rensa.explorer.observe.RestObservedNode;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.node.BelowBaseException;
@@ -20,61 +17,26 @@ import dev.rensa.service.node.NodeUnavailableException;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** An explorer whose only node joined from a snapshot, until a whole one answers too. */
+/** How the REST client reads the answers of a node that lacks something. */
 @QuarkusTest
-@WithTestResource(value = JoinedNetwork.class, scope = TestResourceScope.RESTRICTED_TO_CLASS)
-class JoinedNodeTest {
+@WithTestResource(value = SplitNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
+class NodeAnswersTest {
 
     private static final BlockHash UNKNOWN = BlockHash.fromHex("00".repeat(32));
 
-    @Inject
-    ExplorerConfig config;
-
-    @Test
-    void shouldSayWhatTheIndexWaitsForAndGoOnOnceAWholeNodeAnswers() {
-        Eventually.until(
-                "the index has met the node",
-                () -> get("/api/index").jsonPath().getInt("targetHeight") == JoinedNetwork.CHAIN.height());
-        get("/api/index")
-                .then()
-                .body("state", equalTo("waiting"))
-                .body("height", equalTo(0))
-                .body("code", equalTo("history-missing"))
-                .body("detail", allOf(containsString("node-1"), containsString("has every block")));
-        assertThat(get("/").asString()).contains("lacks the latest payments").containsOnlyOnce("/api/index/rebuild");
-        String account = "/address/" + TestNetwork.address(TestNetwork.ALICE);
-        for (String figures : List.of("", "/balance", "/statement")) {
-            get("/api" + account + figures).then().statusCode(503).body("code", equalTo("history-missing"));
-        }
-        assertThat(get(account + "?lang=ja").asString()).contains("最近の送金が反映されていません");
-        get("/api/tx/" + UNKNOWN).then().statusCode(404).body("detail", containsString("block 0 of 30"));
-
-        given().baseUri(config.nodes().orElseThrow().getLast().toString())
-                .get("/test/start")
-                .then()
-                .statusCode(200);
-
-        Eventually.until(
-                "the whole chain is indexed",
-                () -> get("/api/index").jsonPath().getString("state").equals("current"));
-        get("/api/blocks/tip/hash")
-                .then()
-                .body(equalTo(JoinedNetwork.CHAIN.tip().hash().toHex()));
-    }
-
     @Test
     void shouldNotTakeTheBaseOfANodeForTheEndOfItsChain() {
-        try (RestObservedNode joined = client(config.nodes().orElseThrow().getFirst())) {
+        try (FakeNodeServer server =
+                        new FakeNodeServer(new FakeNode(1, JoinedNetwork.CHAIN).joinedAt(JoinedNetwork.BASE));
+                RestObservedNode joined = client(URI.create(server.url()))) {
             BlockHash old = JoinedNetwork.CHAIN.at(JoinedNetwork.BASE).hash();
 
             assertThatThrownBy(() -> joined.blocksFrom(1, 10)).isInstanceOf(BelowBaseException.class);
@@ -132,6 +94,6 @@ class JoinedNodeTest {
     }
 
     private static RestObservedNode client(URI url) {
-        return new RestObservedNode(url, Duration.ofSeconds(5), Duration.ofSeconds(5));
+        return new RestObservedNode(url, Patience.BOUND, Patience.BOUND);
     }
 }

@@ -3,8 +3,8 @@ package dev.rensa.explorer.app;
 import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.explorer.fixture.Eventually;
-import dev.rensa.explorer.fixture.SleepingNode;
+import dev.rensa.explorer.fixture.SplitNetwork;
+import dev.rensa.fixture.Patience;
 import io.quarkus.runtime.shutdown.ShutdownRecorder;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
@@ -21,7 +21,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -29,11 +28,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of clients when the process is told to end. It has an application of its own, which may end. */
+/** What becomes of clients when the process is told to end. It is the last test of its application. */
 @QuarkusTest
-@WithTestResource(value = SleepingNode.class, scope = TestResourceScope.RESTRICTED_TO_CLASS)
+@WithTestResource(value = SplitNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
+@Order(Integer.MAX_VALUE)
 class ShutdownTest {
 
     private static final String HOLD = "X-Test-Hold";
@@ -79,24 +80,25 @@ class ShutdownTest {
             assertThat(events.body().read()).isNotNegative();
             CompletableFuture<HttpResponse<String>> slow = client.sendAsync(
                     request("/api/status").header(HOLD, "yes").build(), HttpResponse.BodyHandlers.ofString());
-            Eventually.until("the request is under way", () -> !gate.held.isEmpty());
+            Patience.until("the request is under way", () -> !gate.held.isEmpty());
 
             // As SIGTERM does.
             Future<?> shutdown = threads.submit(ShutdownRecorder::runShutdown);
 
             Future<byte[]> stream = threads.submit(() -> read(events));
-            assertThat(stream.get(8, TimeUnit.SECONDS)).isNotEmpty();
+            assertThat(stream.get(Patience.SECONDS, TimeUnit.SECONDS)).isNotEmpty();
             assertThat(slow).isNotDone();
             assertThat(shutdown.isDone()).isFalse();
             gate.open();
-            assertThat(slow.get(8, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
-            shutdown.get(8, TimeUnit.SECONDS);
+            assertThat(slow.get(Patience.SECONDS, TimeUnit.SECONDS).statusCode())
+                    .isEqualTo(200);
+            shutdown.get(Patience.SECONDS, TimeUnit.SECONDS);
         }
     }
 
     /** The client cannot close while a request is held, so a failed test would never end without the timeout. */
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(base.resolve(path)).timeout(Duration.ofMinutes(1));
+        return HttpRequest.newBuilder(base.resolve(path)).timeout(Patience.BOUND);
     }
 
     private static byte[] read(HttpResponse<InputStream> response) throws IOException {

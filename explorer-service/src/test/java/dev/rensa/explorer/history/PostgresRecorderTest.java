@@ -7,6 +7,7 @@ import dev.rensa.explorer.fixture.ExplorerPostgres;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.index.TestDatabase;
 import dev.rensa.explorer.passport.PassportCache;
+import dev.rensa.fixture.Patience;
 import dev.rensa.service.database.DatabaseException;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,6 @@ class PostgresRecorderTest extends RecorderTest {
     private static final Duration LEASE = Duration.ofSeconds(10);
 
     private static final int ROUNDS = 200;
-    private static final int BOUND_SECONDS = 20;
 
     private final DataSource source = ExplorerPostgres.database();
     private final AtomicLong nanos = new AtomicLong();
@@ -188,7 +188,7 @@ class PostgresRecorderTest extends RecorderTest {
             assertThat(own.keep(notes, new Bounds(0, 10), term)).isTrue();
         }
 
-        assertThat(looks.get(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(looks.get(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test

@@ -2,19 +2,18 @@ package dev.rensa.explorer.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.ExplorerPostgres;
 import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.LoadedChain;
 import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
+import dev.rensa.fixture.Patience;
 import dev.rensa.fixture.TestPostgres;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.DatabaseException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,9 +30,6 @@ class DatabaseKillTest {
 
     private static final int TRANSFERS = 10_000;
     private static final int TRANSFERS_A_BLOCK = 1_000;
-
-    /** Time for all of it once nobody disturbs any more: a busy machine indexes some hundreds a second. */
-    private static final Duration INDEXED = Duration.ofMinutes(2);
 
     private static final int REORGANISATIONS = 12;
     private static final int KILLS = 2;
@@ -60,7 +56,7 @@ class DatabaseKillTest {
             Thread thread = Thread.ofPlatform().start(() -> index(indexer));
             try {
                 disturb(server, random);
-                Eventually.until("the index is at the tip of seed " + seed, INDEXED, () -> isAtTip(database));
+                Patience.until("the index is at the tip of seed " + seed, () -> isAtTip(database));
             } finally {
                 ended.set(true);
                 thread.join();

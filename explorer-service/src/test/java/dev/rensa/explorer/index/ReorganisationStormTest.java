@@ -17,10 +17,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An index that lived through random reorganisations and kills holds what one built from nothing holds. */
+@Tag("slow")
 class ReorganisationStormTest {
 
     private static final int ROUNDS = 120;

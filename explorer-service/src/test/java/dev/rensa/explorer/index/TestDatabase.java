@@ -12,6 +12,7 @@ import dev.rensa.explorer.store.SqlIndexStore;
 import dev.rensa.explorer.store.SqlReorganisationStore;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.tree.ReorganisationStore;
+import dev.rensa.fixture.TestSqlite;
 import dev.rensa.service.database.Database;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -27,10 +28,12 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.sqlite.SQLiteDataSource;
 
 /** The real database in a file of the test's own, with a switch that lets commits fail. */
 public final class TestDatabase {
+
+    private static final TestSqlite SQLITE =
+            new TestSqlite("journal_mode=WAL&synchronous=NORMAL&busy_timeout=10000", TestDatabase::migrate);
 
     private final DataSource real;
     private final DataSource dataSource;
@@ -47,15 +50,17 @@ public final class TestDatabase {
 
     /** A SQLite file, made when it is not there. */
     public static TestDatabase sqlite(Path file) {
-        SQLiteDataSource sqlite = new SQLiteDataSource();
-        sqlite.setUrl("jdbc:sqlite:" + file + "?journal_mode=WAL&synchronous=NORMAL&busy_timeout=10000");
+        SQLITE.prepare(file);
+        return new TestDatabase(SQLITE.pool(file));
+    }
+
+    private static void migrate(DataSource sqlite) {
         ExplorerDatabase.migrate(
                 Flyway.configure()
                         .dataSource(sqlite)
                         .placeholders(Map.of("row_key", "INTEGER", "by_key", "WITHOUT ROWID"))
                         .load(),
                 "delete it");
-        return new TestDatabase(sqlite);
     }
 
     /** A new database of the PostgreSQL server that all tests share. */

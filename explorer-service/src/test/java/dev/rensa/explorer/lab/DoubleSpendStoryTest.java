@@ -2,10 +2,10 @@ package dev.rensa.explorer.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.observe.NodeView;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.money.Amount;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -135,7 +135,7 @@ class DoubleSpendStoryTest {
         CountDownLatch mining = new CountDownLatch(1);
         network.mineOnlyBehind(mining);
         assertThat(book.next()).isTrue();
-        Eventually.until("the step mines", network::isAskedToMine);
+        Patience.until("the step mines", network::isAskedToMine);
 
         book.end();
         assertThat(view().state()).isEqualTo("ended");
@@ -143,7 +143,7 @@ class DoubleSpendStoryTest {
         assertThat(book.begin(plan(1, 2), TestNetwork.GENESIS)).isFalse();
 
         mining.countDown();
-        Eventually.until("the old story is over", () -> book.begin(plan(1, 2), TestNetwork.GENESIS));
+        Patience.until("the old story is over", () -> book.begin(plan(1, 2), TestNetwork.GENESIS));
         take("fund");
         take("split");
         assertThat(network.cuts()).hasSize(4);
@@ -176,7 +176,7 @@ class DoubleSpendStoryTest {
     private void take(String step) {
         assertThat(view().step()).isEqualTo(step);
         assertThat(book.next()).isTrue();
-        Eventually.until(step + " is done", () -> !view().state().equals("running"));
+        Patience.until(step + " is done", () -> !view().state().equals("running"));
     }
 
     private StoryView view() {

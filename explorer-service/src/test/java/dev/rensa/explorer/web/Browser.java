@@ -11,6 +11,7 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import dev.rensa.fixture.InstalledChromium;
+import dev.rensa.fixture.Patience;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,8 +26,6 @@ final class Browser implements AutoCloseable {
 
     /** What a page makes itself. */
     private static final List<String> OWN_SCHEMES = List.of("data", "blob", "about");
-
-    private static final double WAIT_MILLIS = 15_000;
 
     /** Pages that one reader has open at most: a browser opens six connections to a host, and each page keeps one. */
     static final int MOST_PAGES = 4;
@@ -44,7 +43,7 @@ final class Browser implements AutoCloseable {
 
     private Browser(String home) {
         this.home = home;
-        PlaywrightAssertions.setDefaultAssertionTimeout(WAIT_MILLIS);
+        PlaywrightAssertions.setDefaultAssertionTimeout(Patience.MILLIS);
         this.reader = context(atDesk("en", ColorScheme.LIGHT));
     }
 
@@ -94,7 +93,7 @@ final class Browser implements AutoCloseable {
 
     private BrowserContext context(com.microsoft.playwright.Browser.NewContextOptions options) {
         BrowserContext context = chromium.browser().newContext(options.setBaseURL(home));
-        context.setDefaultTimeout(WAIT_MILLIS);
+        context.setDefaultTimeout(Patience.MILLIS);
         context.onConsoleMessage(message -> {
             if (message.type().equals("error") || message.type().equals("warning")) {
                 complaints.add(message.type() + ": " + message.text());

@@ -3,7 +3,7 @@ package dev.rensa.explorer.web;
 import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.explorer.fixture.Eventually;
+import dev.rensa.fixture.Patience;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.restassured.RestAssured;
 import java.util.List;
@@ -43,7 +43,7 @@ abstract class BrowserStories {
 
     /** Waits until all nodes have the first one's tip, and the explorer has seen and indexed it. */
     void untilSeen() {
-        Eventually.until("the nodes agree and their chain is indexed", () -> {
+        Patience.until("the nodes agree and their chain is indexed", () -> {
             String tip = get(nodes.getFirst() + "/status").jsonPath().getString("tip");
             return get("/api/nodes").jsonPath().getList("report.tip").stream().allMatch(tip::equals)
                     && get("/api/agreement").jsonPath().getString("state").equals("one")

@@ -8,8 +8,8 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.SelectOption;
-import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.LivingNetwork;
+import dev.rensa.fixture.Patience;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -101,7 +101,7 @@ class LabBrowserTest extends BrowserStories {
     @Test
     void shouldOfferTheLinksOfNodesThatAreSeenLater() {
         everyNode("/test/stop");
-        Eventually.until(
+        Patience.until(
                 "no node is seen",
                 () -> get("/api/lab").jsonPath().getList("nodes").isEmpty());
         Page page = browser.desk();

@@ -16,8 +16,8 @@ import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.startsWith;
 
-import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.SplitNetwork;
+import dev.rensa.fixture.Patience;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -51,12 +51,12 @@ class PagesTest {
 
     @Test
     void shouldSayHowEachPeerWasFound() {
-        Eventually.until(
+        Patience.until(
                 "the first node's peers are shown",
                 () -> page("/")
                         .replaceAll("(<[^>]*>|\\s)+", " ")
                         .contains("Peers found by DNS + TCP probing node-2 , node-3"));
-        Eventually.until("inbound peers are shown", () -> page("/?lang=ja").contains("相手から接続してきたピア"));
+        Patience.until("inbound peers are shown", () -> page("/?lang=ja").contains("相手から接続してきたピア"));
     }
 
     @Test

@@ -1,11 +1,9 @@
 package dev.rensa.explorer.web;
 
-import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.explorer.fixture.Eventually;
-import dev.rensa.explorer.fixture.LivingNetwork;
 import dev.rensa.explorer.fixture.PrefixProxy;
+import dev.rensa.explorer.fixture.SplitNetwork;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -27,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The explorer below a path of its own, by a proxy that changes nothing: no address of a page may lead out of that path. */
 @QuarkusTest
-@WithTestResource(value = LivingNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
+@WithTestResource(value = SplitNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
 class PrefixTest {
 
     private static final Pattern ADDRESS = Pattern.compile(" (?:href|src|action)=\"([^\"#][^\"]*)\"");
@@ -43,9 +41,7 @@ class PrefixTest {
     @BeforeEach
     void openTheProxy() {
         proxy = new PrefixProxy(explorer);
-        Eventually.until(
-                "the chain is indexed",
-                () -> get("/api/index").jsonPath().getString("state").equals("current"));
+        SplitNetwork.untilSeen();
     }
 
     @AfterEach

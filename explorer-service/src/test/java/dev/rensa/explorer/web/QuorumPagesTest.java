@@ -15,10 +15,10 @@ import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.is;
 
 import dev.rensa.explorer.fixture.Cafe;
-import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.FakeVotes;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.VotingNetwork;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.receipt.Receipt;
 import io.quarkus.test.common.TestResourceScope;
@@ -58,7 +58,7 @@ class QuorumPagesTest {
     @BeforeEach
     void waitUntilEveryNodeIsSeen() {
         nodes.forEach(node -> get(node + "/test/progress"));
-        Eventually.until("the network is seen and indexed, and no node complains", () -> {
+        Patience.until("the network is seen and indexed, and no node complains", () -> {
             var status = get("/api/status").jsonPath();
             return status.getInt("index.height") == CHAIN.height()
                     && status.getInt("reachableNodes") == VotingNetwork.NODES
@@ -123,7 +123,7 @@ class QuorumPagesTest {
 
     @Test
     void shouldShowAMemberThatItDoesNotAskWithoutAnAlarm() {
-        Eventually.until("the member is shown", () -> words("/", "en").contains("auditor no direct link"));
+        Patience.until("the member is shown", () -> words("/", "en").contains("auditor no direct link"));
 
         get("/api/peers").then().body("node.name", contains("auditor"));
         assertThat(words("/", "ja")).contains("auditor 直接の接続なし", "4 台のノードが一致");
@@ -241,12 +241,11 @@ class QuorumPagesTest {
             // The fourth node has no lab, and fake nodes do not tell each other.
             given().body(Map.of("timeMillis", later + 60_000)).put(nodes.getLast() + "/lab/clock");
 
-            Eventually.until("the page says it", () -> words("/blocks", "en").contains("20000d ago"));
+            Patience.until("the page says it", () -> words("/blocks", "en").contains("20000d ago"));
         } finally {
             nodes.forEach(node -> given().body("{}").put(node + "/lab/clock"));
             // An open page of a later test would reload when the notice goes.
-            Eventually.until(
-                    "the clock is back", () -> !get("/blocks").asString().contains("moved-clock"));
+            Patience.until("the clock is back", () -> !get("/blocks").asString().contains("moved-clock"));
         }
     }
 
@@ -261,7 +260,7 @@ class QuorumPagesTest {
     void shouldSayWhyNoBlockBecomesFinal() {
         nodes.forEach(node -> get(node + "/test/standstill"));
 
-        Eventually.until("the page says it", () -> words("/", "en").contains("No block becomes final"));
+        Patience.until("the page says it", () -> words("/", "en").contains("No block becomes final"));
 
         assertThat(words("/", "en"))
                 .contains("The first start is waiting.", "first-start", "This node reaches 2 of 4 validators.")

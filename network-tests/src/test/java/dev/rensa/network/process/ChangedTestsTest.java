@@ -2,6 +2,7 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,8 @@ class ChangedTestsTest {
 
     @Test
     void shouldRunOnlyTheTestsOfTheAffectedModules() throws IOException {
-        assertThat(inRepository("touch a/src/test/java/New.java\ntest_changed --seed 7").output())
+        assertThat(inRepository("touch a/src/test/java/New.java\ntest_changed --seed 7")
+                        .output())
                 .contains(" -pl test-fixtures,a -am -Dsurefire.includes=dev/rensa/a/**/*Test.java ")
                 .endsWith(" --seed 7\n");
     }

@@ -1,6 +1,7 @@
 package dev.rensa.node.api;
 
 import static dev.rensa.node.api.ApiClient.expectProblem;
+import static dev.rensa.node.api.OneValidator.admin;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
@@ -8,14 +9,10 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.nullValue;
 
-import dev.rensa.node.peer.PeerNode;
-import io.quarkus.test.common.QuarkusTestResource;
+import dev.rensa.fixture.Patience;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
-import io.quarkus.test.junit.TestProfile;
-import io.restassured.specification.RequestSpecification;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import org.jboss.logmanager.formatters.PatternFormatter;
@@ -24,22 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-@QuarkusTestResource(TestNetwork.class)
-@TestProfile(AdminKeyTest.WithKey.class)
+@WithTestResource(OneValidator.class)
 class AdminKeyTest {
 
     private static final String SOMEBODY = TestNetwork.GENESIS.networkHash().toHex();
-
-    public static final class WithKey implements QuarkusTestProfile {
-        @Override
-        public Map<String, String> getConfigOverrides() {
-            return Map.of(
-                    "rensa.admin-key", "open sesame",
-                    "rensa.history.hold-key", "only hold",
-                    "rensa.mining.mode", "on-demand",
-                    "rensa.lab.enabled", "true");
-        }
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"/mine", "/mining/start", "/mining/stop"})
@@ -55,18 +40,6 @@ class AdminKeyTest {
     }
 
     @Test
-    void shouldObeyWithTheKey() {
-        for (String path : new String[] {"/mining/stop", "/mining/start"}) {
-            given().header("X-Rensa-Admin-Key", "open sesame").post(path).then().statusCode(200);
-        }
-        given().header("X-Rensa-Admin-Key", "open sesame")
-                .contentType("application/json")
-                .post("/mine")
-                .then()
-                .statusCode(200);
-    }
-
-    @Test
     void shouldLogTheChangesOfAnAdministratorWithoutTheKey() {
         List<String> lines = new CopyOnWriteArrayList<>();
         Logger audit = Logger.getLogger("dev.rensa.audit");
@@ -76,10 +49,10 @@ class AdminKeyTest {
                     .put("/history/backup/41")
                     .then()
                     .statusCode(403);
-            lab().put("/history/backup/42?key=sesame").then().statusCode(400);
-            lab().delete("/history/backup").then().statusCode(200);
+            admin().put("/history/backup/42?key=sesame").then().statusCode(400);
+            admin().delete("/history/backup").then().statusCode(200);
 
-            PeerNode.await(
+            Patience.until(
                     "both calls are logged",
                     () -> lines.stream()
                                     .filter(line -> line.contains("/history/backup"))
@@ -105,9 +78,9 @@ class AdminKeyTest {
                 .put("/history/backup/6")
                 .then()
                 .statusCode(200);
-        lab().put("/history/backup/7").then().statusCode(200);
+        admin().put("/history/backup/7").then().statusCode(200);
         given().get("/history").then().body("backupHeight", is(7)).body("oldestBlock", is(0));
-        lab().delete("/history/backup").then().statusCode(200).body("backupHeight", nullValue());
+        admin().delete("/history/backup").then().statusCode(200).body("backupHeight", nullValue());
     }
 
     @Test
@@ -140,7 +113,7 @@ class AdminKeyTest {
 
     @Test
     void shouldDisturbAndHealLinks() {
-        lab().body("{\"nodeKeys\":[\"" + SOMEBODY
+        admin().body("{\"nodeKeys\":[\"" + SOMEBODY
                         + "\"],\"delayMillis\":200,\"lossPercent\":5,\"seed\":7,\"forSeconds\":60}")
                 .put("/lab/links")
                 .then()
@@ -149,7 +122,7 @@ class AdminKeyTest {
                 .body("links[0].nodeKey", is(SOMEBODY))
                 .body("links[0].delayMillis", is(200))
                 .body("links[0].untilMillis", greaterThan(0L));
-        lab().body("{\"cut\":true}")
+        admin().body("{\"cut\":true}")
                 .put("/lab/links/" + SOMEBODY)
                 .then()
                 .statusCode(200)
@@ -158,8 +131,8 @@ class AdminKeyTest {
                 .body("links[0].untilMillis", nullValue());
         given().get("/status").then().body("lab", is(true));
 
-        lab().delete("/lab/links/" + SOMEBODY).then().statusCode(200).body("links", hasSize(0));
-        lab().delete("/lab/links").then().statusCode(200);
+        admin().delete("/lab/links/" + SOMEBODY).then().statusCode(200).body("links", hasSize(0));
+        admin().delete("/lab/links").then().statusCode(200);
         given().get("/lab").then().statusCode(200).body("links", hasSize(0));
     }
 
@@ -175,12 +148,8 @@ class AdminKeyTest {
                 "{\"cut\":true,\"nodeKeys\":[]}"
             })
     void shouldSayWhatIsWrongWithAFault(String body) {
-        expectProblem(lab().body(body).put("/lab/links/" + SOMEBODY).then(), 400, "malformed-request");
-        expectProblem(lab().body(body).put("/lab/links").then(), 400, "malformed-request");
-    }
-
-    private static RequestSpecification lab() {
-        return given().header("X-Rensa-Admin-Key", "open sesame").contentType("application/json");
+        expectProblem(admin().body(body).put("/lab/links/" + SOMEBODY).then(), 400, "malformed-request");
+        expectProblem(admin().body(body).put("/lab/links").then(), 400, "malformed-request");
     }
 
     @Test

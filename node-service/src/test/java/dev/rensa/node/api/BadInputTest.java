@@ -12,7 +12,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.nullValue;
 
-import dev.rensa.node.peer.PeerNode;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.transaction.Transaction;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -192,7 +192,7 @@ class BadInputTest {
         byte[] chunk = ("2710\r\n" + "x".repeat(10_000) + "\r\n").getBytes(StandardCharsets.US_ASCII);
 
         try (Socket socket = new Socket("localhost", RestAssured.port)) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(Patience.MILLIS);
             OutputStream out = socket.getOutputStream();
             out.write((head + "9\r\n{\"memo\":\"\r\n").getBytes(StandardCharsets.US_ASCII));
             try {
@@ -239,7 +239,7 @@ class BadInputTest {
                 "");
 
         try (Socket socket = new Socket("localhost", RestAssured.port)) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(Patience.MILLIS);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
@@ -255,12 +255,12 @@ class BadInputTest {
                 Socket second = largestBatchBegun()) {
             sendMost(first);
             sendMost(second);
-            PeerNode.await(
+            Patience.until(
                     "a third body to find no room",
                     () -> statusOfFurtherLargestBatch().equals("HTTP/1.1 503"));
             submitPacked(transfer).statusCode(200);
         }
-        PeerNode.await(
+        Patience.until(
                 "room once they hung up", () -> statusOfFurtherLargestBatch().isEmpty());
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.node.api;
 
+import dev.rensa.fixture.Patience;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 /** A client of the event stream over a socket of its own, as close to the wire as can be. */
 final class EventClient implements AutoCloseable {
 
-    private static final int READ_TIMEOUT_MILLIS = 20_000;
     private static final int MAX_LINES = 1_000_000;
 
     record Event(String id, String name, String data) {}
@@ -31,7 +31,7 @@ final class EventClient implements AutoCloseable {
 
     EventClient(URI events, Optional<String> lastEventId) throws IOException {
         socket = new Socket(events.getHost(), events.getPort());
-        socket.setSoTimeout(READ_TIMEOUT_MILLIS);
+        socket.setSoTimeout(Patience.MILLIS);
         String path = events.getRawPath() + (events.getRawQuery() == null ? "" : "?" + events.getRawQuery());
         String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n"
                 + lastEventId.map(id -> "Last-Event-ID: " + id + "\r\n").orElse("") + "\r\n";
@@ -47,7 +47,7 @@ final class EventClient implements AutoCloseable {
     Event next() throws IOException {
         String name = "";
         String data = "";
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(READ_TIMEOUT_MILLIS);
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Patience.MILLIS);
         for (int i = 0; i < MAX_LINES && System.nanoTime() < end; i++) {
             String line = lines.readLine();
             if (line == null) {
@@ -63,7 +63,7 @@ final class EventClient implements AutoCloseable {
                 return new Event(lastId, name, data);
             }
         }
-        throw new IOException("no event within " + MAX_LINES + " lines or " + READ_TIMEOUT_MILLIS + " ms");
+        throw new IOException("no event within " + MAX_LINES + " lines or " + Patience.MILLIS + " ms");
     }
 
     /** Reads until an id was received. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.event.EventLimits;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
 /** The thread that writes events for the clients. The clock stands still unless a test moves it. */
 class EventStreamTest {
 
-    private static final long BOUND_SECONDS = 20;
     private static final Set<EventType> PEERS = EnumSet.of(EventType.PEER);
     private static final EventLimits LIMITS = new EventLimits(3, 10, 100_000, 60_000, 15_000);
 
@@ -104,7 +104,7 @@ class EventStreamTest {
     }
 
     private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(BOUND_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Patience.SECONDS);
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("waited too long").isLessThan(deadline);
             Thread.onSpinWait();

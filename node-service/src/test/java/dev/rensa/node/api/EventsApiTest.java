@@ -23,6 +23,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.LongStream;
 import org.jboss.resteasy.reactive.server.handlers.PublisherResponseHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The event stream over real sockets. */
@@ -120,6 +121,7 @@ class EventsApiTest {
 
     /** The connection breaks repeatedly while transactions come in; what is read is as if it never had. */
     @Test
+    @Tag("slow")
     void shouldResumeUnderLoadWithoutGapAndDuplicate() throws Exception {
         String begin;
         try (EventClient client = connect("?types=transaction", Optional.empty())) {

@@ -3,6 +3,7 @@ package dev.rensa.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.api.EventStream;
 import dev.rensa.node.api.TestNetwork;
 import dev.rensa.node.api.ValidatorControl;
@@ -29,7 +30,6 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MemberNetworkTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(90);
     private static final List<String> FOUNDERS = List.of("bank", "cafe", "shop");
 
     @TempDir
@@ -61,7 +60,7 @@ class MemberNetworkTest {
     @AfterEach
     void stop() throws Exception {
         nodes.values().forEach(RunningNode::stop);
-        vertx.close().toCompletionStage().toCompletableFuture().get(BOUND.toSeconds(), TimeUnit.SECONDS);
+        vertx.close().toCompletionStage().toCompletableFuture().get(Patience.BOUND.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Test
@@ -226,7 +225,7 @@ class MemberNetworkTest {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + BOUND.toNanos();
+        long deadline = System.nanoTime() + Patience.BOUND.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime() - deadline).as(what).isNegative();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));

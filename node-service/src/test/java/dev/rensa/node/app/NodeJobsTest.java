@@ -2,9 +2,9 @@ package dev.rensa.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.api.TestNetwork;
 import dev.rensa.node.app.settings.NodeConfig;
-import dev.rensa.node.peer.PeerNode;
 import dev.rensa.protocol.transaction.Transaction;
 import io.quarkus.scheduler.SuccessfulExecution;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -59,8 +59,8 @@ class NodeJobsTest {
         MempoolFile file = new MempoolFile(config.dataDir(), waiting.networkId());
         node.submissions.submit(waiting, Runnable::run).toCompletableFuture().join();
 
-        PeerNode.await("all jobs", () -> runs.byJob.size() == 4);
-        PeerNode.await("the saved mempool", () -> file.load().contains(waiting));
+        Patience.until("all jobs", () -> runs.byJob.size() == 4);
+        Patience.until("the saved mempool", () -> file.load().contains(waiting));
 
         assertThat(runs.byJob).containsOnlyKeys("peer-search", "mempool-save", "environment-check", "sync-log");
         assertThat(runs.byJob.get("peer-search")).isGreaterThan(runs.byJob.get("environment-check"));

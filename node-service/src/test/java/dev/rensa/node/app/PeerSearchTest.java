@@ -1,5 +1,6 @@
 package dev.rensa.node.app;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.peer.HostLookups;
@@ -42,11 +43,11 @@ class PeerSearchTest {
             // No search is scheduled, so only the shared address can cause one.
             search.active = true;
             joiner.transport().dial(first.address()).toCompletableFuture().join();
-            PeerNode.await("the first peer", () -> isConnected(joiner, first));
+            Patience.until("the first peer", () -> isConnected(joiner, first));
 
             search.learned(joiner.transport().links().getFirst().info(), List.of(shared.address()));
 
-            PeerNode.await("a link to the shared address", () -> isConnected(joiner, shared));
+            Patience.until("a link to the shared address", () -> isConnected(joiner, shared));
         }
     }
 
@@ -60,7 +61,7 @@ class PeerSearchTest {
 
             search.searchNow().toCompletableFuture().join();
 
-            PeerNode.await("a link to the configured address", () -> isConnected(node, other));
+            Patience.until("a link to the configured address", () -> isConnected(node, other));
         }
     }
 
@@ -81,11 +82,11 @@ class PeerSearchTest {
                                 "_peer._tcp.rensa.test"))) {
             search.active = true;
             search.searchNow().toCompletableFuture().join();
-            PeerNode.await("the search has stopped waiting", () -> isConnected(node, first));
+            Patience.until("the search has stopped waiting", () -> isConnected(node, first));
 
             answer.complete(List.of(late.address()));
 
-            PeerNode.await("a link to the late address", () -> isConnected(node, late));
+            Patience.until("a link to the late address", () -> isConnected(node, late));
         }
     }
 

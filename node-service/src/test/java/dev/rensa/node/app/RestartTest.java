@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.api.EventStream;
 import dev.rensa.node.api.TestNetwork;
 import dev.rensa.node.app.report.NodeCounters;
@@ -32,13 +33,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node keeps when it stops and starts, when it mines, and what keeps it from starting. */
 class RestartTest {
-
-    private static final long BOUND_SECONDS = 20;
 
     @TempDir
     Path directory;
@@ -47,7 +47,7 @@ class RestartTest {
 
     @AfterEach
     void closeVertx() throws Exception {
-        vertx.close().toCompletionStage().toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+        vertx.close().toCompletionStage().toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
     }
 
     @Test
@@ -56,11 +56,11 @@ class RestartTest {
         RunningNode first = open(Map.of());
         first.start();
         List<Block> mined =
-                first.miner.mine(Optional.empty(), 3).toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+                first.miner.mine(Optional.empty(), 3).toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
         Admission admission = first.submissions
                 .submit(waiting, Runnable::run)
                 .toCompletableFuture()
-                .get(BOUND_SECONDS, TimeUnit.SECONDS);
+                .get(Patience.SECONDS, TimeUnit.SECONDS);
         first.stop();
 
         RunningNode second = open(Map.of());
@@ -99,7 +99,7 @@ class RestartTest {
             node.submissions
                     .submit(transfer, Runnable::run)
                     .toCompletableFuture()
-                    .get(BOUND_SECONDS, TimeUnit.SECONDS);
+                    .get(Patience.SECONDS, TimeUnit.SECONDS);
             await(() -> node.store.chain.position(transfer.id()).isPresent());
         } finally {
             node.stop();
@@ -108,6 +108,7 @@ class RestartTest {
 
     /** As in a cluster whose pods all start at once, slowly. */
     @Test
+    @Tag("slow")
     void shouldKeepTryingTheNodesThatItKnowsAndNotBeReadyMeanwhile() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         try (ServerSocket starting = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
@@ -205,7 +206,7 @@ class RestartTest {
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(BOUND_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Patience.SECONDS);
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("waited too long").isLessThan(deadline);
             TimeUnit.MILLISECONDS.sleep(20);

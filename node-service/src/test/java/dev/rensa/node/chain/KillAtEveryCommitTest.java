@@ -3,8 +3,10 @@ package dev.rensa.node.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.chain.storage.InMemoryStorage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class KillAtEveryCommitTest {
     private static final int BLOCKS = 30;
 

@@ -2,6 +2,7 @@ package dev.rensa.node.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.discovery.Candidate;
 import dev.rensa.node.discovery.Discovery;
@@ -48,6 +49,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,12 +111,12 @@ class MeshTest {
         Node behindRouter = new Node(2, Optional.of(first.address()), Optional.of("localhost"));
         PeerAddress advertised = new PeerAddress("localhost", behindRouter.transport.listenPort());
         rounds(1);
-        PeerNode.await("the first to hear of the host", () -> first.hasHeardOf(advertised));
+        Patience.until("the first to hear of the host", () -> first.hasHeardOf(advertised));
         rounds(1);
 
         Node newcomer = new Node(3, Optional.of(first.address()));
         rounds(1);
-        PeerNode.await("the newcomer to be told of it", () -> newcomer.hasHeardOf(advertised));
+        Patience.until("the newcomer to be told of it", () -> newcomer.hasHeardOf(advertised));
         rounds(1);
 
         assertThat(newcomer.isLinkedTo(behindRouter)).isTrue();
@@ -124,6 +126,7 @@ class MeshTest {
      * All nodes start from one seed. No node dials all others, and the network stays connected when the seed leaves.
      */
     @Test
+    @Tag("slow")
     void shouldConnectFiftyNodesWithoutAFullMesh() throws IOException {
         System.out.println("seed=" + seed);
         Node hub = new Node(1, Optional.empty());
@@ -149,7 +152,7 @@ class MeshTest {
 
         nodes.remove(hub);
         hub.transport.close();
-        PeerNode.await("everybody to notice", () -> nodes.stream().noneMatch(node -> node.isLinkedTo(hub)));
+        Patience.until("everybody to notice", () -> nodes.stream().noneMatch(node -> node.isLinkedTo(hub)));
 
         assertThat(reachableFrom(nodes.getLast()))
                 .as("without the hub, seed %d", seed)
@@ -170,7 +173,7 @@ class MeshTest {
                         .orTimeout(RUN_SECONDS, TimeUnit.SECONDS)
                         .join();
             }
-            PeerNode.await("links that both ends know", this::isSettled);
+            Patience.until("links that both ends know", this::isSettled);
             nowMillis.addAndGet(2 * INTERVAL_MILLIS);
         }
     }

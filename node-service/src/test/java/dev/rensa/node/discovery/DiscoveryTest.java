@@ -2,6 +2,7 @@ package dev.rensa.node.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
@@ -37,7 +38,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DiscoveryTest {
 
     private static final long INTERVAL_MILLIS = 20_000;
-    private static final long BOUND_SECONDS = 20;
     private static final PeerAddress HERE = new PeerAddress("10.0.0.1", 7400);
     private static final PeerAddress THERE = new PeerAddress("10.0.0.2", 7400);
     private static final NodeKey KEY = new NodeKey(PublicKey.fromHex("77".repeat(32)));
@@ -434,12 +434,12 @@ class DiscoveryTest {
             return slow;
         }));
 
-        discovery.run().toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+        discovery.run().toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
         assertThat(dialled).containsExactly(HERE);
         CompletionStage<Void> second = discovery.run();
         assertThat(asked).hasSize(1);
         slow.complete(List.of(THERE));
-        second.toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+        second.toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
 
         assertThat(dialled).contains(THERE);
     }

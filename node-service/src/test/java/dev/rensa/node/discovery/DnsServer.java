@@ -1,6 +1,6 @@
 package dev.rensa.node.discovery;
 
-import dev.rensa.node.peer.PeerNode;
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.message.PeerAddress;
 import java.io.IOException;
 import java.net.BindException;
@@ -105,7 +105,7 @@ final class DnsServer implements AutoCloseable {
     }
 
     private void awaitAnswer(Process started, String now) {
-        PeerNode.await("dnsmasq to answer", () -> {
+        Patience.until("dnsmasq to answer", () -> {
             if (!started.isAlive()) {
                 throw new AssertionError("dnsmasq ended: " + log());
             }

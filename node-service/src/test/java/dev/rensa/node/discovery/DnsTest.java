@@ -3,6 +3,7 @@ package dev.rensa.node.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.HostLookups;
 import dev.rensa.node.peer.PeerNode;
@@ -156,7 +157,7 @@ class DnsTest {
         assertThat(PeerAddress.parse(found.getFirst().toString())).isEqualTo(found.getFirst());
         assertThat(found.getFirst().toString()).startsWith("[");
         assertThat(dial(self, found.getFirst())).isEqualTo(new DialOutcome.Connected(other.key()));
-        PeerNode.await("the listener's link", () -> other.transport().links().size() == 1);
+        Patience.until("the listener's link", () -> other.transport().links().size() == 1);
         assertThat(other.transport()
                         .links()
                         .getFirst()

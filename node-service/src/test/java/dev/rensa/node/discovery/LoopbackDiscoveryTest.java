@@ -2,6 +2,7 @@ package dev.rensa.node.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.HostLookups;
 import dev.rensa.node.peer.HostResolver;
 import dev.rensa.node.peer.PeerNode;
@@ -120,7 +121,7 @@ class LoopbackDiscoveryTest {
                 .orTimeout(RUN_SECONDS, TimeUnit.SECONDS)
                 .join());
 
-        PeerNode.await(
+        Patience.until(
                 "each connected to both others",
                 () -> all.stream().allMatch(node -> node.transport().links().size() == 2));
         probes.forEach(ProbeSource::close);
@@ -156,8 +157,8 @@ class LoopbackDiscoveryTest {
         configured.add(other.address());
         run(discovery);
 
-        PeerNode.await("the direct link", () -> linkedPorts(self).equals(List.of(port(other))));
-        PeerNode.await("its other end", () -> other.transport().links().size() == 1);
+        Patience.until("the direct link", () -> linkedPorts(self).equals(List.of(port(other))));
+        Patience.until("its other end", () -> other.transport().links().size() == 1);
     }
 
     private static List<Integer> linkedPorts(PeerNode node) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.rensa.node.peer.PeerNode;
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -121,7 +121,7 @@ class MulticastTest {
         int port = freePort();
         try (MulticastSource first = source(FIRST, 7401, port, able, group);
                 MulticastSource second = source(SECOND, 7402, port, able, group)) {
-            PeerNode.await("each to hear the other", () -> {
+            Patience.until("each to hear the other", () -> {
                 // Asking is calling: both must be asked.
                 boolean firstHears = hears(first, 7402);
                 boolean secondHears = hears(second, 7401);

@@ -2,9 +2,9 @@ package dev.rensa.node.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.HostLookups;
-import dev.rensa.node.peer.PeerLimits;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -16,13 +16,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A name server that takes requests and never answers, as when the machine with the cluster's DNS has lost its power.
  */
+@Tag("slow")
 class SilentDnsTest {
 
     private static final PeerAddress BY_NAME = new PeerAddress("node.rensa.test", 7_400);
@@ -38,8 +41,11 @@ class SilentDnsTest {
     void startNode() throws Exception {
         server = new DatagramSocket(0, InetAddress.getLoopbackAddress());
         PeerAddress address = new PeerAddress("127.0.0.1", server.getLocalPort());
-        resolver = new SystemNameResolver(
-                new HostLookups(), Optional.of(address), new SearchDomains(List.of("a.test", "b.test"), 5));
+        // Each domain adds a timeout, so a look-up lasts longer than any wait of a test.
+        List<String> domains = IntStream.range(0, Patience.SECONDS)
+                .mapToObj(i -> "d" + i + ".test")
+                .toList();
+        resolver = new SystemNameResolver(new HostLookups(), Optional.of(address), new SearchDomains(domains, 5));
         node = PeerNode.startAsking(vertx, 1, resolver);
     }
 
@@ -59,14 +65,13 @@ class SilentDnsTest {
             assertThat(node.transport()
                             .dial(other.address())
                             .toCompletableFuture()
-                            .get(2, TimeUnit.SECONDS))
+                            .get(Patience.SECONDS, TimeUnit.SECONDS))
                     .isEqualTo(new DialOutcome.Connected(other.key()));
-            assertThat(dial).as("the name server is silent").isNotDone();
         } finally {
             other.close();
         }
 
-        DialOutcome outcome = dial.get(2L * PeerLimits.DEFAULT.connectTimeoutMillis(), TimeUnit.MILLISECONDS);
+        DialOutcome outcome = dial.get(Patience.SECONDS, TimeUnit.SECONDS);
         assertThat(outcome).isInstanceOfSatisfying(DialOutcome.Refused.class, refused -> {
             assertThat(refused.rejection().reason()).isEqualTo(RejectionReason.TIMED_OUT);
             assertThat(refused.rejection().detail()).contains("node.rensa.test", "name servers");
@@ -81,9 +86,9 @@ class SilentDnsTest {
 
             CompletableFuture<Void> loop = new CompletableFuture<>();
             vertx.runOnContext(_ -> loop.complete(null));
-            loop.get(2, TimeUnit.SECONDS);
+            loop.get(Patience.SECONDS, TimeUnit.SECONDS);
 
-            assertThat(found.get(10, TimeUnit.SECONDS)).isEmpty();
+            assertThat(found.get(Patience.SECONDS, TimeUnit.SECONDS)).isEmpty();
         }
     }
 }

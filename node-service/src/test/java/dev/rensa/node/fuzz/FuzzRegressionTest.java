@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,15 +21,26 @@ class FuzzRegressionTest {
 
     @ParameterizedTest
     @EnumSource(FuzzTarget.class)
+    void shouldTakeValidAndKeptInputsWithoutHarm(FuzzTarget target) {
+        inputs(target).forEach(input -> check(target, input));
+    }
+
+    @ParameterizedTest
+    @EnumSource(FuzzTarget.class)
+    @Tag("slow")
     void shouldTakeWhateverBytesComeWithoutHarm(FuzzTarget target) {
         System.out.println("FuzzRegressionTest " + target.label() + " -Dseed=" + seed);
-        List<byte[]> inputs = new ArrayList<>(target.seeds());
-        inputs.addAll(KeptInputs.of(target));
-        inputs.forEach(input -> check(target, input));
+        List<byte[]> inputs = inputs(target);
 
         for (int i = 0; i < target.mutations(); i++) {
             check(target, mutation(inputs.get(random.nextInt(inputs.size()))));
         }
+    }
+
+    private static List<byte[]> inputs(FuzzTarget target) {
+        List<byte[]> inputs = new ArrayList<>(target.seeds());
+        inputs.addAll(KeptInputs.of(target));
+        return inputs;
     }
 
     private void check(FuzzTarget target, byte[] input) {

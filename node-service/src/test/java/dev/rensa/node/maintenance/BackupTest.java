@@ -28,6 +28,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNoticeEveryChangedByteAndEveryTruncation() throws IOException {
         backUp(node.grow(2).source());
         byte[] intact = Files.readAllBytes(file(1));

@@ -19,12 +19,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random offers, blocks and reorganisations; after each step everything that the mempool keeps by bookkeeping is
  * compared with what follows from its content alone. {@code -Dseed=} replays a run.
  */
+@Tag("slow")
 class MempoolModelTest {
 
     private static final int RUNS = 40;

@@ -2,6 +2,7 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,10 +38,10 @@ class HostLookupsTest {
         assertThat(answers.getFirst().cancel(false)).as("one gives up").isTrue();
         silence.countDown();
 
-        assertThat(answers.getLast().get(10, TimeUnit.SECONDS)).isEqualTo(1);
+        assertThat(answers.getLast().get(Patience.SECONDS, TimeUnit.SECONDS)).isEqualTo(1);
         assertThat(lookups.ask("name", asked::incrementAndGet)
                         .toCompletableFuture()
-                        .get(10, TimeUnit.SECONDS))
+                        .get(Patience.SECONDS, TimeUnit.SECONDS))
                 .isEqualTo(2);
     }
 

@@ -2,6 +2,7 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.FrameType;
 import dev.rensa.node.peer.message.Frames;
@@ -32,14 +33,11 @@ class HostilePeerTest {
 
     private static final Vertx VERTX = Vertx.vertx();
 
-    /** The first handshake of a process takes long on a busy machine. */
-    private static final PeerLimits PATIENT = TestLimits.withTimes(PeerNode.LIMITS, 10_000, 15_000, 45_000);
-
     private PeerNode node;
 
     @BeforeEach
     void startNode() {
-        node = PeerNode.start(VERTX, 1, PeerNode.NETWORK, PATIENT, Set.of());
+        node = PeerNode.start(VERTX, 1, PeerNode.NETWORK, PeerNode.LIMITS, Set.of());
     }
 
     private void restart(PeerLimits limits) {
@@ -51,7 +49,7 @@ class HostilePeerTest {
     void nodeShouldStillWork() {
         PeerNode honest = PeerNode.start(VERTX, 99);
         // Handshakes that were broken off count as begun until their end is noticed.
-        PeerNode.await("a place for an honest node", () -> honest.dial(node) instanceof DialOutcome.Connected);
+        Patience.until("a place for an honest node", () -> honest.dial(node) instanceof DialOutcome.Connected);
         honest.close();
         node.close();
     }
@@ -302,7 +300,7 @@ class HostilePeerTest {
     /** P-21: headers that overtook their certificates would get an honest peer banned. */
     @Test
     void shouldDeliverHeadersAfterCertificatesThatWaitForTheRateLimit() throws Exception {
-        restart(TestLimits.withBudgets(PATIENT, 16, 1 << 20, 64L << 20, 64L << 20, 1));
+        restart(TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, 64L << 20, 64L << 20, 1));
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);
             node.nextConnected().send(new Message.GetHeaders(List.of()));

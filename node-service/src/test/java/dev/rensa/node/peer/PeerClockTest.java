@@ -2,6 +2,7 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageCodec;
@@ -42,9 +43,9 @@ class PeerClockTest {
 
         PeerLink toLate = right.nextConnected();
         PeerLink toRight = late.nextConnected();
-        PeerNode.await("both clocks", () -> isAbout(toLate, -120_000) && isAbout(toRight, 120_000));
+        Patience.until("both clocks", () -> isAbout(toLate, -120_000) && isAbout(toRight, 120_000));
         late.skewMillis = 0;
-        PeerNode.await("the corrected clock", () -> isAbout(toLate, 0) && isAbout(toRight, 0));
+        Patience.until("the corrected clock", () -> isAbout(toLate, 0) && isAbout(toRight, 0));
     }
 
     @Test
@@ -62,7 +63,7 @@ class PeerClockTest {
             }
 
             assertThat(answer).isEqualTo(new Message.Pong(1));
-            PeerNode.await(
+            Patience.until(
                     "a round trip",
                     () -> node.transport.peers().getFirst().latencyMillis().isPresent());
             assertThat(link.clockAheadMillis()).isEmpty();

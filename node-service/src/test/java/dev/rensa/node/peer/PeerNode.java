@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.link.LinkRule;
 import dev.rensa.node.peer.link.PeerEvents;
 import dev.rensa.node.peer.link.PeerLink;
@@ -28,8 +29,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** A node with only a transport. It listens on loopback and records its events. */
@@ -38,14 +37,12 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     public static final BlockHash NETWORK = BlockHash.fromHex("11".repeat(32));
     public static final int MAX_BLOCK_BYTES = 4 << 20;
     public static final PeerLimits LIMITS = TestLimits.withBudgets(
-            TestLimits.withTimes(PeerLimits.DEFAULT.withPeers(8, 6, 8), 10_000, 15_000, 45_000),
+            TestLimits.withTimes(PeerLimits.DEFAULT.withPeers(8, 6, 8), TestLimits.NEVER, 15_000, TestLimits.NEVER),
             16,
             1 << 20,
             64L << 20,
             64L << 20,
             1_000_000);
-
-    private static final long AWAIT_SECONDS = 20;
 
     /** A recorded call of {@link PeerEvents}. */
     public sealed interface Event {
@@ -200,7 +197,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
         return transport
                 .dial(address)
                 .toCompletableFuture()
-                .orTimeout(AWAIT_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(Patience.SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
@@ -227,9 +224,9 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
 
     /** The next event of any kind. */
     public Event next() throws InterruptedException {
-        Event event = events.poll(AWAIT_SECONDS, TimeUnit.SECONDS);
+        Event event = events.poll(Patience.SECONDS, TimeUnit.SECONDS);
         if (event == null) {
-            throw new AssertionError("nothing was told within " + AWAIT_SECONDS + " s");
+            throw new AssertionError("nothing was told within " + Patience.SECONDS + " s");
         }
         return event;
     }
@@ -248,17 +245,6 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
 
     public int untold() {
         return events.size();
-    }
-
-    /** Waits for a condition that nothing announces. */
-    public static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(AWAIT_SECONDS);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("waited in vain: " + what);
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.link.LinkRule;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
@@ -23,7 +24,6 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -185,7 +185,7 @@ class PeerTransportTest {
 
             for (int i = 0; i < 1_000; i++) {
                 assertThat(a.transport.dial(new PeerAddress("127.0.0.1", proxy.getLocalPort())))
-                        .succeedsWithin(Duration.ofSeconds(20))
+                        .succeedsWithin(Patience.BOUND)
                         .isInstanceOf(DialOutcome.Refused.class);
             }
         }
@@ -228,7 +228,7 @@ class PeerTransportTest {
             var fromB = b.transport.dial(a.address()).toCompletableFuture();
             CompletableFuture.allOf(fromA, fromB).join();
 
-            PeerNode.await("one link that both agree on", () -> {
+            Patience.until("one link that both agree on", () -> {
                 List<PeerLink> atA = a.transport.links();
                 List<PeerLink> atB = b.transport.links();
                 return atA.size() == 1
@@ -266,10 +266,10 @@ class PeerTransportTest {
         PeerNode higher = node(2);
         PeerNode restarted = node(2);
         assertThat(lower.key()).isLessThan(higher.key());
-        PeerNode.await("a handshake in time", () -> lower.dial(higher) instanceof DialOutcome.Connected);
+        Patience.until("a handshake in time", () -> lower.dial(higher) instanceof DialOutcome.Connected);
         lower.nextConnected();
 
-        PeerNode.await(
+        Patience.until(
                 "the link to be older than any handshake",
                 () -> restarted.dial(lower) instanceof DialOutcome.Connected);
 
@@ -288,7 +288,7 @@ class PeerTransportTest {
 
         assertThat(b.nextDisconnected().reason()).isEqualTo(RejectionReason.SHUTTING_DOWN);
         // The event loop closes the port a moment later.
-        PeerNode.await("a closed port", () -> reason(b.dial(a)) == RejectionReason.UNREACHABLE);
+        Patience.until("a closed port", () -> reason(b.dial(a)) == RejectionReason.UNREACHABLE);
     }
 
     @Test
@@ -403,7 +403,7 @@ class PeerTransportTest {
         b.nextDisconnected();
         a.nextDisconnected();
 
-        PeerNode.await("another connection", () -> a.dial(b) instanceof DialOutcome.Connected);
+        Patience.until("another connection", () -> a.dial(b) instanceof DialOutcome.Connected);
         b.nextConnected().penalise(60, SLIP);
 
         assertThat(b.nextDisconnected()).isEqualTo(SLIP);
@@ -470,7 +470,7 @@ class PeerTransportTest {
         }
 
         assertThat(a.transport.peers().getFirst().queuedBytes()).isLessThanOrEqualTo(limits.writeQueueBytes());
-        PeerNode.await("the receiver to stop reading", toA::isPaused);
+        Patience.until("the receiver to stop reading", toA::isPaused);
         writerIsFree.countDown();
         for (int i = 0; i < accepted; i++) {
             assertThat(b.nextMessage()).isEqualTo(longMessage(i));
@@ -484,7 +484,7 @@ class PeerTransportTest {
         a.dial(b);
         a.nextConnected();
 
-        PeerNode.await(
+        Patience.until(
                 "a pong", () -> a.transport.peers().getFirst().latencyMillis().isPresent());
 
         PeerStatus status = a.transport.peers().getFirst();

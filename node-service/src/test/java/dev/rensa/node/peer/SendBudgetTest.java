@@ -2,6 +2,7 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.EncodedBody;
 import dev.rensa.node.peer.message.Message;
@@ -62,7 +63,7 @@ class SendBudgetTest {
             assertThat(fast.nextMessage()).isEqualTo(SHORT);
 
             released.countDown();
-            PeerNode.await("all is taken", () -> sender.transport.sendingBytes() == 0);
+            Patience.until("all is taken", () -> sender.transport.sendingBytes() == 0);
             assertThat(toFast.send(LONG)).isTrue();
             assertThat(fast.nextMessage()).isEqualTo(LONG);
         }

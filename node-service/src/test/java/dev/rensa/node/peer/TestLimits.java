@@ -1,9 +1,13 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.message.MessageLimits;
 
 /** Variants of {@link PeerLimits} that only tests need. */
 public final class TestLimits {
+
+    /** A timeout that ends after every wait of a test, so it neither breaks nor satisfies one. */
+    public static final int NEVER = 2 * Patience.MILLIS;
 
     private TestLimits() {}
 

@@ -2,6 +2,7 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import io.vertx.core.Vertx;
@@ -33,7 +34,7 @@ class TrafficTest {
             bill.nextMessage();
 
             long bytes = 2L * (Integer.BYTES + 1 + Integer.BYTES + 2 * 32);
-            PeerNode.await("both are counted as sent", () -> sent(anne, "get_headers") == bytes);
+            Patience.until("both are counted as sent", () -> sent(anne, "get_headers") == bytes);
             assertThat(received(bill, "get_headers")).isEqualTo(bytes);
             assertThat(received(anne, "get_headers")).isZero();
             assertThat(sent(anne, "bodies")).isZero();

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Honest nodes among any mixture of dishonest ones, while everything fails. See {@link Seeds} for how to replay a run. */
 @Tag("simulation")
+@Tag("slow")
 class ByzantineSimulationTest {
 
     /** All that a dishonest node is known to do, each by a node of its own. */

@@ -50,6 +50,7 @@ class CatchUpSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFetchMoreHeadersThanOneMessageHoldsFromABranchThatIsNotTheBestYet() {
         World world = new World(1);
         SimulatedNode hermit = world.addNode(Mischief.NONE);

@@ -7,9 +7,11 @@ import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ways longer than any window, batch or message, and peers that make the most of them. */
+@Tag("slow")
 class LongCatchUpSimulationTest {
 
     /** More blocks than are fetched ahead, than a request names and than a message of headers holds. */

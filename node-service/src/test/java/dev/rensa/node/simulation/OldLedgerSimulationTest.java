@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link Seeds} for how to replay a run.
  */
 @Tag("simulation")
+@Tag("slow")
 class OldLedgerSimulationTest {
 
     private static final Optional<Duration> WINDOW = Optional.of(Duration.ofSeconds(10));

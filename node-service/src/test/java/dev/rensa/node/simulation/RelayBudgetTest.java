@@ -6,10 +6,12 @@ import dev.rensa.node.gossip.RelayListener.CompactOutcome;
 import dev.rensa.node.gossip.RelayListener.TransactionEvent;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What relaying costs: bytes of all frames, a transaction and node, in a network where everybody is connected to everybody. */
+@Tag("slow")
 class RelayBudgetTest {
 
     private static final int MAX_BLOCK_BYTES = 1 << 20;

@@ -103,6 +103,7 @@ class SnapshotTrustTest {
     /** First somebody's own chain, then claims that keep who has a better one from being asked. */
     @ParameterizedTest
     @ValueSource(ints = {6, 40})
+    @Tag("slow")
     void shouldFindTheBestChainBehindClaimsThatTakeTurns(int claiming) {
         World world = new World(38);
         SimulatedNode liar = world.addNode(Mischief.NONE);

@@ -13,6 +13,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Valid headers in lists that are no branch: each is on top of a known one, but not of the one before it. */
@@ -89,6 +90,7 @@ class UnlinkedHeadersTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotBlameWhoseChainChangedWhileItsBranchWasBeingProven() {
         SimulatedNode strong = world.addNode(Mischief.NONE);
         SimulatedNode stronger = world.addNode(Mischief.NONE);

@@ -35,6 +35,7 @@ class ValidatorLabSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepOneLedgerWhenTwoOfSevenLie() {
         Seeds.playValidators(7, (world, random) -> {
             begin(world, 7);

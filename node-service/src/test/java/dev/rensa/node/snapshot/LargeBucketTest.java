@@ -11,6 +11,7 @@ import dev.rensa.protocol.state.StateEntry;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Payments to many keys with the same prefix create a bucket that is too large for one message, so it is sent in parts.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class LargeBucketTest {
     private static final int BUCKET = JoinSource.LARGE_BUCKET;
     private static final int PARTS = JoinSource.LARGE_PARTS;

@@ -3,13 +3,13 @@ package dev.rensa.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.chain.StorageContract;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.Records;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageException;
-import dev.rensa.node.peer.PeerNode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class RocksStorageTest extends StorageContract {
 
             storage.reclaim();
 
-            PeerNode.await("the space is free", () -> bytesIn(home.toFile()) < 1_000_000);
+            Patience.until("the space is free", () -> bytesIn(home.toFile()) < 1_000_000);
             // Closing must wait for a run that has just begun.
             storage.reclaim();
         }

@@ -2,6 +2,7 @@ package dev.rensa.node.store;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rensa.fixture.Patience;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ final class TemporaryDisk implements AutoCloseable {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            boolean done = process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0;
+            boolean done = process.waitFor(Patience.SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
             if (!done) {
                 System.out.println(String.join(" ", command) + ": " + said.strip());
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.fixture.MigrationRules;
+import dev.rensa.fixture.Patience;
 import dev.rensa.fixture.TestPostgres;
 import java.io.IOException;
 import java.net.URL;
@@ -12,11 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +28,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** A writer that the migration blocks would wait for ever here, because the test keeps the migration from ending. */
 @Tag("postgres")
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Patience.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OnlineMigrationTest {
 
     private static final String RELEASED = """
@@ -96,9 +95,7 @@ class OnlineMigrationTest {
             await(BUILDER);
             Thread replica = Thread.ofPlatform().daemon().start(second);
             // The server shows its attempts for only a moment, so this waits for the pause between two of them.
-            Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
-                    .until(replica::getState, Thread.State.TIMED_WAITING::equals);
+            Patience.await().until(replica::getState, Thread.State.TIMED_WAITING::equals);
 
             sql.execute(PAY);
 
@@ -210,7 +207,7 @@ class OnlineMigrationTest {
     }
 
     private void await(String session) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> sql.number("SELECT 1" + session) == 1);
+        Patience.await().until(() -> sql.number("SELECT 1" + session) == 1);
     }
 
     private List<String> indexes() throws SQLException {

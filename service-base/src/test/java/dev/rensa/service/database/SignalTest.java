@@ -1,8 +1,9 @@
 package dev.rensa.service.database;
 
+import static dev.rensa.fixture.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.fixture.TestPostgres;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -10,10 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 @Tag("postgres")
-@Timeout(60)
 class SignalTest {
 
     private static final String LISTENERS =
@@ -32,7 +31,7 @@ class SignalTest {
 
             new Signal(database, "news").send();
 
-            assertThat(heard.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(heard.tryAcquire(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
         } finally {
             stop.run();
         }

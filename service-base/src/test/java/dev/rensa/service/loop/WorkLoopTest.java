@@ -2,6 +2,7 @@ package dev.rensa.service.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,13 +16,13 @@ class WorkLoopTest {
     void shouldContinueAfterAStepThatFails() throws InterruptedException {
         CountDownLatch steps = new CountDownLatch(3);
 
-        try (WorkLoop loop = new WorkLoop("test", Duration.ofMillis(1), Duration.ofSeconds(10), () -> {
+        try (WorkLoop loop = new WorkLoop("test", Duration.ofMillis(1), Patience.BOUND, () -> {
             steps.countDown();
             throw new IllegalStateException("on purpose");
         })) {
             loop.start();
 
-            assertThat(steps.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(steps.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -32,15 +33,15 @@ class WorkLoopTest {
         WorkLoop loop = new WorkLoop(
                 "test",
                 Duration.ZERO,
-                Duration.ofSeconds(10),
+                Patience.BOUND,
                 () -> {
                     begun.countDown();
                     done.add("step");
-                    Thread.sleep(Duration.ofMinutes(1));
+                    Thread.sleep(Patience.BOUND.multipliedBy(2));
                 },
                 () -> done.add("last, interrupted: " + Thread.currentThread().isInterrupted()));
         loop.start();
-        assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 
         loop.close();
 
@@ -51,7 +52,7 @@ class WorkLoopTest {
     /** A service that fails at its start closes what it has made so far. */
     @Test
     void shouldCloseWithoutAStart() {
-        WorkLoop loop = new WorkLoop("test", Duration.ZERO, Duration.ofSeconds(10), () -> {});
+        WorkLoop loop = new WorkLoop("test", Duration.ZERO, Patience.BOUND, () -> {});
 
         loop.close();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.api.NodeEvent.BlockConnected;
 import java.io.IOException;
@@ -83,7 +84,7 @@ class HttpEventStreamTest {
                     http,
                     URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                     "block",
-                    Duration.ofSeconds(5),
+                    Patience.BOUND,
                     JsonMapper.builder()
                             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                             .build());

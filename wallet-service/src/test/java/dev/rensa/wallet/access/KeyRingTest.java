@@ -3,6 +3,7 @@ package dev.rensa.wallet.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.store.JdbcApiKeyStore;
@@ -11,7 +12,6 @@ import dev.rensa.wallet.store.WalletDatabase;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +20,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,8 +120,7 @@ class KeyRingTest {
 
         Thread revoker =
                 Thread.ofPlatform().start(() -> ring.revoke(created.key().id(), "key:me"));
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
+        Patience.await()
                 .until(() ->
                         revoker.getState() == Thread.State.BLOCKED || revoker.getState() == Thread.State.TERMINATED);
         slow.go.countDown();

@@ -16,6 +16,7 @@ import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
+import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import io.quarkus.test.common.WithTestResource;
@@ -32,7 +33,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +60,7 @@ class AssetPolicyApiTest {
     private String cafe;
     private String till;
 
-    /** One test, because each wait for the wallet's next round takes a second. */
+    /** Each step continues with the balances that the steps before it have left. */
     @Test
     void shouldLimitAndApproveAssets() {
         open();
@@ -76,9 +76,7 @@ class AssetPolicyApiTest {
     }
 
     private void open() {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> get("/status").getBoolean("ready"));
+        Rounds.await().until(() -> get("/status").getBoolean("ready"));
         JsonPath wallet = json(ADMIN, "{'label':'cafe'}").post("/wallets").jsonPath();
         cafe = "/wallets/" + wallet.getString("id");
         till = json(ADMIN, "{'name':'points till','role':'spender'}")
@@ -87,7 +85,7 @@ class AssetPolicyApiTest {
         chain.fund(
                 Address.parse(get(cafe).getString("address"), "rns").key(),
                 Amount.ofCoins(5).mon());
-        Awaitility.await().until(() -> get(cafe).getLong("balance") > 0);
+        Rounds.await().until(() -> get(cafe).getLong("balance") > 0);
         mine(accepted(operate(
                 "{'kind':'define','definition':{'symbol':'%s','controllable':true},'validity':{'days':90}}"
                         .formatted(points),
@@ -109,7 +107,7 @@ class AssetPolicyApiTest {
 
         // After a restore the ledger knows a customer that the wallet lacks, and may have these very issues.
         chain.fund(customers.keyOf("new", Customers.Origin.ADMINISTRATOR), 1);
-        Awaitility.await().untilAsserted(() -> trial(capped, "2", "never").statusCode(200));
+        Rounds.await().untilAsserted(() -> trial(capped, "2", "never").statusCode(200));
     }
 
     private void refusesAssetsWithoutAnEntry() {
@@ -315,15 +313,12 @@ class AssetPolicyApiTest {
     }
 
     private void mine(String transfer) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(45))
-                .pollInterval(Duration.ofMillis(50))
-                .until(() -> {
-                    if (chain.mempoolSize() > 0) {
-                        chain.mine(FakeNetwork.CONFIRMATIONS);
-                    }
-                    return get("/transfers/" + transfer).getString("state").equals("final");
-                });
+        Rounds.await().until(() -> {
+            if (chain.mempoolSize() > 0) {
+                chain.mine(FakeNetwork.CONFIRMATIONS);
+            }
+            return get("/transfers/" + transfer).getString("state").equals("final");
+        });
     }
 
     private static String accepted(ValidatableResponse answer) {

@@ -16,6 +16,7 @@ import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.FakeReceiver;
+import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -23,13 +24,11 @@ import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** A café's points through the API. The stories in the package {@code transfer} cover faults. */
@@ -50,7 +49,7 @@ class AssetsApiTest {
     private String card;
     private String opening;
 
-    /** One test, because each wait for the wallet's next round takes a second. */
+    /** Each step continues with the balances that the steps before it have left. */
     @Test
     void shouldRunThePointsOfACafe() throws IOException {
         open();
@@ -144,7 +143,7 @@ class AssetsApiTest {
         AssetSteps.operate(hanako, "bad", refund).body("code", equalTo("not-issuer"));
         chain.setRules(RulesVersion.ASSETS);
         try {
-            Awaitility.await().until(() -> get("/status").getInt("rules") == RulesVersion.ASSETS);
+            Rounds.await().until(() -> get("/status").getInt("rules") == RulesVersion.ASSETS);
             for (String operation : List.of(refund, revoke, appoint)) {
                 AssetSteps.operate(cafe, "bad", operation)
                         .statusCode(409)
@@ -157,8 +156,7 @@ class AssetsApiTest {
 
     /** The first webhook of a type whose first operation has a kind. */
     private static JsonPath awaitMessage(FakeReceiver receiver, String type, String kind) {
-        return Awaitility.await()
-                .atMost(Duration.ofSeconds(45))
+        return Rounds.await()
                 .until(
                         () -> receiver.messages().stream()
                                 .map(each -> JsonPath.from(each.body()))
@@ -176,7 +174,7 @@ class AssetsApiTest {
         shop = WalletSteps.address(cafe);
         card = WalletSteps.address(hanako);
         chain.fund(Address.parse(shop, "rns").key(), Amount.ofCoins(5).mon());
-        Awaitility.await().until(() -> get("/wallets/" + cafe).getLong("balance") > 0);
+        Rounds.await().until(() -> get("/wallets/" + cafe).getLong("balance") > 0);
         opening = AssetSteps.carryOut(
                 cafe,
                 chain,
@@ -271,7 +269,7 @@ class AssetsApiTest {
         AssetSteps.operate(hanako, "tea", both[0]).statusCode(422);
         assertThat(get("/wallets/" + hanako + "/assets?asset=" + points).getInt("assets[0].available"))
                 .isEqualTo(380);
-        Awaitility.await()
+        Rounds.await()
                 .until(() -> get("/wallets/" + cafe + "/incoming?asset=all")
                                 .getList("incoming")
                                 .size()

@@ -13,6 +13,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -81,7 +81,7 @@ class BooksApiTest {
         WalletSteps.fund(id, chain);
         long funded = chain.height();
         WalletSteps.pay(id, RECIPIENT, "=珈琲");
-        Awaitility.await().until(() -> {
+        Rounds.await().until(() -> {
             chain.mine();
             return "final".equals(when().get("/wallets/" + id + "/transfers").path("transfers[0].state"));
         });

@@ -6,15 +6,14 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.OpenApiRequests.Request;
+import dev.rensa.wallet.fixture.Rounds;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** Calls every operation with a valid request, so that mutations of it get past the first checks. */
@@ -64,8 +63,7 @@ final class GoodRequests {
 
     /** Calls all of them, in an order in which each finds what it needs. */
     void callAll() throws IOException, InterruptedException {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
+        Rounds.await()
                 .until(() -> JSON.readTree(client.send(request("GET /status", Map.of(), null), null)
                                 .body())
                         .path("ready")
@@ -110,9 +108,7 @@ final class GoodRequests {
         Map<String, String> path = new HashMap<>(Map.of("id", "faucet"));
         path.put("transferId", good("POST /wallets/{id}/transfers", path, PAYMENT));
         Request look = request("GET /transfers/{transferId}", path, null);
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> client.send(look, null).body().contains("\"state\":\"submitted\""));
+        Rounds.await().until(() -> client.send(look, null).body().contains("\"state\":\"submitted\""));
         return path;
     }
 
@@ -122,7 +118,7 @@ final class GoodRequests {
                 JSON.readTree(client.send(look, null).body()).path("address").asText();
         good("POST /wallets/{id}/transfers", Map.of("id", "faucet"), PAYMENT.replace(ADDRESS, address));
         Request list = request("GET /wallets/{id}/received", Map.of("id", wallet), null);
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+        Rounds.await().until(() -> {
             chain.mine();
             return client.send(list, null).body().contains(address);
         });
@@ -134,9 +130,7 @@ final class GoodRequests {
         good("GET /transfers", Map.of(), null);
         // The books refuse questions about the present while a node has blocks that they lack.
         Request latest = request("GET /wallets/{id}/balance?height=" + chain.height(), Map.of("id", wallet), null);
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> client.send(latest, null).isGood());
+        Rounds.await().until(() -> client.send(latest, null).isGood());
         good("GET /wallets/{id}/balance", Map.of("id", wallet), null);
         good("GET /wallets/{id}/statement", Map.of("id", wallet), null);
         good("GET /wallets/{id}/statement.csv", Map.of("id", wallet), null);
@@ -159,7 +153,7 @@ final class GoodRequests {
         Map<String, String> transfer =
                 Map.of("transferId", good("POST /wallets/{id}/operations", Map.of("id", "faucet"), define));
         Request look = request("GET /transfers/{transferId}", transfer, null);
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+        Rounds.await().until(() -> {
             chain.mine();
             return client.send(look, null).body().contains("\"state\":\"final\"");
         });
@@ -199,7 +193,7 @@ final class GoodRequests {
                         .asText());
         good("POST /sales?shop=faucet", Map.of(), presented + ",\"order\":\"bank\",\"earnAmount\":5}");
         Map<String, String> order = Map.of("order", "bank");
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+        Rounds.await().until(() -> {
             chain.mine();
             return answer(request("GET /sales/{order}?shop=faucet", order, null), null)
                     .path("state")

@@ -16,13 +16,13 @@ import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.access.WalletScope;
-import dev.rensa.wallet.api.caller.RateClock;
+import dev.rensa.wallet.api.caller.AccessClocks;
 import dev.rensa.wallet.fixture.FakeIssuer;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
+import dev.rensa.wallet.fixture.Rounds;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
-import io.quarkus.test.junit.QuarkusMock;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
@@ -44,8 +44,8 @@ import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +74,9 @@ public class GuardedAccessTest {
 
     @Inject
     AuditLog audit;
+
+    @Inject
+    AccessClocks clocks;
 
     private FakeIssuer issuer;
 
@@ -150,7 +153,7 @@ public class GuardedAccessTest {
 
     @Test
     void shouldLetALimitedKeySpendFromItsOwnWalletsAlone() {
-        Awaitility.await().until(() -> admin().get("/status").path("ready"));
+        Rounds.await().until(() -> admin().get("/status").path("ready"));
         String other =
                 post(admin(), "/wallets", "{\"label\":\"other\"}").extract().path("id");
         String limited = "{\"name\":\"till\",\"role\":\"%s\",\"wallets\":[\"%s\"]}";
@@ -282,13 +285,13 @@ public class GuardedAccessTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFollowTheIssuerToANewAuthority() throws Exception {
         issuer.renew();
 
         String token = issuer.token(
                 "ann", GuardedSettings.AUDIENCE, "reader", Instant.now().plusSeconds(600));
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
+        Rounds.await()
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> bearer(token).get("/wallets").then().statusCode(200));
     }
@@ -316,7 +319,7 @@ public class GuardedAccessTest {
     @Test
     void shouldServeTheFilesOfTwoPagesToOneAddress() {
         var file = HttpRequest.newBuilder(base.resolve("/assets/wallet/main.js"));
-        stopRateClock();
+        clocks.stopRates();
 
         var answers = IntStream.range(0, 140)
                 .mapToObj(i -> CLIENT.sendAsync(file.build(), HttpResponse.BodyHandlers.discarding()))
@@ -353,12 +356,7 @@ public class GuardedAccessTest {
     /** Many failed attempts use up the limit for anonymous requests. */
     @AfterEach
     void letAnonymousInAgain() {
-        QuarkusMock.installMockForType(new RateClock(), RateClock.class);
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .pollInterval(Duration.ofMillis(500))
-                .until(() -> IntStream.range(0, 5)
-                        .allMatch(i -> given().get("/wallets").statusCode() == 401));
+        clocks.reset();
     }
 
     @Test
@@ -378,7 +376,7 @@ public class GuardedAccessTest {
                 "ann", GuardedSettings.AUDIENCE, "reader", Instant.now().plusSeconds(300));
         bearer(known).get("/wallets").then().statusCode(200);
         List<String> paths = List.of("/", "/wallets", "/no-such-path");
-        stopRateClock();
+        clocks.stopRates();
 
         long passed = IntStream.range(0, 3 * ANONYMOUS_BURST)
                 .map(i -> bearer("one.nonsense.token")
@@ -398,29 +396,33 @@ public class GuardedAccessTest {
 
     @Test
     void shouldEndAStreamWithTheKeyOrTokenThatOpenedIt() throws Exception {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> admin().get("/status").path("ready"));
+        Rounds.await().until(() -> admin().get("/status").path("ready"));
         var made = post(admin(), "/keys", "{\"name\":\"listener\",\"role\":\"reader\"}")
                 .statusCode(201)
                 .extract();
-        String token = issuer.token(
-                "ann", GuardedSettings.AUDIENCE, "reader", Instant.now().plusSeconds(8));
+        Instant expiry = Instant.now().plus(Duration.ofHours(1));
+        String token = issuer.token("ann", GuardedSettings.AUDIENCE, "reader", expiry);
         List<Future<List<String>>> streams =
                 List.of(listen(KEY, made.path("secret")), listen("Authorization", "Bearer " + token));
 
         admin().delete("/keys/" + made.path("id")).then().statusCode(204);
+        payUntilItEnds(streams.get(0));
 
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .pollInterval(Duration.ofMillis(200))
-                .until(() -> {
-                    post(admin(), "/wallets/faucet/transfers", "{\"recipient\":\"" + RECIPIENT + "\",\"amount\":1}")
-                            .statusCode(202);
-                    return streams.get(0).isDone() && streams.get(1).isDone();
-                });
         assertThat(streams.get(0).get()).noneMatch(line -> line.startsWith("data:"));
+        assertThat(streams.get(1)).isNotDone();
+
+        clocks.setSessionTime(expiry);
+        payUntilItEnds(streams.get(1));
+
         assertThat(streams.get(1).get()).isNotEmpty();
+    }
+
+    private static void payUntilItEnds(Future<?> stream) {
+        Rounds.await().until(() -> {
+            post(admin(), "/wallets/faucet/transfers", "{\"recipient\":\"" + RECIPIENT + "\",\"amount\":1}")
+                    .statusCode(202);
+            return stream.isDone();
+        });
     }
 
     private HttpRequest.Builder status() {
@@ -428,25 +430,14 @@ public class GuardedAccessTest {
     }
 
     /** Sends requests until one is refused. */
-    private static HttpResponse<String> exceedLimit(IntFunction<HttpRequest.Builder> request) {
-        stopRateClock();
+    private HttpResponse<String> exceedLimit(IntFunction<HttpRequest.Builder> request) {
+        clocks.stopRates();
         return IntStream.rangeClosed(0, ANONYMOUS_BURST)
                 .mapToObj(i -> CLIENT.sendAsync(request.apply(i).build(), HttpResponse.BodyHandlers.ofString())
                         .join())
                 .filter(answer -> answer.statusCode() == 429)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no request was refused with status 429"));
-    }
-
-    private static void stopRateClock() {
-        long now = System.nanoTime();
-        RateClock stopped = new RateClock() {
-            @Override
-            public long nanos() {
-                return now;
-            }
-        };
-        QuarkusMock.installMockForType(stopped, RateClock.class);
     }
 
     /** What a stream tells until it ends; returns when it is open. */

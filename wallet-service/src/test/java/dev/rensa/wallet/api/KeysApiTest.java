@@ -13,16 +13,15 @@ import static org.hamcrest.Matchers.nullValue;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.Rounds;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,9 +38,7 @@ class KeysApiTest {
 
     @BeforeEach
     void awaitTheNetwork() {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> when().get("/status").path("ready"));
+        Rounds.await().until(() -> when().get("/status").path("ready"));
     }
 
     @Test
@@ -194,9 +191,7 @@ class KeysApiTest {
     void shouldLockByItselfWhenTheTimeIsOver() {
         try {
             post("/vault/unlock", "{\"seconds\":1}").statusCode(200).body("lockAtMillis", notNullValue());
-            Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
-                    .until(() -> when().get("/vault").path("locked"));
+            Rounds.await().until(() -> when().get("/vault").path("locked"));
         } finally {
             post("/vault/unlock", "{}").statusCode(200).body("lockAtMillis", nullValue());
         }

@@ -8,12 +8,11 @@ import static org.hamcrest.Matchers.equalTo;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.Rounds;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,9 +40,7 @@ class PlainTextApiTest {
 
     @Test
     void shouldRefuseThemInBodies() {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> when().get("/status").path("ready"));
+        Rounds.await().until(() -> when().get("/status").path("ready"));
 
         malformed(post("/wallets/faucet/transfers", "{\"recipient\":\"R\",\"amount\":1,\"memo\":\"a\\u0000\"}"))
                 .body("detail", containsString("`memo`"));

@@ -9,6 +9,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
+import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.Policy;
@@ -18,9 +19,7 @@ import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.Collections;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -47,9 +46,7 @@ class PolicyApiTest {
 
     @BeforeEach
     void awaitTheNetwork() {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> as(ADMIN).get("/status").path("ready"));
+        Rounds.await().until(() -> as(ADMIN).get("/status").path("ready"));
     }
 
     @AfterEach
@@ -273,8 +270,7 @@ class PolicyApiTest {
                 .statusCode(202)
                 .extract()
                 .path("id");
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
+        Rounds.await()
                 .until(() ->
                         "submitted".equals(as(ADMIN).get("/transfers/" + id).path("state")));
 

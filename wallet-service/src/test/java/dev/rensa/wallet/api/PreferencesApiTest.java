@@ -11,15 +11,13 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.Rounds;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +33,7 @@ class PreferencesApiTest {
 
     @BeforeEach
     void awaitTheNetwork() {
-        patiently().until(() -> when().get("/status").path("ready"));
+        Rounds.await().until(() -> when().get("/status").path("ready"));
     }
 
     @Test
@@ -43,7 +41,7 @@ class PreferencesApiTest {
         var transfer = CompletableFuture.supplyAsync(() -> post("transfers", "handling=strict, wait=600", PAYMENT));
         var payout = CompletableFuture.supplyAsync(() -> post("payouts", "wait=40", "{\"lines\":[" + PAYMENT + "]}"));
 
-        patiently().until(() -> {
+        Rounds.await().until(() -> {
             chain.mine();
             return transfer.isDone() && payout.isDone();
         });
@@ -58,7 +56,7 @@ class PreferencesApiTest {
                 .header("Preference-Applied", nullValue())
                 .extract()
                 .path("id");
-        patiently().until(() -> when().get("/transfers/" + id).path("state").equals("submitted"));
+        Rounds.await().until(() -> when().get("/transfers/" + id).path("state").equals("submitted"));
 
         given().header("Prefer", "wait=1")
                 .get("/transfers/" + id)
@@ -103,9 +101,5 @@ class PreferencesApiTest {
 
     private static ValidatableResponse accepted(Response response) {
         return response.then().statusCode(202).contentType(ContentType.JSON);
-    }
-
-    private static ConditionFactory patiently() {
-        return Awaitility.await().atMost(Duration.ofMinutes(1));
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
@@ -50,7 +51,7 @@ class SmallBodiesTest {
                 .toCompletableFuture()
                 .join();
         try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), server.actualPort())) {
-            socket.setSoTimeout(60_000);
+            socket.setSoTimeout(Patience.MILLIS);
             String head = """
                     POST / HTTP/1.1\r
                     Host: localhost\r

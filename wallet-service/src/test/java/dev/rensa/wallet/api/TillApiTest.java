@@ -17,6 +17,7 @@ import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
+import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.node.Nodes;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -30,13 +31,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +67,7 @@ class TillApiTest {
     private String cards;
     private JsonPath card;
 
-    /** One test, because each wait for the wallet's next round takes a second. */
+    /** Each step continues with the balances that the steps before it have left. */
     @Test
     void shouldServeAShopsDay() throws Exception {
         enrols();
@@ -87,9 +86,7 @@ class TillApiTest {
     }
 
     private void enrols() {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> as(ADMIN).get("/status").path("ready"));
+        Rounds.await().until(() -> as(ADMIN).get("/status").path("ready"));
         enroller = post(ADMIN, "/keys", "{'name':'sign-up','role':'enroller'}")
                 .extract()
                 .path("secret");
@@ -279,8 +276,8 @@ class TillApiTest {
         String sale = sale("'quantity':'7','earnQuantity':'1'").replace("4712", "cash");
         var waiting = CompletableFuture.supplyAsync(
                 () -> json(till, sale).header("Prefer", "wait=50").post("/sales"));
-        Awaitility.await("a waiting request has no place")
-                .atMost(Duration.ofSeconds(40))
+        Rounds.await()
+                .alias("a waiting request has no place")
                 .until(() ->
                         as(till).get("/sales/cash").statusCode() == 200 && new AdmissionPlaces(admission).areAllFree());
         post(till, "/sales", sale).body("state", equalTo("pending"), "cancelled", equalTo(false));
@@ -300,7 +297,7 @@ class TillApiTest {
         }
 
         // A cancellation gets its confirmations only from blocks that the wallet sees after it.
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+        Rounds.await().until(() -> {
             chain.mine();
             return "failed".equals(as(till).get("/sales/cash").path("state"));
         });
@@ -356,15 +353,12 @@ class TillApiTest {
     private ValidatableResponse awaited(String key, String path, String body) {
         var answer = CompletableFuture.supplyAsync(
                 () -> json(key, body).header("Prefer", "wait=50").post(path));
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> {
-                    if (chain.mempoolSize() > 0) {
-                        chain.mine(FakeNetwork.CONFIRMATIONS);
-                    }
-                    return answer.isDone();
-                });
+        Rounds.await().until(() -> {
+            if (chain.mempoolSize() > 0) {
+                chain.mine(FakeNetwork.CONFIRMATIONS);
+            }
+            return answer.isDone();
+        });
         return answer.join().then().body("code", nullValue()).statusCode(202);
     }
 

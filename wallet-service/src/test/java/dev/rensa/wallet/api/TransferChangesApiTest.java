@@ -13,6 +13,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.fixture.TestWorkbook;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -22,9 +23,7 @@ import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -211,16 +210,13 @@ class TransferChangesApiTest {
 
     /** The wallet judges what it has read, so the next block comes once the last one was followed. */
     private void mineUntil(String path, String field, String value) {
-        Awaitility.await()
-                .pollInterval(Duration.ofMillis(250))
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> {
-                    boolean holds = value.equals(when().get(path).path(field));
-                    if (!holds && isFollowed()) {
-                        chain.mine(FakeNetwork.CONFIRMATIONS);
-                    }
-                    return holds;
-                });
+        Rounds.await().until(() -> {
+            boolean holds = value.equals(when().get(path).path(field));
+            if (!holds && isFollowed()) {
+                chain.mine(FakeNetwork.CONFIRMATIONS);
+            }
+            return holds;
+        });
     }
 
     private boolean isFollowed() {
@@ -229,6 +225,6 @@ class TransferChangesApiTest {
     }
 
     private static void until(BooleanSupplier condition) {
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(condition::getAsBoolean);
+        Rounds.await().until(condition::getAsBoolean);
     }
 }

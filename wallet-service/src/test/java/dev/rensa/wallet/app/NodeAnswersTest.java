@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.fixture.FakeNetwork;
@@ -18,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,7 @@ class NodeAnswersTest {
         assertThatThrownBy(node::status).hasMessageContaining("gave no answer");
         assertThat(node.isSilent()).isTrue();
 
-        Awaitility.await().ignoreExceptions().until(() -> node.hashAt(7).isEmpty());
+        Patience.await().ignoreExceptions().until(() -> node.hashAt(7).isEmpty());
         assertThat(node.isSilent()).isFalse();
         node.close();
     }

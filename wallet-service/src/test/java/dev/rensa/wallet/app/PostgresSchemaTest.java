@@ -3,15 +3,14 @@ package dev.rensa.wallet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.fixture.TestPostgres;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.WalletDatabase;
 import java.sql.Connection;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
-import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -73,7 +72,7 @@ class PostgresSchemaTest extends SchemaTest {
                     () -> WalletDatabase.migrate(flyway, "an empty database"),
                     Thread.ofPlatform().daemon()::start);
             WalletDatabase observer = new WalletDatabase(source);
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> observer.number(WAITS_FOR_REPLICA) == 1);
+            Patience.await().until(() -> observer.number(WAITS_FOR_REPLICA) == 1);
 
             new Sql(former).execute("LOCK transfer, transfer_event, received_payment IN ROW EXCLUSIVE MODE NOWAIT");
             former.commit();

@@ -3,6 +3,7 @@ package dev.rensa.wallet.app;
 import static io.restassured.RestAssured.when;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeNetwork;
@@ -27,7 +28,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -35,12 +35,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of clients when the process is told to end. It has an application of its own, which may end. */
+/** What becomes of clients when the process is told to end. It is the last test of its application. */
 @QuarkusTest
-@QuarkusTestResource(value = FakeNetwork.class, restrictToAnnotatedClass = true)
+@QuarkusTestResource(FakeNetwork.class)
+@Order(Integer.MAX_VALUE)
 class ShutdownTest {
 
     private static final String RECIPIENT = new Address("rns", PublicKey.fromHex("11".repeat(32))).toString();
@@ -94,19 +95,20 @@ class ShutdownTest {
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.executeUpdate("UPDATE event_counter SET last = last");
+            int before = arrivals.payments.get();
             payment = client.sendAsync(pay(), HttpResponse.BodyHandlers.ofString());
-            until(() -> arrivals.payments.get() == 1);
+            until(() -> arrivals.payments.get() > before);
             // As SIGTERM does.
             shutdown = threads.submit(ShutdownRecorder::runShutdown);
             Future<byte[]> stream = threads.submit(() -> read(events));
-            assertThat(stream.get(10, TimeUnit.SECONDS)).isNotEmpty();
+            assertThat(stream.get(Patience.SECONDS, TimeUnit.SECONDS)).isNotEmpty();
             assertThat(payment).isNotDone();
             assertThat(shutdown.isDone()).isFalse();
             connection.rollback();
         }
 
-        assertThat(payment.get(10, TimeUnit.SECONDS).statusCode()).isEqualTo(202);
-        shutdown.get(5, TimeUnit.SECONDS);
+        assertThat(payment.get(Patience.SECONDS, TimeUnit.SECONDS).statusCode()).isEqualTo(202);
+        shutdown.get(Patience.SECONDS, TimeUnit.SECONDS);
         releasesItsAccountsBeforeThePoolCloses();
     }
 
@@ -139,9 +141,6 @@ class ShutdownTest {
     }
 
     private static void until(Callable<Boolean> condition) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(20))
-                .until(condition);
+        Patience.await().until(condition);
     }
 }

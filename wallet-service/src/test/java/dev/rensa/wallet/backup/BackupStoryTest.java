@@ -3,6 +3,7 @@ package dev.rensa.wallet.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
@@ -53,7 +54,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -369,7 +368,7 @@ class BackupStoryTest {
     private Transfer unsigned(Order order) throws IOException {
         former.vault().lock();
         Transfer unsigned = former.pay(payer, order, "unsigned").join().transfer();
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> former.isIn(unsigned, TransferState.RESERVED));
+        Patience.await().until(() -> former.isIn(unsigned, TransferState.RESERVED));
         former.vault().unlock(Optional.of(MasterSecret.ofFile(directory.resolve("former/secret"))), null);
         assertThat(former.current(unsigned).transaction()).isNull();
         return unsigned;

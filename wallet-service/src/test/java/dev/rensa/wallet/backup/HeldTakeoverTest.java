@@ -2,6 +2,7 @@ package dev.rensa.wallet.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.fixture.TestPostgres;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
@@ -22,11 +23,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +58,7 @@ class HeldTakeoverTest {
             held = former.pay(payer, Order.of(RECIPIENT, Amount.ofMon(11)).withMemo("memo"), "key")
                     .join()
                     .transfer();
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> former.isIn(held, TransferState.RESERVED));
+            Patience.await().until(() -> former.isIn(held, TransferState.RESERVED));
             former.vault().unlock(Optional.of(MasterSecret.ofFile(here.resolve("secret"))), null);
             file = former.backup(PASSPHRASE);
             former.runUntil(() -> former.isIn(held, TransferState.FINAL));

@@ -2,6 +2,7 @@ package dev.rensa.wallet.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.fixture.TestPostgres;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -14,11 +15,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,10 +47,10 @@ class PostgresBackupStoryTest extends BackupStoryTest {
             holder.setAutoCommit(false);
             counter.execute("SELECT last FROM event_counter FOR UPDATE");
             var restored = CompletableFuture.supplyAsync(() -> restore(bench, file));
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> waiting(locks) == 1);
+            Patience.await().until(() -> waiting(locks) == 1);
             var made = CompletableFuture.supplyAsync(
                     () -> bench.wallets().create("mine").wallet().id());
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> made.isDone() || waiting(locks) == 2);
+            Patience.await().until(() -> made.isDone() || waiting(locks) == 2);
             holder.rollback();
 
             assertThat(restored.join().wallets()).isEqualTo(1);

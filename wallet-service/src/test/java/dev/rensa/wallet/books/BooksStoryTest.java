@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class BooksStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFollowTheChainThroughImportsReorganisationsAndARestore() throws IOException {
         Account faucet = bench.faucet();
         Account shop = bench.wallets().create("shop").wallet().accounts().getFirst();

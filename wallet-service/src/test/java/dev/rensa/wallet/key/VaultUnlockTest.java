@@ -3,10 +3,10 @@ package dev.rensa.wallet.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -19,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A vault whose unlocking takes as long as the test likes. */
 class VaultUnlockTest {
-
-    private static final Duration BOUND = Duration.ofSeconds(20);
 
     @TempDir
     Path directory;
@@ -42,12 +40,12 @@ class VaultUnlockTest {
         CompletableFuture<Void> unlocking = unlocking();
 
         assertThat(CompletableFuture.supplyAsync(vault::isLocked, Thread::startVirtualThread)
-                        .get(BOUND.toMillis(), TimeUnit.MILLISECONDS))
+                        .get(Patience.BOUND.toMillis(), TimeUnit.MILLISECONDS))
                 .isTrue();
         assertThatThrownBy(() -> vault.unlock(Optional.empty(), null)).isInstanceOf(TooManyGuessesException.class);
 
         store.gate.countDown();
-        unlocking.get(BOUND.toMillis(), TimeUnit.MILLISECONDS);
+        unlocking.get(Patience.BOUND.toMillis(), TimeUnit.MILLISECONDS);
         assertThat(vault.isLocked()).isFalse();
     }
 
@@ -56,7 +54,7 @@ class VaultUnlockTest {
         CompletableFuture<Void> unlocking = unlocking();
 
         CompletableFuture.runAsync(vault::lock, Thread::startVirtualThread)
-                .get(BOUND.toMillis(), TimeUnit.MILLISECONDS);
+                .get(Patience.BOUND.toMillis(), TimeUnit.MILLISECONDS);
         store.gate.countDown();
 
         assertThatThrownBy(unlocking::join)
@@ -69,7 +67,8 @@ class VaultUnlockTest {
         store.asked = new CountDownLatch(1);
         CompletableFuture<Void> unlocking =
                 CompletableFuture.runAsync(() -> vault.unlock(Optional.empty(), null), Thread::startVirtualThread);
-        assertThat(store.asked.await(BOUND.toMillis(), TimeUnit.MILLISECONDS)).isTrue();
+        assertThat(store.asked.await(Patience.BOUND.toMillis(), TimeUnit.MILLISECONDS))
+                .isTrue();
         return unlocking;
     }
 
@@ -93,7 +92,8 @@ class VaultUnlockTest {
         public Optional<VaultRecord> load() {
             asked.countDown();
             try {
-                assertThat(gate.await(BOUND.toMillis(), TimeUnit.MILLISECONDS)).isTrue();
+                assertThat(gate.await(Patience.BOUND.toMillis(), TimeUnit.MILLISECONDS))
+                        .isTrue();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }

@@ -1,8 +1,8 @@
 package dev.rensa.wallet.node;
 
+import static dev.rensa.fixture.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.rensa.fixture.FalseAnswers;
 import dev.rensa.protocol.api.StatusView;
@@ -19,7 +19,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,7 +29,6 @@ class NodesTest {
     private final FakeNode second = new FakeNode("http://second", main);
 
     @Test
-    @Timeout(30)
     void shouldGoOnWithoutANodeWhoseStatusHangs() {
         Semaphore answers = new Semaphore(0);
         Node hanging = FalseAnswers.of(Node.class, second, (_, answer) -> {

@@ -3,9 +3,9 @@ package dev.rensa.wallet.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.wallet.policy.PolicyStore.Claim;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -13,7 +13,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -89,8 +88,7 @@ class RememberedPoliciesTest {
 
         FutureTask<Optional<Policy>> saved = new FutureTask<>(() -> policies.save("till", STRICT), Optional.empty());
         Thread saver = Thread.ofPlatform().daemon().start(saved);
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
+        Patience.await()
                 .until(() -> disk.policy.isPresent()
                         && (saver.getState() == Thread.State.BLOCKED || saver.getState() == Thread.State.TERMINATED));
         goOn.countDown();

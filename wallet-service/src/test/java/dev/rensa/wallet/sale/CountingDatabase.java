@@ -33,6 +33,7 @@ final class CountingDatabase implements AutoCloseable {
         source = TestDatabase.sqlite(directory).source();
         reader = source.getConnection();
         Sql sql = new Sql(reader);
+        sql.execute("PRAGMA wal_checkpoint(TRUNCATE)");
         sql.execute("BEGIN DEFERRED");
         var _ = sql.number("SELECT COUNT(*) FROM wallet");
     }
@@ -67,6 +68,7 @@ final class CountingDatabase implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
+        new Sql(reader).execute("ROLLBACK");
         reader.close();
     }
 }

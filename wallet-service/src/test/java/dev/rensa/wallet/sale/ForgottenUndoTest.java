@@ -8,10 +8,12 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.store.books.JdbcBookStore;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ledger does not name the lots of expired points that an undo has returned. */
+@Tag("slow")
 class ForgottenUndoTest {
 
     @Test

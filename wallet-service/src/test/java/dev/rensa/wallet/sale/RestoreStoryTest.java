@@ -41,10 +41,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The database goes back, and the ledger has newer customers and sales. */
+@Tag("slow")
 class RestoreStoryTest {
 
     private static final String PASSPHRASE = "a long passphrase";

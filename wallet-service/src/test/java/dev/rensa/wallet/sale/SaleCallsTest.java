@@ -1,8 +1,8 @@
 package dev.rensa.wallet.sale;
 
+import static dev.rensa.fixture.Patience.await;
 import static dev.rensa.wallet.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.wallet.fixture.FakeChain;

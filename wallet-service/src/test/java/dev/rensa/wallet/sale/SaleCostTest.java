@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
@@ -36,7 +37,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Guards the speed of a sale by counting its work, from the charge until it is booked and packed. The sales of one block
  * arrive one after the other, and the wallet's clock stands still, so the counts do not depend on the machine.
  */
+@Tag("slow")
 class SaleCostTest {
 
     private static final int SALES = 16;
@@ -152,10 +154,7 @@ class SaleCostTest {
         Set<TransferId> sent = new HashSet<>();
         UnaryOperator<Sale> onceSent = sale -> {
             sale.awaited().ifPresent(sent::add);
-            Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
-                    .pollInterval(Duration.ofMillis(2))
-                    .until(() -> chain.mempoolSize() == sent.size());
+            Patience.await().pollInterval(Duration.ofMillis(2)).until(() -> chain.mempoolSize() == sent.size());
             return sale;
         };
         List<Sale> sales = charges.stream()

@@ -41,12 +41,14 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three customers have 100 points each. Each spends 10 and earns 7 in the same block. */
+@Tag("slow")
 class SharedEarningsTest {
 
     private static final String PASSPHRASE = "a long passphrase for the file";

@@ -43,8 +43,9 @@ class DatabaseTest {
 
     @BeforeEach
     void open() throws SQLException {
+        TestDatabase.create(directory);
         pool = pool(directory);
-        database = TestDatabase.of(faulty(pool)).open();
+        database = new WalletDatabase(faulty(pool));
         contacts = new JdbcContactStore(database);
     }
 

@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.Hash;
@@ -42,7 +43,6 @@ import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -50,7 +50,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -355,9 +354,7 @@ class AssetStoryTest {
 
     /** The nodes take its transaction and lose it. */
     private Transfer lost(Transfer transfer) {
-        Awaitility.await()
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> wallet.isIn(transfer, TransferState.SUBMITTED));
+        Patience.await().until(() -> wallet.isIn(transfer, TransferState.SUBMITTED));
         chain.loseMempool();
         return transfer;
     }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.fixture.TestPostgres;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -10,14 +11,12 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,9 +51,9 @@ class DatabaseKillTest {
                         return accepted;
                     }));
                 }
-                Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> answered.get() >= PAYMENTS / 10);
+                Patience.await().until(() -> answered.get() >= PAYMENTS / 10);
                 server.killAndRestart();
-                Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> answered.get() >= PAYMENTS / 2);
+                Patience.await().until(() -> answered.get() >= PAYMENTS / 2);
                 server.killAndRestart();
 
                 List<Transfer> accepted = new ArrayList<>();
@@ -73,8 +72,7 @@ class DatabaseKillTest {
 
     /** As a client does that got no answer: with the same key, until there is one. */
     private static Transfer payUntilAnswered(WalletBench bench, Account faucet, String key) {
-        return Awaitility.await()
-                .atMost(Duration.ofSeconds(60))
+        return Patience.await()
                 .ignoreExceptionsInstanceOf(CompletionException.class)
                 .until(() -> bench.pay(faucet, RECIPIENT, 1, key).join().transfer(), transfer -> true);
     }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.database.DatabaseException;
@@ -14,14 +15,12 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,7 +142,7 @@ class KillTest {
                     assertThat(e).hasCauseInstanceOf(DatabaseException.class);
                 }
             }
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            Patience.await().until(() -> {
                 victim.round();
                 chain.mine();
                 return dying.get().isDead()

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
@@ -38,7 +39,7 @@ class LateAnswerTest {
         try (WalletBench bench = bench(this::takeFirstLateAndFailOnce)) {
             Transfer transfer =
                     bench.pay(bench.faucet(), RECIPIENT, 500, "k").join().transfer();
-            assertThat(firstArrived.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(firstArrived.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 
             WriterReplies.await(bench.engine().replacements().cancel(bench.current(transfer), "alice"));
             answerFirst.countDown();
@@ -55,7 +56,7 @@ class LateAnswerTest {
         try (WalletBench bench = bench(this::takeFirstLateAndFailOnce)) {
             Account faucet = bench.faucet();
             Transfer transfer = bench.pay(faucet, RECIPIENT, 500, "k").join().transfer();
-            assertThat(firstArrived.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(firstArrived.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 
             WriterReplies.await(bench.engine()
                     .replacements()
@@ -80,7 +81,7 @@ class LateAnswerTest {
         })) {
             Account faucet = bench.faucet();
             Transfer transfer = bench.pay(faucet, RECIPIENT, 500, "k").join().transfer();
-            assertThat(firstArrived.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(firstArrived.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
 
             WriterReplies.await(bench.engine()
                     .replacements()
@@ -129,7 +130,7 @@ class LateAnswerTest {
     private void awaitRelease() {
         firstArrived.countDown();
         try {
-            assertThat(answerFirst.await(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(answerFirst.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NodeUnavailableException("interrupted");

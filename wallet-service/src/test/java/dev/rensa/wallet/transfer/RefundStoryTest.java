@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PrivateKey;
@@ -34,7 +35,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,7 +94,7 @@ class RefundStoryTest {
     void shouldGiveTodayToALotThatExpiresWhileItsRefundWaits() {
         open();
         Transfer refund = request("refund", refund(100));
-        Awaitility.await().until(() -> chain.mempoolSize() == 1);
+        Patience.await().until(() -> chain.mempoolSize() == 1);
         chain.loseMempool();
 
         founder.moveClockPast(tomorrow);
@@ -136,7 +136,7 @@ class RefundStoryTest {
         open();
         TestDatabase earlier = database.copyTo(directory.resolve("earlier"));
         request("forgotten", refund(70));
-        Awaitility.await().until(() -> chain.mempoolSize() == 1);
+        Patience.await().until(() -> chain.mempoolSize() == 1);
         wallet.close();
 
         wallet = new WalletBench(earlier, directory, chain, nodes);

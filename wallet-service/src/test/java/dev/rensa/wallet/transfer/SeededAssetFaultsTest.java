@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
@@ -33,7 +34,6 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -139,21 +139,17 @@ class SeededAssetFaultsTest {
 
         chain.restore(backupHeight, losesLots ? Duration.ofDays(5) : Duration.ofHours(2));
         start(present, 1 + random.nextInt(6), random.nextBoolean());
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> {
-                    wallet.round();
-                    if (dying.isDead()) {
-                        restart(present, random.nextInt(30), random.nextBoolean());
-                        return false;
-                    }
-                    clock.pass(Duration.ofHours(1));
-                    chain.moveClockTo(Instant.ofEpochMilli(chain.timeMillis() + (losesLots ? 300_000 : 0)));
-                    chain.mine();
-                    return paid.stream()
-                            .noneMatch(each -> wallet.current(each).state().isOpen());
-                });
+        Patience.await().until(() -> {
+            wallet.round();
+            if (dying.isDead()) {
+                restart(present, random.nextInt(30), random.nextBoolean());
+                return false;
+            }
+            clock.pass(Duration.ofHours(1));
+            chain.moveClockTo(Instant.ofEpochMilli(chain.timeMillis() + (losesLots ? 300_000 : 0)));
+            chain.mine();
+            return paid.stream().noneMatch(each -> wallet.current(each).state().isOpen());
+        });
 
         List<TransferId> listed = wallet.lost().stream().map(Transfer::id).toList();
         assertThat(listed).as("with -Dseed=%d", seed).hasSizeLessThan(losesLots ? paid.size() : 1);

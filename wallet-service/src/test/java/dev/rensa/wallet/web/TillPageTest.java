@@ -20,13 +20,13 @@ import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
+import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +36,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -376,7 +375,7 @@ class TillPageTest extends PageTestBase {
         Chromium.shoot(till, "till-cancelled-en");
         mining = true;
         // On this chain a cancellation needs further blocks after the wallet has seen it.
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+        Rounds.await().until(() -> {
             chain.mine();
             return "failed".equals(sales().extract().<String>path("sales[0].state"));
         });

@@ -2,6 +2,7 @@ package dev.rensa.wallet.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -39,7 +40,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,9 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DispatcherTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
-
-    /** The clock is stopped, so a delivery that timed out on a busy machine would never be retried. */
-    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
     private static final Retries RETRIES = new Retries(List.of(Duration.ofSeconds(5), Duration.ofMinutes(1)));
@@ -79,7 +76,7 @@ class DispatcherTest {
         bench = new WalletBench(home, directory, chain, List.of(new FakeNode("a", chain), new FakeNode("b", chain)));
         WalletDatabase database = home.open();
         receiver = new FakeReceiver();
-        sender = new Sender(HttpClient.newBuilder(), hosts, LONG_TIMEOUT, clock);
+        sender = new Sender(HttpClient.newBuilder(), hosts, Patience.BOUND, clock);
         feed = new JdbcTransferFeed(database);
         store = new JdbcWebhookStore(database);
         secrets = new SealedTexts(bench.vault());
@@ -329,8 +326,7 @@ class DispatcherTest {
     }
 
     private List<Delivery> settled(Webhook webhook) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(10))
+        Patience.await()
                 .until(() -> webhooks.deliveries(webhook, Delivery.WAITING, 0, 10).stream()
                         .allMatch(each -> each.attempts() == receiver.messages().size()));
         return webhooks.deliveries(webhook, Delivery.WAITING, 0, 10);
@@ -341,13 +337,10 @@ class DispatcherTest {
     }
 
     private static void tellUntil(Dispatcher dispatcher, Callable<Boolean> condition) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
-                .pollInterval(Duration.ofMillis(10))
-                .until(() -> {
-                    dispatcher.round();
-                    return condition.call();
-                });
+        Patience.await().until(() -> {
+            dispatcher.round();
+            return condition.call();
+        });
     }
 
     /** Several, so that what must not happen has its chance. */

@@ -23,9 +23,9 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 
-import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.SplitNetwork;
 import dev.rensa.explorer.fixture.TestNetwork;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.money.Amount;
 import io.quarkus.test.common.TestResourceScope;
@@ -319,7 +319,7 @@ class ExplorerApiTest {
 
         given().post("/api/index/rebuild").then().statusCode(202).body("targetHeight", is(30));
 
-        Eventually.until("the index is rebuilt", () -> {
+        Patience.until("the index is rebuilt", () -> {
             var index = get("/api/index").jsonPath();
             return index.getString("state").equals("current") && index.getInt("height") == 30;
         });

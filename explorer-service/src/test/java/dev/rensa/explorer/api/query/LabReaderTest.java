@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.explorer.api.view.LabInfo;
 import dev.rensa.explorer.api.view.LabInfo.LabNodeInfo;
-import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.lab.LabCommands;
 import dev.rensa.explorer.lab.LabNode;
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LabView.LinkFaultView;
 import dev.rensa.protocol.api.LinkFaultRequest;
@@ -73,7 +73,7 @@ class LabReaderTest {
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
 
         Future<LabInfo> waiting = threads.submit(reader::lab);
-        Eventually.until("a node is asked again", () -> asked.get() > 2);
+        Patience.until("a node is asked again", () -> asked.get() > 2);
         assertThat(reader.lab()).isSameAs(first);
 
         reader.changed();

@@ -2,7 +2,7 @@ package dev.rensa.node.api.budget;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.peer.PeerNode;
+import dev.rensa.fixture.Patience;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -44,7 +44,7 @@ class AnswerBudgetTest {
         port = server.listen(0, "localhost")
                 .toCompletionStage()
                 .toCompletableFuture()
-                .get(10, TimeUnit.SECONDS)
+                .get(Patience.SECONDS, TimeUnit.SECONDS)
                 .actualPort();
     }
 
@@ -53,7 +53,7 @@ class AnswerBudgetTest {
         for (Socket socket : sockets) {
             socket.close();
         }
-        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        vertx.close().toCompletionStage().toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
     }
 
     @Test
@@ -70,7 +70,7 @@ class AnswerBudgetTest {
 
         assertThat(statusOf(patient)).isEqualTo("HTTP/1.1 200");
         assertThat(patient.getInputStream().readNBytes(ANSWER_BYTES)).hasSize(ANSWER_BYTES);
-        PeerNode.await("the end of one who took nothing", () -> idle.stream().anyMatch(AnswerBudgetTest::isCut));
+        Patience.until("the end of one who took nothing", () -> idle.stream().anyMatch(AnswerBudgetTest::isCut));
     }
 
     @Test
@@ -94,7 +94,7 @@ class AnswerBudgetTest {
 
     @Test
     void shouldRefuseWhenTooManyWait() {
-        PeerNode.await(
+        Patience.until(
                 "an answer that there is no room",
                 () -> statusOf(ask("/chain/raw"), 20).equals("HTTP/1.1 503"));
     }

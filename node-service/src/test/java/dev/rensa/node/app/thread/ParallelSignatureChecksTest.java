@@ -2,6 +2,7 @@ package dev.rensa.node.app.thread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.api.TestNetwork;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
@@ -15,8 +16,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ParallelSignatureChecksTest {
-
-    private static final long BOUND_SECONDS = 20;
 
     private final BlockingQueue<Runnable> writer = new LinkedBlockingQueue<>();
 
@@ -109,14 +108,14 @@ class ParallelSignatureChecksTest {
     }
 
     private void runWriter() throws InterruptedException {
-        Runnable task = writer.poll(BOUND_SECONDS, TimeUnit.SECONDS);
+        Runnable task = writer.poll(Patience.SECONDS, TimeUnit.SECONDS);
         assertThat(task).as("a task for the writer within the bound").isNotNull();
         task.run();
     }
 
     private static void await(CountDownLatch gate) {
         try {
-            gate.await(BOUND_SECONDS, TimeUnit.SECONDS);
+            gate.await(Patience.SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

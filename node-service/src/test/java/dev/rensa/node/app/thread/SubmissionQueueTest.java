@@ -3,13 +3,13 @@ package dev.rensa.node.app.thread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.api.TestNetwork;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Trial;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,8 +26,6 @@ import org.junit.jupiter.api.Test;
 /** Every submission completes and stops counting as waiting, whatever happens on the writer. */
 class SubmissionQueueTest {
 
-    private static final long BOUND_SECONDS = 20;
-    private static final Duration STOP_BOUND = Duration.ofSeconds(BOUND_SECONDS);
     private static final Transaction TRANSFER = TestNetwork.transfer(0, 0, 1, 10);
 
     private final WriterThread writer = new WriterThread(failure -> {});
@@ -39,7 +37,7 @@ class SubmissionQueueTest {
 
     @AfterEach
     void stopWriter() {
-        writer.stop(() -> {}, STOP_BOUND);
+        writer.stop(() -> {}, Patience.BOUND);
     }
 
     @Test
@@ -130,7 +128,7 @@ class SubmissionQueueTest {
     @Test
     void shouldRefuseOnceTheNodeStops() {
         SubmissionQueue queue = queue((offered, whenDone) -> {});
-        writer.stop(() -> {}, STOP_BOUND);
+        writer.stop(() -> {}, Patience.BOUND);
 
         assertRefused(queue.submit(TRANSFER, Runnable::run), RejectionReason.SHUTTING_DOWN);
         assertRefused(queue.submitAll(List.of(TRANSFER), Runnable::run), RejectionReason.SHUTTING_DOWN);
@@ -153,12 +151,12 @@ class SubmissionQueueTest {
     }
 
     private static <T> T await(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+        return stage.toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
     }
 
     private static void awaitQuietly(CountDownLatch latch) {
         try {
-            assertThat(latch.await(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

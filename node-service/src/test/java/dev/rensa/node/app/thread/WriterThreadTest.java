@@ -2,7 +2,7 @@ package dev.rensa.node.app.thread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import dev.rensa.fixture.Patience;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Test;
 
 class WriterThreadTest {
 
-    private static final long BOUND_SECONDS = 20;
-
     private final WriterThread writer = new WriterThread(failure -> {});
 
     @BeforeEach
@@ -27,7 +25,7 @@ class WriterThreadTest {
 
     @AfterEach
     void stopWriter() {
-        writer.stop(() -> {}, Duration.ofSeconds(BOUND_SECONDS));
+        writer.stop(() -> {}, Patience.BOUND);
     }
 
     @Test
@@ -40,8 +38,8 @@ class WriterThreadTest {
         CompletionStage<Boolean> last = writer.call(() -> order.add("last"));
 
         gate.countDown();
-        soon.toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
-        last.toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+        soon.toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
+        last.toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
 
         assertThat(order).containsExactly("soon", "waiting", "last");
     }
@@ -50,7 +48,7 @@ class WriterThreadTest {
     void shouldWakeForAPriorityTask() throws Exception {
         CompletionStage<String> soon = writer.callSoon(() -> "done");
 
-        assertThat(soon.toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS))
+        assertThat(soon.toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS))
                 .isEqualTo("done");
     }
 
@@ -64,18 +62,17 @@ class WriterThreadTest {
             await(gate);
             order.add("under way");
         });
-        started.await(BOUND_SECONDS, TimeUnit.SECONDS);
+        started.await(Patience.SECONDS, TimeUnit.SECONDS);
         for (int i = 0; i < 1_000; i++) {
             writer.execute(() -> order.add("waiting"));
         }
 
-        Thread stop = Thread.startVirtualThread(
-                () -> writer.stop(() -> order.add("last"), Duration.ofSeconds(BOUND_SECONDS)));
+        Thread stop = Thread.startVirtualThread(() -> writer.stop(() -> order.add("last"), Patience.BOUND));
         while (!writer.isStopping()) {
             Thread.onSpinWait();
         }
         gate.countDown();
-        stop.join(Duration.ofSeconds(BOUND_SECONDS));
+        stop.join(Patience.BOUND);
 
         assertThat(order).containsExactly("under way", "last");
         assertThat(writer.hasEnded()).isTrue();
@@ -95,7 +92,7 @@ class WriterThreadTest {
         gate.countDown();
 
         assertThat(offered).isPositive();
-        assertThat(fromPeer.toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS))
+        assertThat(fromPeer.toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS))
                 .isEqualTo("heard");
     }
 
@@ -114,14 +111,15 @@ class WriterThreadTest {
         writer.execute(() -> order.add("answer"));
 
         gate.countDown();
-        last.get(BOUND_SECONDS, TimeUnit.SECONDS);
+        last.get(Patience.SECONDS, TimeUnit.SECONDS);
 
         assertThat(order).containsExactly("answer", "timeout");
     }
 
     @Test
     void shouldWakeForATimerOfAnotherThread() throws Exception {
-        Thread thread = writer.call(Thread::currentThread).toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+        Thread thread =
+                writer.call(Thread::currentThread).toCompletableFuture().get(Patience.SECONDS, TimeUnit.SECONDS);
         while (thread.getState() == Thread.State.RUNNABLE) {
             Thread.onSpinWait();
         }
@@ -129,12 +127,12 @@ class WriterThreadTest {
 
         writer.after(1, ran::countDown);
 
-        assertThat(ran.await(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(ran.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     private static void await(CountDownLatch gate) {
         try {
-            gate.await(BOUND_SECONDS, TimeUnit.SECONDS);
+            gate.await(Patience.SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checkpoint states that can be read: which are kept, and which come back when the store is opened again. */
@@ -34,6 +35,7 @@ class KeptStatesTest {
     private final ModelChain model = new ModelChain(network.genesis());
 
     @Test
+    @Tag("slow")
     void shouldComeBackAfterARestartAtAnyHeightWhileTheHeadMovesOnOrToAnotherBranch() {
         long seed = Seed.print("KeptStatesTest");
         Random random = new Random(seed);

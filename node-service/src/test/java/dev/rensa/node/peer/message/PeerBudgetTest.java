@@ -2,6 +2,7 @@ package dev.rensa.node.peer.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.PeerLimits;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.TestLimits;
@@ -66,12 +67,12 @@ class PeerBudgetTest {
             wires.add(askedForBodies(key));
             wires.getLast().write(Wire.head(FrameType.BODIES, long9));
         }
-        PeerNode.await("four shares", () -> node.transport.receivingBytes() == 4L * long9);
+        Patience.until("four shares", () -> node.transport.receivingBytes() == 4L * long9);
         Wire fifth = askedForBodies(6);
         byte[] bodies =
                 MessageCodec.encode(new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[5 << 20]))));
         fifth.write(Wire.head(FrameType.BODIES, bodies.length));
-        PeerNode.await("a pause", () -> node.transport.waitingForRoom() == 1);
+        Patience.until("a pause", () -> node.transport.waitingForRoom() == 1);
         assertThat(node.transport.receivingBytes()).isEqualTo(4L * long9);
 
         wires.removeFirst().close();
@@ -83,7 +84,7 @@ class PeerBudgetTest {
             wire.close();
         }
         fifth.close();
-        PeerNode.await("everything given back", () -> node.transport.receivingBytes() == 0);
+        Patience.until("everything given back", () -> node.transport.receivingBytes() == 0);
     }
 
     @Test
@@ -94,7 +95,7 @@ class PeerBudgetTest {
             node.nextConnected();
             wire.write(Wire.head(FrameType.ANNOUNCE_TRANSACTIONS, 39_000));
             wire.write(new byte[100]);
-            PeerNode.await("its share", () -> node.transport.receivingBytes() == 39_000);
+            Patience.until("its share", () -> node.transport.receivingBytes() == 39_000);
 
             node.pass(SILENCE_MILLIS / 2);
 
@@ -136,13 +137,13 @@ class PeerBudgetTest {
             wires.add(askedForBodies(key));
             wires.getLast().write(Wire.head(FrameType.BODIES, trickling));
         }
-        PeerNode.await("three shares", () -> node.transport.receivingBytes() == 3L * trickling);
+        Patience.until("three shares", () -> node.transport.receivingBytes() == 3L * trickling);
 
         try (Wire honest = askedForBodies(5)) {
             byte[] bodies = MessageCodec.encode(
                     new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[6 << 20]))));
             honest.write(Wire.head(FrameType.BODIES, bodies.length));
-            PeerNode.await("a pause", () -> node.transport.waitingForRoom() == 1);
+            Patience.until("a pause", () -> node.transport.waitingForRoom() == 1);
 
             node.pass(3_000);
 
@@ -184,7 +185,7 @@ class PeerBudgetTest {
             wires.getLast().write(Wire.head(FrameType.COMPACT_BLOCK, length));
         }
 
-        PeerNode.await("all shares", () -> node.transport.receivingBytes() == (long) places * length);
+        Patience.until("all shares", () -> node.transport.receivingBytes() == (long) places * length);
         assertThat(node.transport.receivingBytes()).isLessThan((41L << 20) / 2);
         for (Wire wire : wires) {
             wire.close();
@@ -204,7 +205,7 @@ class PeerBudgetTest {
                 wire.send(request);
             }
 
-            PeerNode.await("a pause", () -> node.transport.waitingForRoom() == 1);
+            Patience.until("a pause", () -> node.transport.waitingForRoom() == 1);
             assertThat(node.transport.receivingBytes()).isLessThanOrEqualTo(256 << 10);
         }
     }

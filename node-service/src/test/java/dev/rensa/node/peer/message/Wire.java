@@ -2,6 +2,7 @@ package dev.rensa.node.peer.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.Handshake;
 import dev.rensa.node.peer.NodeIdentity;
 import dev.rensa.node.peer.PeerNode;
@@ -22,8 +23,6 @@ import java.util.Optional;
 /** A plain socket on which a test sends frames or arbitrary bytes. */
 public final class Wire implements AutoCloseable {
 
-    private static final int READ_MILLIS = 20_000;
-
     private final Socket socket;
     private final DataInputStream in;
 
@@ -33,7 +32,7 @@ public final class Wire implements AutoCloseable {
 
     public Wire(Socket socket) throws IOException {
         this.socket = socket;
-        socket.setSoTimeout(READ_MILLIS);
+        socket.setSoTimeout(Patience.MILLIS);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
     }

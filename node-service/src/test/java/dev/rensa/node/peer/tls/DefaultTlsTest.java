@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.Handshake;
 import dev.rensa.node.peer.PeerNode;
@@ -271,7 +272,9 @@ class DefaultTlsTest {
     }
 
     private static DialOutcome outcome(CompletionStage<DialOutcome> dial) {
-        return dial.toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
+        return dial.toCompletableFuture()
+                .orTimeout(Patience.SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     private static Rejection refusal(CompletionStage<DialOutcome> dial) {

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer.tls;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.peer.message.PeerAddress;
@@ -16,13 +17,12 @@ import java.util.function.UnaryOperator;
 /** A listener on loopback with which a test plays an older node, or a relay between two nodes. */
 final class Interceptor implements AutoCloseable {
 
-    private static final int WAIT_MILLIS = 20_000;
     private static final int RECORD_HEAD_BYTES = 5;
 
     private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
 
     Interceptor() throws IOException {
-        server.setSoTimeout(WAIT_MILLIS);
+        server.setSoTimeout(Patience.MILLIS);
     }
 
     PeerAddress address() {

@@ -3,6 +3,7 @@ package dev.rensa.node.peer.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.LinkTable;
 import dev.rensa.node.peer.PeerLimits;
@@ -47,9 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 class PeerTlsTest {
 
     private static final Vertx VERTX = Vertx.vertx();
-
-    /** The first TLS of a process takes seconds on a busy machine. */
-    private static final PeerLimits PATIENT = TestLimits.withTimes(PeerNode.LIMITS, 10_000, 15_000, 45_000);
 
     @TempDir
     static Path directory;
@@ -96,7 +94,7 @@ class PeerTlsTest {
     void shouldKeepLongMessagesOfManyConnectionsWhole() throws Exception {
         int dialers = 5;
         int rounds = 60;
-        PeerLimits small = TestLimits.withBudgets(PATIENT, 2, 64 << 10, 41L << 20, 64L << 20, 1_000_000);
+        PeerLimits small = TestLimits.withBudgets(PeerNode.LIMITS, 2, 64 << 10, 41L << 20, 64L << 20, 1_000_000);
         PeerNode listener = node(1, first.trusting(true, first), small);
         List<PeerLink> links = new ArrayList<>();
         for (int key = 2; key < 2 + dialers; key++) {
@@ -151,7 +149,7 @@ class PeerTlsTest {
             });
         }
 
-        assertThat(ended.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(ended.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(same).containsExactly(true);
         client.close();
         server.close();
@@ -254,14 +252,14 @@ class PeerTlsTest {
         }
 
         for (Socket socket : silent) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(Patience.MILLIS);
             try (InputStream in = socket.getInputStream()) {
                 in.readAllBytes();
             }
         }
 
         PeerNode honest = node(2, first.trusting(true, first));
-        PeerNode.await("a place for an honest node", () -> honest.dial(node) instanceof DialOutcome.Connected);
+        Patience.until("a place for an honest node", () -> honest.dial(node) instanceof DialOutcome.Connected);
     }
 
     @Test
@@ -312,7 +310,7 @@ class PeerTlsTest {
     }
 
     private PeerNode node(int key, PeerTls tls) {
-        return node(key, tls, PATIENT);
+        return node(key, tls, PeerNode.LIMITS);
     }
 
     private PeerNode node(int key, PeerTls tls, PeerLimits limits) {

@@ -105,6 +105,10 @@ public final class TransferEngine implements AutoCloseable {
         return tracker;
     }
 
+    public TransactionBroadcaster broadcaster() {
+        return broadcaster;
+    }
+
     /** Beans are destroyed in no fixed order, and the writer needs the database's pool to release its accounts. */
     void stop(@Observes(notifyObserver = Reception.IF_EXISTS) @BeforeDestroyed(ApplicationScoped.class) Object event) {
         close();

@@ -4,6 +4,8 @@ import dev.rensa.wallet.transfer.Transfer;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /** Signed transfers that wait for the {@link TransactionBroadcaster}. Thread-safe. */
@@ -15,12 +17,28 @@ public final class Outbox {
     private static final Logger LOG = Logger.getLogger(Outbox.class);
 
     private final BlockingQueue<Transfer> queue = new LinkedBlockingQueue<>(CAPACITY);
+    private final AtomicLong added = new AtomicLong();
+    private final AtomicLong handled = new AtomicLong();
 
     /** Queues transfers for submission. Never blocks. */
     public void add(List<Transfer> signed) {
-        if (!signed.stream().allMatch(queue::offer)) {
-            LOG.debug("the broadcast queue is full; the remaining transfers are submitted later");
+        for (Transfer transfer : signed) {
+            if (!queue.offer(transfer)) {
+                LOG.debug("the broadcast queue is full; the remaining transfers are submitted later");
+                return;
+            }
+            added.incrementAndGet();
         }
+    }
+
+    /** A condition that holds once the submission of every transfer that was queued so far has ended. */
+    BooleanSupplier drained() {
+        long due = added.get();
+        return () -> handled.get() >= due;
+    }
+
+    void handled(int transfers) {
+        handled.addAndGet(transfers);
     }
 
     BlockingQueue<Transfer> queue() {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,8 @@ public final class TransactionBroadcaster implements AutoCloseable {
     private final WorkLoop loop;
     private final FailureLog failures = new FailureLog(TransactionBroadcaster.class);
 
+    private volatile boolean closed;
+
     /** Owned by the broadcaster thread. */
     private long submittedNanos = System.nanoTime() - GATHER_NANOS;
 
@@ -64,6 +67,13 @@ public final class TransactionBroadcaster implements AutoCloseable {
     @Override
     public void close() {
         loop.close();
+        closed = true;
+    }
+
+    /** A condition that holds once no transfer that was queued so far is on its way to a node. */
+    public BooleanSupplier settled() {
+        BooleanSupplier drained = outbox.drained();
+        return () -> closed || drained.getAsBoolean();
     }
 
     private void work() throws InterruptedException {
@@ -71,8 +81,12 @@ public final class TransactionBroadcaster implements AutoCloseable {
         if (first != null) {
             List<Transfer> batch = new ArrayList<>(Node.MAX_BATCH);
             batch.add(first);
-            gather(batch);
-            split(batch).forEach(this::submit);
+            try {
+                gather(batch);
+                split(batch).forEach(this::submit);
+            } finally {
+                outbox.handled(batch.size());
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package dev.rensa.wallet.api.waiting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class EndWatchTest {
 
     private static final PublicKey SHOP = PublicKey.fromHex("11".repeat(32));
-    private static final Duration BOUND = Duration.ofSeconds(30);
 
     @TempDir
     Path directory;
@@ -44,7 +44,7 @@ class EndWatchTest {
 
             second.runUntil(() -> second.isIn(transfer, TransferState.FINAL));
 
-            assertThat(end).succeedsWithin(BOUND);
+            assertThat(end).succeedsWithin(Patience.BOUND);
         }
     }
 

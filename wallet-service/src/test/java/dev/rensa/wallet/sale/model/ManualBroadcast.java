@@ -22,7 +22,7 @@ final class ManualBroadcast {
     private final BlockingQueue<?> outbox;
 
     ManualBroadcast(TransferEngine engine) {
-        broadcaster = (TransactionBroadcaster) field(engine, "broadcaster");
+        broadcaster = engine.broadcaster();
         outbox = (BlockingQueue<?>) field(field(broadcaster, "outbox"), "queue");
         broadcaster.close();
     }

@@ -14,8 +14,7 @@ final class ShopSeeds {
     private ShopSeeds() {}
 
     public static void main(String[] arguments) throws IOException {
-        Path template = Files.createTempDirectory("rensa-shop-years");
-        TestDatabase.sqlite(template).open();
+        Path folder = Files.createTempDirectory("rensa-shop-years");
         long[] seeds = Stream.of(arguments)
                 .map(range -> range.split("\\.\\.", 2))
                 .flatMapToLong(
@@ -23,14 +22,14 @@ final class ShopSeeds {
                 .toArray();
         int failed = 0;
         for (long seed : seeds) {
-            Path directory = Files.createDirectory(template.resolve("seed"));
-            Files.copy(template.resolve("wallet.db"), directory.resolve("wallet.db"));
+            Path directory = Files.createDirectory(folder.resolve("seed"));
+            TestDatabase.create(directory);
             Map<BusinessRule, String> violations = ShopYears.play(seed, directory);
             violations.forEach((rule, facts) -> System.out.println("seed " + seed + " " + rule + ": " + facts));
             failed += violations.isEmpty() ? 0 : 1;
             delete(directory);
         }
-        delete(template);
+        delete(folder);
         System.out.println((seeds.length - failed) + " seeds passed, " + failed + " failed");
         System.exit(failed == 0 ? 0 : 1);
     }

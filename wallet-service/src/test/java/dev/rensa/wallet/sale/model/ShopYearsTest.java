@@ -3,11 +3,8 @@ package dev.rensa.wallet.sale.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.wallet.fixture.TestDatabase;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,14 +20,6 @@ class ShopYearsTest {
     private static final int FEW_SEEDS = 3;
     private static final int ALL_SEEDS = 200;
 
-    @TempDir
-    static Path template;
-
-    @BeforeAll
-    static void migrate() {
-        TestDatabase.sqlite(template).open();
-    }
-
     static LongStream seeds() {
         long first = Long.getLong("seed", System.nanoTime());
         int percent = Integer.getInteger("simulation.percent", 0);
@@ -42,8 +31,8 @@ class ShopYearsTest {
 
     @ParameterizedTest(name = "-Dseed={0}")
     @MethodSource("seeds")
-    void shouldKeepTheRulesOfTheBusiness(long seed, @TempDir Path directory) throws IOException {
-        Files.copy(template.resolve("wallet.db"), directory.resolve("wallet.db"));
+    void shouldKeepTheRulesOfTheBusiness(long seed, @TempDir Path directory) {
+        TestDatabase.create(directory);
 
         assertThat(ShopYears.play(seed, directory))
                 .as("rules broken with -Dseed=" + seed)

@@ -76,7 +76,7 @@ class SearchTest {
 
     /** Runs after the tables are filled. */
     void startCounting() throws SQLException {
-        ProgressHandler.setHandler(connection, 1, new ProgressHandler() {
+        ProgressHandler.setHandler(connection.unwrap(Connection.class), 1, new ProgressHandler() {
             @Override
             protected int progress() {
                 steps++;

@@ -1,7 +1,7 @@
 package dev.rensa.wallet.transfer.tracking;
 
+import static dev.rensa.fixture.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -19,7 +19,6 @@ import dev.rensa.wallet.store.books.JdbcBookStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -215,8 +214,6 @@ class FastBlocksTest {
     }
 
     private static void until(BooleanSupplier condition) {
-        await().atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(5))
-                .until(condition::getAsBoolean);
+        await().until(condition::getAsBoolean);
     }
 }

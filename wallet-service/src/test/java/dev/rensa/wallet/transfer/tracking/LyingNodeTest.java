@@ -93,6 +93,7 @@ class LyingNodeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void shouldMakeOnlyTruePaymentsFinalWhateverFieldIsChanged(boolean prefersLiar) {
         start(prefersLiar ? List.of(liar, honest) : List.of(honest, liar));
         AssetClient client = new AssetClient(wallet, cafe);

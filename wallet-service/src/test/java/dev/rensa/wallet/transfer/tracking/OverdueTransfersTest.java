@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.tracking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -170,7 +170,7 @@ class OverdueTransfersTest {
         start();
 
         bench.round();
-        Awaitility.await().until(() -> chain.mempoolSize() >= OverdueTransfers.MAX_PER_CHECK);
+        Patience.await().until(() -> chain.mempoolSize() >= OverdueTransfers.MAX_PER_CHECK);
         chain.mine();
 
         bench.runUntil(() -> chain.nextNonce(payer.key()) == lines);

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -12,10 +13,8 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -99,7 +98,7 @@ class ChainTakeoverTest {
     private Transfer payAndSeeItMined() {
         Transfer transfer =
                 payer.pay(payer.faucet(), RECIPIENT, 7, "key").join().transfer();
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> payer.isIn(transfer, TransferState.SUBMITTED));
+        Patience.await().until(() -> payer.isIn(transfer, TransferState.SUBMITTED));
         chain.mine();
         payer.round();
         assertThat(payer.isIn(transfer, TransferState.MINED)).isTrue();
@@ -113,8 +112,7 @@ class ChainTakeoverTest {
 
     private void takeOver() {
         writer.close();
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
+        Patience.await()
                 .until(() -> WriterReplies.await(payer.engine()
                         .writer()
                         .submit(chain.network(), state -> state.leases().holdsChain())));

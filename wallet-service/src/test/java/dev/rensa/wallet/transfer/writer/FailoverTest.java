@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer.writer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -19,7 +20,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,7 +82,7 @@ class FailoverTest {
             bench.runUntil(() -> bench.isIn(forgotten, TransferState.FINAL));
 
             failOver();
-            Transfer repeated = Awaitility.await()
+            Transfer repeated = Patience.await()
                     .ignoreExceptionsInstanceOf(CompletionException.class)
                     .until(
                             () -> bench.pay(faucet, RECIPIENT, 10, "order")

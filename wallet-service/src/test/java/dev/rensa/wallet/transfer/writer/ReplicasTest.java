@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer.writer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -18,13 +19,11 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -172,9 +171,7 @@ class ReplicasTest {
             for (int i = 0; i < 20; i++) {
                 accepted.add(victim.pay(faucet, RECIPIENT, 1, "key-" + i).join().transfer());
             }
-            Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
-                    .until(() -> victim.isIn(accepted.getLast(), TransferState.SUBMITTED));
+            Patience.await().until(() -> victim.isIn(accepted.getLast(), TransferState.SUBMITTED));
             chain.mine();
             victim.round();
 
@@ -185,8 +182,7 @@ class ReplicasTest {
             Transfer late = survivor.pay(faucet, RECIPIENT, 1, "late").join().transfer();
             suspension.resume();
 
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(20))
+            Patience.await()
                     .ignoreExceptions()
                     .until(() -> victim.pay(faucet, RECIPIENT, 1, "back").join() != null);
             survivor.runUntil(() -> survivor.isIn(late, TransferState.FINAL) && chain.balance(RECIPIENT) == 22);

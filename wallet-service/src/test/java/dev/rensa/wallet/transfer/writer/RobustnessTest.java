@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer.writer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -22,7 +23,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,7 +66,7 @@ class RobustnessTest {
             bench.round();
             Transfer transfer =
                     bench.pay(bench.faucet(), RECIPIENT, 1, "key").join().transfer();
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> bench.isIn(transfer, TransferState.SUBMITTED));
+            Patience.await().until(() -> bench.isIn(transfer, TransferState.SUBMITTED));
             node.setBrokenBlock(2);
             received.requestSearch(chain.network());
             chain.loseMempool();
@@ -104,7 +104,7 @@ class RobustnessTest {
             // One wait for all: there are thousands, most of them there already.
             assertThat(CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                             .handle((all, refused) -> true)
-                            .get(10, TimeUnit.SECONDS))
+                            .get(Patience.SECONDS, TimeUnit.SECONDS))
                     .isTrue();
             assertThat(answers).hasSizeGreaterThanOrEqualTo(80);
         }
@@ -121,15 +121,15 @@ class RobustnessTest {
         try (WalletBench bench = new WalletBench(directory, chain, List.of(node))) {
             ProgressMonitor rounds = bench.engine().tracker().progress();
             ProgressMonitor writer = bench.engine().writer().progress();
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> rounds.silentMillis() > 300);
+            Patience.await().until(() -> rounds.silentMillis() > 300);
 
             long began = System.nanoTime();
             bench.round();
 
             assertThat(rounds.silentMillis()).isLessThanOrEqualTo(millisSince(began));
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> writer.silentMillis() > 300);
+            Patience.await().until(() -> writer.silentMillis() > 300);
             long idle = System.nanoTime();
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> writer.silentMillis() <= millisSince(idle));
+            Patience.await().until(() -> writer.silentMillis() <= millisSince(idle));
         }
     }
 
