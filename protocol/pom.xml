@@ -72,8 +72,8 @@
                 </dependency>
             </dependencies>
         </profile>
-        <!-- libsecp256k1 for the machine that builds; Linux, where the services run, is always in. ./rensa asks for
-             that of macOS on every system, and does without it if the Maven repository lacks it. -->
+        <!-- libsecp256k1 for the machine that builds; Linux, where the services run, is always in. ./rensa archive
+             asks for that of macOS on every system, and does without it if the Maven repository lacks it. -->
         <profile>
             <id>natives-macos</id>
             <activation>

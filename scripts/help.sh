@@ -102,8 +102,8 @@ Environment variables of ./rensa:
   RENSA_JDK_SEARCH            folders that contain JDKs, separated by colons, instead of the usual ones
   RENSA_JDK_URL               address of a JDK archive (.tar.gz) instead of Temurin's; its SHA-256 must be at the same address
                               with .sha256.txt appended
-  RENSA_PACKAGING             for up, start and bench: cache (the default of up) records and uses an AOT cache, jvm does
-                              neither, and native runs the programs of ./rensa native
+  RENSA_PACKAGING             for up, start and bench: jvm gives a test network full speed instead of a quick start, cache
+                              also records and uses an AOT cache, and native runs the programs of ./rensa native
   JAVA_TOOL_OPTIONS           JVM options for the services that a command starts; they replace the defaults, such as -Xmx
   RENSA_CLI_JAVA_OPTIONS      JVM options for the command line itself
   RENSA_TAG                   tag of the images, instead of the chart's version
