@@ -57,12 +57,12 @@
 
     <profiles>
         <!-- These dependencies add nothing to the class path. They make Maven package the services before the tests start
-             them. A run that packages nothing need not wait for the services' own tests. -->
+             them. With -Dservices.built the tests do not wait for those of the services. -->
         <profile>
             <id>after-services</id>
             <activation>
                 <property>
-                    <name>!quarkus.build.skip</name>
+                    <name>!services.built</name>
                 </property>
             </activation>
             <dependencies>

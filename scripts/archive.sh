@@ -45,7 +45,6 @@ archive_command() {
 # Sets programs to the folder that has the build. A copy of the sources leaves the files of a running network alone.
 archive_build() {
     local path
-    build_is_stale || ! archive_runs_on_macos || return 0
     jdk_use
     say "Building for Linux and macOS …"
     programs=$root/$ARCHIVE_BUILD

@@ -72,10 +72,10 @@ local_cluster_up() {
     "$helm" upgrade --help ${helm_options[@]+"${helm_options[@]}"} >/dev/null || local_cluster_usage "Helm refuses an option."
     local_images_find
     [ -z "$unbuilt" ] || build_check_nothing_runs
-    "${program}_start" || fail "The cluster could not be started. The reason is above; see also docs/local-cluster.md."
+    "${program}_start" || local_cluster_fail "The cluster could not be started. The reason is above; see also docs/local-cluster.md."
     say "Waiting for the cluster …"
     local_release_await local_cluster_read_ranges \
-        || fail "The cluster runs, but does not answer. Restart $container_program, and repeat the command; the ledger stays."
+        || local_cluster_fail "The cluster runs, but does not answer. Restart $container_program, and repeat the command; the ledger stays."
     local_release_prepare "$ranges"
     local_cluster_check_memory "$release_pods"
     local_images_build
@@ -89,6 +89,12 @@ local_cluster_up() {
 local_cluster_read_ranges() {
     local_release_kubectl get --raw /readyz --request-timeout 10s \
         && ranges=$(local_release_kubectl get nodes --output 'jsonpath={.items[*].spec.podCIDR}') && [ -n "$ranges" ]
+}
+
+# An interrupted first start leaves a cluster that never answers.
+local_cluster_fail() {
+    say "$1" >&2
+    fail "Only if the cluster has never worked, delete it: $deletion"
 }
 
 local_cluster_read_options() {

@@ -3,14 +3,19 @@
 
 # Sets source_images to the second names of all images, and unbuilt to the services that the engine has no such image of.
 local_images_find() {
-    local service image
-    source_images='' unbuilt=''
+    local image
     [ -z "$base" ] || jdk_use
-    for service in node wallet explorer; do
-        image=rensa/$service:sources-$(local_images_inputs "$service" | LC_ALL=C sort | jdk_sha256 - | cut -c 1-16)
+    source_images=$(local_images_names) unbuilt=''
+    for image in $source_images; do
         case $image in *-) fail "The images need sha256sum or shasum. Install one of them." ;; esac
-        source_images="$source_images $image"
-        "$container_program" image inspect "$image" >/dev/null 2>&1 || unbuilt="$unbuilt $service"
+        "$container_program" image inspect "$image" >/dev/null 2>&1 || unbuilt="$unbuilt $(local_images_service "$image")"
+    done
+}
+
+local_images_names() {
+    local service
+    for service in node wallet explorer; do
+        say "rensa/$service:sources-$(local_images_inputs "$service" | LC_ALL=C sort | jdk_sha256 - | cut -c 1-16)"
     done
 }
 
@@ -31,10 +36,15 @@ local_images_service() {
 }
 
 local_images_build() {
-    local image older
+    local image older service
     [ -n "$unbuilt" ] || return 0
+    # The native build compares only dates, so it would keep a program that has other settings.
+    for service in $unbuilt; do
+        [ "$form" != --native ] || rm -f "$root/$service-service"/target/*-runner
+    done
     # shellcheck disable=SC2086
     images_build_for_trial "$form" $base $unbuilt
+    [ "$(local_images_names)" = "$source_images" ] || fail "The sources have changed during the build. Repeat the command."
     for image in $source_images; do
         case $unbuilt in *"$(local_images_service "$image")"*) ;; *) continue ;; esac
         # Each change of the sources would otherwise leave an image on the disk.

@@ -88,8 +88,13 @@ local_release_stored() {
 local_release_create_network() {
     local folder=$release_folder/new-network status=0
     rm -rf "$folder"
-    # The genesis needs the packaged node. The images bring it, so that the services are not packaged twice.
-    [ "$form" = --native ] || local_images_build
+    # The genesis needs the packaged node. A new image brings it, so that the services are not packaged twice.
+    if [ "$form" != --native ] && [[ $unbuilt = *node* ]]; then
+        local_images_build
+    else
+        jdk_use
+        build_if_needed
+    fi
     local_release_genesis "$folder" \
         && local_release_kubectl create --filename "$folder/secrets.yaml" >/dev/null \
         && local_release_kubectl create configmap "$LOCAL_RELEASE_NETWORK" "--from-literal=validators=$quorum" \

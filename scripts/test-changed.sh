@@ -6,7 +6,9 @@ test_changed() {
         case $1 in
             --since) since=${2:-} && { [ -n "$since" ] || fail "--since needs a commit."; } && shift ;;
             --since=?*) since=${1#*=} ;;
-            *) options+=("$1") ;;
+            --seed) options+=("$1" "${2:-}") && { [ $# = 1 ] || shift; } ;;
+            --strict | --with-ci | -[!-]*) options+=("$1") ;;
+            *) fail "'$1' is not an option. Usage: ./rensa test changed [--since COMMIT] [--with-ci] [--seed N] [--strict] [-DNAME=VALUE]" ;;
         esac
         shift
     done
@@ -16,7 +18,7 @@ test_changed() {
         say "Nothing has changed since commit ${since:0:8}. --since COMMIT compares with an earlier one."
         return
     fi
-    modules=$(printf '%s\n' "$files" | changed_modules | sort -u | paste -s -d , -)
+    modules=$(cd "$root" && printf '%s\n' "$files" | changed_modules | sort -u | paste -s -d , -)
     say "The changes since commit ${since:0:8} can affect: ${modules//,/, }"
     set -- -Pbenchmarks -pl "test-fixtures,$modules" -am "-Dsurefire.includes=$(changed_test_patterns "$modules")"
     # Documents and the tests of other modules cannot change what the packaged services do.
@@ -43,24 +45,27 @@ changed_files() {
         && git -C "$root" -c core.quotePath=false ls-files --others --exclude-standard
 }
 
-# Reads paths, and prints the modules that they can affect. A module may appear several times.
-changed_modules() (
-    cd "$root" || exit
-    visited=' '
+# Reads paths, and prints the modules that they can affect. A module may appear several times. It runs in the root.
+changed_modules() {
+    local file module visited=' '
     while IFS= read -r file; do
         module=${file%%/*}
         [ -f "$module/pom.xml" ] || module=
         case $file in
             pom.xml | mvnw | .mvn/*) printf '%s\n' */pom.xml | cut -d / -f 1 ;;
             "$module"/src/test/resources/*) say "$module" && changed_readers "$module/src/test/resources" ;;
-            "$module"/src/test/java/*) say "$module" ;;
+            "$module"/src/test/java/*)
+                say "$module"
+                # DocumentLinksTest checks the documents that any source names.
+                ! grep -qs docs/ "$file" || say network-tests
+                ;;
             "$module"/pom.xml | "$module"/src/*) changed_dependents "$module" && say network-tests ;;
             # That module tests the scripts, the chart and the documents.
             *) say network-tests ;;
         esac
         case $file in *.java | *pom.xml) ;; *) changed_readers "${file##*/}" ;; esac
     done
-)
+}
 
 # Prints a module, and those that depend on it directly or indirectly.
 changed_dependents() {

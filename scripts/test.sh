@@ -126,7 +126,7 @@ test_named() {
     set -- -Dunchecked -Pbenchmarks -pl "test-fixtures,$modules" -am "$@"
     case $class in
         *IT) test_run 100 "$@" verify -Dtest=none "-Dit.test=$name" ;;
-        *) test_run 100 "$@" test -Dquarkus.build.skip "-Dtest=$name" ;;
+        *) test_run 100 "$@" test "-Dtest=$name" ;;
     esac
 }
 
@@ -137,7 +137,8 @@ test_packaged() {
     for name in $(printf '%s' "$1" | tr , '\n' | grep -x '[A-Za-z]*'); do
         [ -n "$(find "$root/network-tests/src/test/java" -name "$name.java")" ] || fail "There is no test class '$name'."
     done
-    test_run 100 -Dunchecked -pl network-tests -am verify -Dquarkus.build.skip -Dtest=none "-Dit.test=$1" "${@:2}"
+    test_run 100 -Dunchecked -pl network-tests -am verify -Dquarkus.build.skip -Dservices.built \
+        -Dtest=none "-Dit.test=$1" "${@:2}"
 }
 
 # Takes the percentage of seeds, or nothing for one seed. Then come the options of ./rensa test and Maven's arguments.

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Calls {@code ./rensa} as a person would. */
 public final class RensaScript {
     /** Longer than the slowest command, a first build without any library downloaded. */
-    private static final Duration LIMIT = Duration.ofMinutes(15);
+    private static final Duration LIMIT = Duration.ofMinutes(30);
 
     private final Path script;
     private final Map<String, String> environment;

@@ -98,6 +98,7 @@ class ClusterQuickStartIT {
             RENSA_TAG=%s namespace=%s quorum=%s form=--no-aot base='' deletion=''
             program=test helm=helm kubectl=kubectl helm_options=() context=$(kubectl config current-context)
             local_images_build() { :; }
+            build_if_needed() { :; }
             images_program
             local_images_find
             local_release_prepare %s

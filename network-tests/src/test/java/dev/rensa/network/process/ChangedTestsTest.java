@@ -27,7 +27,8 @@ class ChangedTestsTest {
             protocol/src/test/resources/new.csv       | cli client explorer-service network-tests node-service protocol
             """)
     void shouldFollowTheDependenciesOfThisCheckout(String file, String modules) throws IOException {
-        var outcome = ScriptParts.run(home, "console test-changed", "echo " + file + " | changed_modules");
+        var outcome =
+                ScriptParts.run(home, "console test-changed", "cd \"$root\"; echo " + file + " | changed_modules");
 
         assertThat(outcome.output().lines()).containsOnly(modules.split(" "));
     }
@@ -68,7 +69,14 @@ class ChangedTestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--since HEAD, true", "--since nowhere, false", "--since, false"})
+    @CsvSource({
+        "--since HEAD, true",
+        "--since nowhere, false",
+        "--since, false",
+        "--since=, false",
+        "--sinse HEAD, false",
+        "HEAD, false"
+    })
     void shouldRunNothingWithoutAChangeOrACommit(String options, boolean succeeds) throws IOException {
         var outcome = inRepository("touch pom.xml; commit\ntest_changed " + options);
 

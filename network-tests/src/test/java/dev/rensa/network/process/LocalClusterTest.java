@@ -115,6 +115,22 @@ class LocalClusterTest {
     }
 
     @Test
+    void shouldNameNoImageAfterSourcesThatHaveChangedDuringItsBuild() throws IOException {
+        RensaScript.Outcome outcome = run("build_prepare() { touch checkout/wallet-service/src/main/new; }; kind_up");
+
+        assertThat(outcome.exitCode()).as(outcome.output()).isEqualTo(1);
+        assertThat(succeed("ls engine")).contains("wallet:").doesNotContain("sources-");
+    }
+
+    @Test
+    void shouldPackageTheNodeForAGenesisAlsoIfItsImageExists() throws IOException {
+        succeed("kind_up");
+
+        assertThat(succeed("build_if_needed() { echo packaged; }; kind_up --quorum 4"))
+                .contains("packaged");
+    }
+
+    @Test
     void shouldEndWithTheErrorOfHelm() throws IOException {
         RensaScript.Outcome outcome = run("refusal='a field is immutable' kind_up");
 
@@ -167,6 +183,7 @@ class LocalClusterTest {
             minikube_up -n other                     | -n is not possible
             volumes=data kind_up --quorum 4          | already has a network with no validators
             volumes=data minikube_up --quorum 4      | its ledger: minikube delete --profile rensa
+            silent_api=1000; minikube_up             | never worked, delete it: minikube delete
             silent_api=1000; kind_up                 | repeat the command; the ledger stays
             volumes=data stored=1 kind_up --quorum 4 | already has a network with 1 validators
             rendered="  image: other/node:1" kind_up | other/node:1, which this command does not build
