@@ -56,12 +56,12 @@ class LeavingClientsTest {
         Logger root = Logger.getLogger("");
         root.addHandler(complaints);
         try {
-            int before = events.clientCount();
+            Patience.until("the clients of other tests are gone", () -> events.clientCount() == 0);
             List<Socket> listeners = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
                 listeners.add(ask("/api/events"));
             }
-            Patience.until("all listen", () -> events.clientCount() == before + CLIENTS);
+            Patience.until("all listen", () -> events.clientCount() == CLIENTS);
             for (Socket listener : listeners) {
                 reset(listener);
                 nodes.subList(0, 2)
@@ -70,7 +70,7 @@ class LeavingClientsTest {
             for (int i = 0; i < CLIENTS; i++) {
                 reset(ask("/api/address/" + address(ALICE) + "/txs.csv"));
             }
-            Patience.until("all are gone", () -> events.clientCount() <= before);
+            Patience.until("all are gone", () -> events.clientCount() == 0);
             get("/api/status").then().statusCode(200);
         } finally {
             root.removeHandler(complaints);

@@ -58,7 +58,6 @@ class MeshTest {
 
     private static final Vertx VERTX = Vertx.vertx();
     private static final long INTERVAL_MILLIS = 20_000;
-    private static final long RUN_SECONDS = 60;
     private static final int OUTBOUND = 8;
     private static final PeerLimits LIMITS = PeerLimits.DEFAULT.withPeers(64, OUTBOUND, 8);
 
@@ -170,7 +169,7 @@ class MeshTest {
                 node.discovery
                         .run()
                         .toCompletableFuture()
-                        .orTimeout(RUN_SECONDS, TimeUnit.SECONDS)
+                        .orTimeout(Patience.SECONDS, TimeUnit.SECONDS)
                         .join();
             }
             Patience.until("links that both ends know", this::isSettled);

@@ -40,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 class LoopbackDiscoveryTest {
 
     private static final Vertx VERTX = Vertx.vertx();
-    private static final long RUN_SECONDS = 30;
 
     @TempDir
     private Path directory;
@@ -118,7 +117,7 @@ class LoopbackDiscoveryTest {
 
         var runs = discoveries.stream().map(Discovery::run).toList();
         runs.forEach(stage -> stage.toCompletableFuture()
-                .orTimeout(RUN_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(Patience.SECONDS, TimeUnit.SECONDS)
                 .join());
 
         Patience.until(
@@ -232,7 +231,7 @@ class LoopbackDiscoveryTest {
 
             assertThat(resolver.addresses("nodes.rensa.test.")
                             .toCompletableFuture()
-                            .get(RUN_SECONDS, TimeUnit.SECONDS))
+                            .get(Patience.SECONDS, TimeUnit.SECONDS))
                     .containsExactly(addresses);
         }
     }
@@ -265,7 +264,7 @@ class LoopbackDiscoveryTest {
         discovery
                 .run()
                 .toCompletableFuture()
-                .orTimeout(RUN_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(Patience.SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 

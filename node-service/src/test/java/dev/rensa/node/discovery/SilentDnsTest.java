@@ -67,6 +67,7 @@ class SilentDnsTest {
                             .toCompletableFuture()
                             .get(Patience.SECONDS, TimeUnit.SECONDS))
                     .isEqualTo(new DialOutcome.Connected(other.key()));
+            assertThat(dial).as("the name server is silent").isNotDone();
         } finally {
             other.close();
         }
@@ -84,9 +85,10 @@ class SilentDnsTest {
         try (ProbeSource probe = new ProbeSource(vertx, resolver, plan, _ -> false)) {
             CompletableFuture<List<PeerAddress>> found = probe.find(_ -> false).toCompletableFuture();
 
-            CompletableFuture<Void> loop = new CompletableFuture<>();
-            vertx.runOnContext(_ -> loop.complete(null));
-            loop.get(Patience.SECONDS, TimeUnit.SECONDS);
+            CompletableFuture<Boolean> endedBefore = new CompletableFuture<>();
+            vertx.runOnContext(_ -> endedBefore.complete(found.isDone()));
+
+            assertThat(endedBefore).succeedsWithin(Patience.BOUND).isEqualTo(false);
 
             assertThat(found.get(Patience.SECONDS, TimeUnit.SECONDS)).isEmpty();
         }

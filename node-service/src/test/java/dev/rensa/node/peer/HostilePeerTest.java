@@ -23,6 +23,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -104,6 +105,7 @@ class HostilePeerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotWaitForASlowHandshake() throws IOException {
         restart(TestLimits.withTimes(PeerNode.LIMITS, 300, 15_000, 45_000));
         try (Wire wire = new Wire(node)) {
@@ -217,7 +219,7 @@ class HostilePeerTest {
 
     @Test
     void shouldGiveUpAPeerThatIsSilent() throws Exception {
-        restart(TestLimits.withTimes(PeerNode.LIMITS, 10_000, 100, 400));
+        restart(TestLimits.withTimes(PeerNode.LIMITS, TestLimits.NEVER, 100, 400));
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);
             node.nextConnected();

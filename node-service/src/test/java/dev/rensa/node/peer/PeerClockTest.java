@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class PeerClockTest {
 
     private static final Vertx VERTX = Vertx.vertx();
-    private static final PeerLimits OFTEN = TestLimits.withTimes(PeerNode.LIMITS, 10_000, 50, 45_000);
+    private static final PeerLimits OFTEN = TestLimits.withTimes(PeerNode.LIMITS, TestLimits.NEVER, 50, 45_000);
 
     private final List<PeerNode> nodes = new ArrayList<>();
 

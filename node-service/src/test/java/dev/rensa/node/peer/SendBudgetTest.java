@@ -103,7 +103,7 @@ class SendBudgetTest {
     void shouldSoonDropSlowReadersWhileOthersWait() throws Exception {
         int silenceMillis = 3_600_000;
         PeerLimits limits = TestLimits.withBudgets(
-                TestLimits.withTimes(PeerNode.LIMITS, 10_000, 30, silenceMillis),
+                TestLimits.withTimes(PeerNode.LIMITS, TestLimits.NEVER, 30, silenceMillis),
                 16,
                 1 << 20,
                 64L << 20,

@@ -152,6 +152,7 @@ class AssetsApiTest {
         } finally {
             chain.setRules(RulesVersion.NEWEST);
         }
+        Rounds.await().until(() -> get("/status").getInt("rules") == RulesVersion.NEWEST);
     }
 
     /** The first webhook of a type whose first operation has a kind. */

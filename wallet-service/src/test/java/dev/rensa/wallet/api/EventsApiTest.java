@@ -297,6 +297,7 @@ class EventsApiTest {
     }
 
     private void mineUntilFinal(String transfer) {
+        until(() -> "submitted".equals(when().get("/transfers/" + transfer).path("state")));
         until(() -> {
             chain.mine();
             return "final".equals(when().get("/transfers/" + transfer).path("state"));

@@ -190,7 +190,8 @@ class KeysApiTest {
     @Test
     void shouldLockByItselfWhenTheTimeIsOver() {
         try {
-            post("/vault/unlock", "{\"seconds\":1}").statusCode(200).body("lockAtMillis", notNullValue());
+            post("/vault/unlock", "{\"seconds\":3600}").statusCode(200).body("lockAtMillis", notNullValue());
+            post("/vault/unlock", "{\"seconds\":1}").statusCode(200);
             Rounds.await().until(() -> when().get("/vault").path("locked"));
         } finally {
             post("/vault/unlock", "{}").statusCode(200).body("lockAtMillis", nullValue());

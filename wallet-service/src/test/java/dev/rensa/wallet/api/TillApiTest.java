@@ -280,6 +280,7 @@ class TillApiTest {
                 .alias("a waiting request has no place")
                 .until(() ->
                         as(till).get("/sales/cash").statusCode() == 200 && new AdmissionPlaces(admission).areAllFree());
+        assertThat(waiting).isNotDone();
         post(till, "/sales", sale).body("state", equalTo("pending"), "cancelled", equalTo(false));
 
         network.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "One is missing."));

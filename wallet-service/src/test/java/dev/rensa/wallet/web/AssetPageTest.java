@@ -183,6 +183,7 @@ class AssetPageTest extends PageTestBase {
     private void confirm(Page page, String yes) {
         assertThat(page.getByRole(AriaRole.DIALOG)).isVisible();
         button(page, yes).click();
+        assertThat(page.locator("h1 .chip")).hasText("pending");
         WalletSteps.mineWhatWaits(chain);
         assertThat(page.locator("h1 .chip")).hasText("final");
     }

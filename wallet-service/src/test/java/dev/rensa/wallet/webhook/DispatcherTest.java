@@ -42,6 +42,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -166,7 +167,8 @@ class DispatcherTest {
         Dispatcher survivor = dispatcher(store);
         rounds(survivor);
         assertThat(receiver.messages()).hasSize(2);
-        clock.pass(Duration.ofMinutes(1));
+        // The lease outlasts two timeouts of the sender.
+        clock.pass(Patience.BOUND.multipliedBy(3));
         tellUntil(survivor, () -> webhooks.waiting(webhook) == 0);
 
         List<String> ids = receiver.messages().stream().map(Message::id).toList();
@@ -229,6 +231,7 @@ class DispatcherTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLeaveASilentReceiverAloneAndServeTheOthers() throws IOException {
         try (FakeReceiver good = new FakeReceiver();
                 Sender impatient = new Sender(HttpClient.newBuilder(), hosts, SHORT_TIMEOUT, clock)) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Large responses over real connections, with clients that do or do not read them. */
@@ -57,6 +58,7 @@ class AnswerBudgetTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldDisconnectAClientThatReadsNothingWhileOthersWait() throws IOException {
         List<Socket> idle = new ArrayList<>();
         for (int number = 0; number < AT_ONCE; number++) {
@@ -115,7 +117,7 @@ class AnswerBudgetTest {
     }
 
     private static String statusOf(Socket socket) {
-        return statusOf(socket, 10_000);
+        return statusOf(socket, Patience.MILLIS);
     }
 
     /** How an answer begins; nothing if it does not within this time. */

@@ -24,7 +24,8 @@ class PeerBudgetTest {
 
     private static final Vertx VERTX = Vertx.vertx();
     private static final int SILENCE_MILLIS = 45_000;
-    private static final PeerLimits OFTEN_CHECKED = TestLimits.withTimes(PeerNode.LIMITS, 10_000, 30, SILENCE_MILLIS);
+    private static final PeerLimits OFTEN_CHECKED =
+            TestLimits.withTimes(PeerNode.LIMITS, TestLimits.NEVER, 30, SILENCE_MILLIS);
 
     private PeerNode node;
 

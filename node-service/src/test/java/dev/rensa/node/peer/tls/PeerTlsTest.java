@@ -41,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -242,6 +243,7 @@ class PeerTlsTest {
 
     /** Half-open TLS counts as a handshake: it has the same time, and the same number of places. */
     @Test
+    @Tag("slow")
     void shouldNotWaitForTlsThatNeverBegins() throws Exception {
         PeerLimits impatient = TestLimits.withTimes(PeerNode.LIMITS, 300, 100, 400);
         PeerNode node = kept(PeerNode.start(

@@ -17,23 +17,23 @@ public final class Outbox {
     private static final Logger LOG = Logger.getLogger(Outbox.class);
 
     private final BlockingQueue<Transfer> queue = new LinkedBlockingQueue<>(CAPACITY);
-    private final AtomicLong added = new AtomicLong();
     private final AtomicLong handled = new AtomicLong();
+    private long added;
 
-    /** Queues transfers for submission. Never blocks. */
-    public void add(List<Transfer> signed) {
+    /** Queues transfers for submission. Never waits for room. */
+    public synchronized void add(List<Transfer> signed) {
         for (Transfer transfer : signed) {
             if (!queue.offer(transfer)) {
                 LOG.debug("the broadcast queue is full; the remaining transfers are submitted later");
                 return;
             }
-            added.incrementAndGet();
+            added++;
         }
     }
 
     /** A condition that holds once the submission of every transfer that was queued so far has ended. */
-    BooleanSupplier drained() {
-        long due = added.get();
+    synchronized BooleanSupplier drained() {
+        long due = added;
         return () -> handled.get() >= due;
     }
 
