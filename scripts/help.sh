@@ -50,6 +50,7 @@ Usage: ./rensa test [WHAT] [options]
   native                      build the native programs, and play the demo and other stories on them
 
 Options; all others go to Maven:
+  --with-ci                   for the quick tests and changed: also those of ci, in the same build
   --seed N                    the seed of all random tests (default a new one)
   --strict                    a skipped test fails the run
   --yes                       install missing programs without asking
