@@ -49,7 +49,7 @@ Usage: ./rensa test [WHAT] [options]
   upgrade                     replace validators of earlier releases one by one, under load
   native                      build the native programs, and play the demo and other stories on them
 
-Options; all others go to Maven:
+Options; all others go to Maven, after changed only in the form -o or -DNAME=VALUE:
   --with-ci                   for the quick tests and changed: also those of ci, in the same build
   --seed N                    the seed of all random tests (default a new one)
   --strict                    a skipped test fails the run

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FirstNodeTest {
 
-    private static final String WHOLE_NODE = "find { it.name == 'node-2' }";
+    private static final String WHOLE_NODE = "find { it.report?.name == 'node-2' }";
 
     @Inject
     ExplorerConfig config;

@@ -39,6 +39,8 @@ class ChangedTestsTest {
             git rm -q b/src/test/java/Old.java              | b
             git mv b/src/test/java/Old.java a/src/test/java | a, b
             touch b/src/test/java/New.java; commit          | b
+            touch a/src/test/java/New.java; cd b            | a
+            echo docs/cli.md >a/src/test/java/New.java      | a, network-tests
             touch pom.xml                                   | a, b, network-tests
             """)
     void shouldFindEachKindOfChange(String change, String modules) throws IOException {
@@ -74,7 +76,7 @@ class ChangedTestsTest {
         "--since nowhere, false",
         "--since, false",
         "--since=, false",
-        "--sinse HEAD, false",
+        "--sinse=HEAD, false",
         "HEAD, false"
     })
     void shouldRunNothingWithoutAChangeOrACommit(String options, boolean succeeds) throws IOException {

@@ -131,6 +131,14 @@ class LocalClusterTest {
     }
 
     @Test
+    void shouldReuseNoNativeProgramForANewImage() throws IOException {
+        succeed(
+                "mkdir -p checkout/node-service/target; touch checkout/node-service/target/old-runner; kind_up --native");
+
+        assertThat(home.resolve("checkout/node-service/target/old-runner")).doesNotExist();
+    }
+
+    @Test
     void shouldEndWithTheErrorOfHelm() throws IOException {
         RensaScript.Outcome outcome = run("refusal='a field is immutable' kind_up");
 

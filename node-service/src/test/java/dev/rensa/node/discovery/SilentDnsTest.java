@@ -59,6 +59,7 @@ class SilentDnsTest {
     @Test
     void shouldGiveUpADialInTimeAndContinueMeanwhile() throws Exception {
         CompletableFuture<DialOutcome> dial = node.transport().dial(BY_NAME).toCompletableFuture();
+        assertThatTheLoopRunsDuring(dial);
 
         PeerNode other = PeerNode.start(vertx, 2);
         try {
@@ -67,7 +68,6 @@ class SilentDnsTest {
                             .toCompletableFuture()
                             .get(Patience.SECONDS, TimeUnit.SECONDS))
                     .isEqualTo(new DialOutcome.Connected(other.key()));
-            assertThat(dial).as("the name server is silent").isNotDone();
         } finally {
             other.close();
         }
@@ -85,12 +85,15 @@ class SilentDnsTest {
         try (ProbeSource probe = new ProbeSource(vertx, resolver, plan, _ -> false)) {
             CompletableFuture<List<PeerAddress>> found = probe.find(_ -> false).toCompletableFuture();
 
-            CompletableFuture<Boolean> endedBefore = new CompletableFuture<>();
-            vertx.runOnContext(_ -> endedBefore.complete(found.isDone()));
-
-            assertThat(endedBefore).succeedsWithin(Patience.BOUND).isEqualTo(false);
+            assertThatTheLoopRunsDuring(found);
 
             assertThat(found.get(Patience.SECONDS, TimeUnit.SECONDS)).isEmpty();
         }
+    }
+
+    private void assertThatTheLoopRunsDuring(CompletableFuture<?> work) {
+        CompletableFuture<Boolean> hadEnded = new CompletableFuture<>();
+        vertx.runOnContext(_ -> hadEnded.complete(work.isDone()));
+        assertThat(hadEnded).succeedsWithin(Patience.BOUND).isEqualTo(false);
     }
 }
