@@ -36,7 +36,7 @@ help_test() {
     cat <<'TEXT'
 Usage: ./rensa test [WHAT] [options]
 
-  (nothing)                   the tests that need only a JDK, in less than ten minutes
+  (nothing)                   the tests that need only a JDK; about ten minutes on two cores
   changed [--since COMMIT]    the quick tests of the modules that uncommitted and unpushed changes can affect
   all                         also the static checks, PostgreSQL, the browser, other releases of Java, more processes and seeds
   rest                        only these additions
