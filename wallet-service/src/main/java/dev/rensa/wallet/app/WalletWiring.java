@@ -27,7 +27,7 @@ import dev.rensa.wallet.store.JdbcArchive;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.store.packed.PackingSwitch;
-import dev.rensa.wallet.store.till.SharingSwitch;
+import dev.rensa.wallet.shop.store.SharingSwitch;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;

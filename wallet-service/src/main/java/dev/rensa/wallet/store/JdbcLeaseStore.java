@@ -4,7 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Signal;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.store.till.SharingSwitch;
+import dev.rensa.wallet.shop.store.SharingSwitch;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;

@@ -3,7 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.TransferRows.Change;
-import dev.rensa.wallet.store.till.ChangedSales;
+import dev.rensa.wallet.shop.store.ChangedSales;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.List;

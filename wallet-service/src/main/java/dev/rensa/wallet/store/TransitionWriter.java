@@ -3,7 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.refund.RefundRows;
-import dev.rensa.wallet.store.till.UnpaidSaleSteps;
+import dev.rensa.wallet.shop.store.UnpaidSaleSteps;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;

@@ -6,7 +6,7 @@ import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Schema;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.packed.PackingSwitch;
-import dev.rensa.wallet.store.till.SharingSwitch;
+import dev.rensa.wallet.shop.store.SharingSwitch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import static org.hamcrest.Matchers.startsWith;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.customer.Customers;
+import dev.rensa.wallet.shop.customer.Customers;
 import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;

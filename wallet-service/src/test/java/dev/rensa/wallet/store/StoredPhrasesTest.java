@@ -8,7 +8,7 @@ import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
-import dev.rensa.wallet.sale.LimitKind;
+import dev.rensa.wallet.shop.sale.LimitKind;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;

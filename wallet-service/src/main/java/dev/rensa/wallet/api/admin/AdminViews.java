@@ -1,12 +1,13 @@
 package dev.rensa.wallet.api.admin;
 
+import dev.rensa.wallet.api.common.TillAssetView;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.api.common.PublicUrl;
-import dev.rensa.wallet.api.till.SaleViews;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ public final class AdminViews {
             String role,
             @Nullable List<String> wallets,
             @Nullable String shop,
-            @Nullable List<SaleViews.TillAssetView> assets,
+            @Nullable List<TillAssetView> assets,
             @Nullable List<String> admits,
             @Nullable String secret,
             long createdAtMillis,
@@ -48,7 +49,7 @@ public final class AdminViews {
                     till == null
                             ? null
                             : till.assets().stream()
-                                    .map(SaleViews.TillAssetView::of)
+                                    .map(TillAssetView::of)
                                     .toList(),
                     key.admits().isEmpty()
                             ? null

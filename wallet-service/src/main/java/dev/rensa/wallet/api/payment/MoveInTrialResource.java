@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api.payment;
 
+import dev.rensa.wallet.api.wallet.CustomerDesk;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.asset.AssetId;
@@ -13,7 +14,7 @@ import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.common.WalletLookup;
-import dev.rensa.wallet.customer.Customers;
+
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.Wallets;
@@ -62,7 +63,7 @@ public class MoveInTrialResource {
 
     private final WalletLookup lookup;
     private final Wallets wallets;
-    private final Customers customers;
+    private final CustomerDesk customers;
     private final AssetRequestReader reader;
     private final PayoutSubmitter payouts;
     private final Assets assets;
@@ -72,7 +73,7 @@ public class MoveInTrialResource {
     MoveInTrialResource(
             WalletLookup lookup,
             Wallets wallets,
-            Customers customers,
+            CustomerDesk customers,
             AssetRequestReader reader,
             PayoutSubmitter payouts,
             Assets assets,
@@ -172,7 +173,7 @@ public class MoveInTrialResource {
 
     /** Whether a restore has lost this customer. Only the real payout can then recognise what was issued before. */
     private boolean isForgotten(String reference) {
-        return assets.lots(customers.keyOf(reference, Customers.Origin.ADMINISTRATOR), null)
+        return assets.lots(customers.keyOf(reference), null)
                 .known();
     }
 

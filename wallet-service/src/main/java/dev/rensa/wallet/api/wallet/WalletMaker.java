@@ -4,7 +4,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.RequestReader;
-import dev.rensa.wallet.card.CardStore;
+
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
@@ -26,11 +26,11 @@ final class WalletMaker {
     private static final int DEFAULT_WORDS = 12;
 
     private final Wallets wallets;
-    private final CardStore cards;
+    private final CustomerDesk customers;
     private final WalletPresenter presenter;
 
-    WalletMaker(Wallets wallets, CardStore cards, WalletPresenter presenter) {
-        this.cards = cards;
+    WalletMaker(Wallets wallets, CustomerDesk customers, WalletPresenter presenter) {
+        this.customers = customers;
         this.wallets = wallets;
         this.presenter = presenter;
     }
@@ -57,7 +57,7 @@ final class WalletMaker {
                         .findFirst())
                 .map(wallet -> {
                     // The enroller may have a card for it, so it must not become a shop's wallet unnoticed.
-                    if (cards.isEnrolled(wallet.id())) {
+                    if (customers.isEnrolled(wallet.id())) {
                         throw new ProblemException(
                                 WalletProblem.REFERENCE_TAKEN,
                                 "wallet " + wallet.id() + " has this reference, and an enroller has created it");

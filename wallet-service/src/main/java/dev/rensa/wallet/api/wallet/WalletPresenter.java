@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows wallets and their accounts. */
 @Singleton
-final class WalletPresenter {
+public final class WalletPresenter {
 
     private final Presenter presenter;
 
@@ -20,7 +20,7 @@ final class WalletPresenter {
         this.presenter = presenter;
     }
 
-    WalletViews.WalletView wallet(Wallet wallet, @Nullable String mnemonic) {
+    public WalletViews.WalletView wallet(Wallet wallet, @Nullable String mnemonic) {
         return wallet(wallet, mnemonic, List.of(), null);
     }
 

@@ -9,7 +9,7 @@ import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
-import dev.rensa.wallet.card.CardStore;
+
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
@@ -67,7 +67,7 @@ public class WalletResource {
     private final AuditLog audit;
     private final Caller caller;
     private final DistinctNames names;
-    private final Enrolments enrolments;
+    private final CustomerDesk customers;
 
     WalletResource(
             WalletLookup lookup,
@@ -79,9 +79,9 @@ public class WalletResource {
             AuditLog audit,
             Caller caller,
             DistinctNames names,
-            CardStore cards,
-            Enrolments enrolments) {
-        this.enrolments = enrolments;
+            
+            CustomerDesk customers) {
+        this.customers = customers;
         this.names = names;
         this.lookup = lookup;
         this.nodes = nodes;
@@ -89,7 +89,7 @@ public class WalletResource {
         this.wallets = wallets;
         this.accounts = accounts;
         this.presenter = presenter;
-        this.maker = new WalletMaker(wallets, cards, presenter);
+        this.maker = new WalletMaker(wallets, customers, presenter);
         this.audit = audit;
         this.caller = caller;
     }
@@ -115,7 +115,7 @@ public class WalletResource {
             HttpServerRequest request) {
         names.checkNewWallet(request, body.label().strip(), body.reference());
         if (customer || !caller.has(Role.ADMIN)) {
-            return enrolments.answer(body);
+            return customers.answer(body);
         }
         String actor = caller.actor();
         boolean hasPast = body.mnemonic() != null || body.addresses() != null;

@@ -38,7 +38,7 @@ public final class WalletViews {
             @Nullable String balanceProblem,
             List<WalletAccountView> accounts) {
 
-        WalletView asReturned() {
+        public WalletView asReturned() {
             return new WalletView(
                     id,
                     label,

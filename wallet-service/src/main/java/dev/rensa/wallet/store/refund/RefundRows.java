@@ -11,7 +11,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.MinedReversal;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
-import dev.rensa.wallet.sale.SaleRefund;
+import dev.rensa.wallet.shop.sale.SaleRefund;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.LostTransfer;

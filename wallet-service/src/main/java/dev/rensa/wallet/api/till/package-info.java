@@ -1,5 +1,0 @@
-/// Cards, sales and their refunds, and the recovery of an account whose key is lost.
-@NullMarked
-package dev.rensa.wallet.api.till;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,17 @@
+package dev.rensa.wallet.api.wallet;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import jakarta.ws.rs.core.Response;
+import dev.rensa.wallet.key.WalletId;
+/** The wallets of customers. They share their routes with other wallets, and the shop keeps them. */
+public interface CustomerDesk {
+
+    /** A new wallet (201), or the one that has the same reference (200). */
+    Response answer(WalletBodies.NewWallet request);
+
+    /** Whether an enroller has created a wallet. */
+    boolean isEnrolled(WalletId wallet);
+
+    /** The account that an administrator's customer gets. Nothing is stored. */
+    PublicKey keyOf(String reference);
+}

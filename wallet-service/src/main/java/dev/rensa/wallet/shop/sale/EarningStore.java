@@ -1,0 +1,42 @@
+package dev.rensa.wallet.shop.sale;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.ShopMark;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.wallet.transfer.TransferId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Stores which transfer gives the points of a sale. Safe for concurrent threads and replicas. */
+public interface EarningStore {
+
+    /**
+     * A sale's line in a shared or forwarded transaction that the database had forgotten.
+     *
+     * @param transfer null until the transaction is recognised
+     */
+    record Found(long units, ShopMark mark, @Nullable TransferId transfer) {}
+
+    /** Whether sharing is switched on. */
+    boolean mayShare();
+
+    /** Keeps the versions that misread shared earnings from this database for good. False while one is running. */
+    boolean shutOutOlderVersions();
+
+    /** Those of these sales that are paid, wait for their points, and have met no refund, refusal or restore. */
+    List<Sale.Terms> shareable(List<Sale.Terms> sales);
+
+    /** Gives sales their transfer in the commit that accepts it. It refuses that transfer if one of them has another. */
+    Companion naming(List<String> saleIds);
+
+    /** The line with the order number, the holder and the asset of a sale. */
+    Optional<Found> found(Sale.Terms sale);
+
+    /** Gives a sale the transfer of its found line, and lets its refunds be read again. */
+    void link(String saleId, TransferId transfer);
+
+    /** Deletes the lines of an unknown transaction that was not signed as shared or forwarded earnings. */
+    void dismiss(BlockHash network, Transaction unknown);
+}

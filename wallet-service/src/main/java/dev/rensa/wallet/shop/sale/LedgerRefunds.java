@@ -1,0 +1,338 @@
+package dev.rensa.wallet.shop.sale;
+
+import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Refund;
+import dev.rensa.protocol.transaction.AssetOperation.Revoke;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.asset.LotSums;
+import dev.rensa.wallet.asset.SaleRefunds;
+import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.payment.RefundPreparer;
+import dev.rensa.wallet.shop.sale.RefundStore.Addition;
+import dev.rensa.wallet.shop.sale.RefundStore.Holding;
+import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.tracking.ReadBlocks;
+import dev.rensa.wallet.transfer.writer.RefundLimit;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a sale the refunds and revocations that blocks have and its record lacks. The issuer has ordered them as
+ * operations, another service has, or the database has forgotten them. Thread-safe.
+ */
+@Singleton
+public final class LedgerRefunds {
+
+    private final SaleStore sales;
+    private final RefundStore store;
+    private final TransferStore transfers;
+    private final ReconciliationStore reconciliation;
+    private final RefundPreparer preparer;
+    private final AccountViews accounts;
+    private final Assets assets;
+    private final Nodes nodes;
+
+    public LedgerRefunds(
+            SaleStore sales,
+            RefundStore store,
+            TransferStore transfers,
+            ReconciliationStore reconciliation,
+            RefundPreparer preparer,
+            AccountViews accounts,
+            Assets assets,
+            Nodes nodes) {
+        this.sales = sales;
+        this.store = store;
+        this.transfers = transfers;
+        this.reconciliation = reconciliation;
+        this.preparer = preparer;
+        this.accounts = accounts;
+        this.assets = assets;
+        this.nodes = nodes;
+    }
+
+    /**
+     * Stores what is missing, and returns the whole sale.
+     *
+     * @param mustKnowAll whether to refuse if no node knows all refunds. Points may return only after such a call
+     */
+    Sale complete(Sale known, boolean mustKnowAll) {
+        Sale.Terms terms = known.terms();
+        AssetDefinition asset = assets.definition(terms.asset());
+        SaleTransfers own = SaleTransfers.of(known, transfers);
+        for (Transfer transfer : own.all()) {
+            if (mustKnowAll && own.spendings().contains(transfer)) {
+                preparer.noteAll(asset, transfer);
+            } else {
+                preparer.noteKnown(asset.id(), SaleTransfers.idOf(transfer));
+            }
+        }
+        long followed = followedHeight(terms.network());
+        List<ReversalView> mined = reconciliation.reversalsOf(terms.network(), asset.id(), own.ids());
+        // A till's refund is stored before it is sent. So the sale, which is read last, has each one of those blocks.
+        Sale sale = sales.find(terms.id()).orElseThrow();
+        for (ReversalView missing : missing(sale, own, mined)) {
+            if (known.awaited().isPresent()
+                    || sale.refunds().stream().anyMatch(each -> each.step().isPending())) {
+                // That transfer may come from a backup, and be this very transaction or one that it undoes.
+                throw TransferRefusedException.reconciling();
+            }
+            Holding holding = Holding.of(terms);
+            FoundRefund found = read(sale, own, asset, missing);
+            if (missing.height() > followed
+                    && found.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
+                // These sums may include an earlier empty reversal. Nodes do not list those, so only blocks show them.
+                throw TransferRefusedException.reconciling();
+            }
+            List<PublicKey> accounts = accountsOf(holding);
+            Map<String, List<SaleRefund>> bySale = new HashMap<>();
+            accounts.forEach(account -> bySale.putAll(store.refunds(holding.in(account))));
+            SaleRefund refund = found.of(sale, own, accounts, shiftFor(bySale, sale, own));
+            if (refund.refunded() > 0 || refund.takenBack() > 0 || refund.kept() > 0) {
+                store.add(holding, null, List.of(new Addition(sale, refund)));
+                sale = sale.with(refund);
+            }
+        }
+        return sale;
+    }
+
+    /** The part of a card's shift that concerns a sale. Takes all refunds of the card. */
+    LotSums shiftFor(Map<String, List<SaleRefund>> bySale, Sale sale, SaleTransfers own) {
+        LotSums all = SaleRefund.Effect.sum(bySale.values().stream().flatMap(List::stream))
+                .shift();
+        return RefundLots.shiftFor(all, shiftsSince(bySale, sale, own));
+    }
+
+    /** The shifts of the refunds after a sale. Within its day, the blocks give the order. */
+    private List<LotSums> shiftsSince(Map<String, List<SaleRefund>> bySale, Sale sale, SaleTransfers own) {
+        Day day = sale.terms().day();
+        long soldAt = own.all().stream().findFirst().map(Transfer::height).orElse(0L);
+        return bySale.entrySet().stream()
+                .flatMap(rows -> rows.getValue().stream()
+                        .filter(each -> each.step().isFinal() && !each.day().isBefore(day))
+                        .filter(each -> day.isBefore(each.day())
+                                || heightOf(rows.getKey(), each).orElse(soldAt) >= soldAt))
+                .map(each -> each.effect().shift())
+                .toList();
+    }
+
+    /**
+     * Whether blocks have refunded all that a sale has spent, also if its record lacks that.
+     *
+     * @param asksNodes false if the blocks that the wallet has read are enough
+     */
+    boolean isRefunded(Sale sale, boolean asksNodes) {
+        Sale.Terms terms = sale.terms();
+        SaleTransfers own = SaleTransfers.of(sale, transfers);
+        if (asksNodes) {
+            own.spendings().forEach(each -> preparer.noteKnown(terms.asset(), SaleTransfers.idOf(each)));
+        }
+        List<ReversalView> mined = reconciliation.reversalsOf(terms.network(), terms.asset(), own.ids());
+        return mined.stream().mapToLong(ReversalView::refunded).sum() >= terms.spent();
+    }
+
+    /** Release 0.4 stored what it found without the transaction. Those amounts stand for the oldest ones. */
+    private List<ReversalView> missing(Sale sale, SaleTransfers own, List<ReversalView> mined) {
+        Set<TransactionId> ordered = new HashSet<>();
+        Rest unnamed = Rest.NONE;
+        for (SaleRefund refund : sale.refunds()) {
+            TransferId transfer = refund.step().transfer();
+            if (transfer != null) {
+                transfers.find(transfer).ifPresent(it -> it.transactions().forEach(each -> ordered.add(each.id())));
+            } else if (refund.origin().foundIn() == null) {
+                unnamed = new Rest(unnamed.spent() + refund.refunded(), unnamed.earned() + refund.takenBack());
+            }
+        }
+        List<ReversalView> missing = new ArrayList<>();
+        for (ReversalView all : mined) {
+            TransactionId id = TransactionId.fromHex(all.transaction());
+            ReversalView each = ordered.contains(id) ? null : shareOf(sale, own, all);
+            if (each != null) {
+                Rest more = new Rest(each.refunded(), each.revoked()).minus(unnamed.spent(), unnamed.earned());
+                unnamed = unnamed.minus(each.refunded(), each.revoked());
+                // After a restore, the spending and the earning of a sale return one after the other.
+                long refunded = hasFound(sale, id, SaleRefund::refunded) ? 0 : more.spent();
+                long revoked = hasFound(sale, id, SaleRefund::takenBack) ? 0 : more.earned();
+                boolean isEmpty = each.refunded() == 0 && each.revoked() == 0;
+                if (refunded > 0 || revoked > 0 || (isEmpty && !hasFound(sale, id, SaleRefund::kept))) {
+                    missing.add(new ReversalView(each.transaction(), each.height(), refunded, revoked));
+                }
+            }
+        }
+        return missing;
+    }
+
+    private static boolean hasFound(Sale sale, TransactionId id, ToLongFunction<SaleRefund> amount) {
+        return sale.refunds().stream()
+                .anyMatch(each -> id.equals(each.origin().foundIn()) && amount.applyAsLong(each) > 0);
+    }
+
+    /**
+     * What a transaction has undone of this sale; null if it concerns only others. The sums for a shared earning are
+     * those of all its sales. Without the block, they count for the sale whose spending the transaction names too.
+     */
+    private @Nullable ReversalView shareOf(Sale sale, SaleTransfers own, ReversalView all) {
+        if (own.sharedIds().isEmpty()) {
+            return all;
+        }
+        Sale.Terms terms = sale.terms();
+        List<AssetOperation> operations = operationsIn(block(all.height()), all);
+        if (operations.isEmpty()) {
+            Set<TransactionId> spent = new SaleTransfers(own.spendings(), null).ids();
+            boolean namesSpending = reconciliation.reversalsOf(terms.network(), terms.asset(), spent).stream()
+                    .anyMatch(each -> each.transaction().equals(all.transaction()));
+            return namesSpending ? all : null;
+        }
+        Set<TransactionId> ids = own.ids();
+        List<AssetOperation> undoing = own.withoutOtherSales(operations, sale, accountsOf(Holding.of(terms))).stream()
+                .filter(each -> each.asset().equals(terms.asset()))
+                .filter(each -> FoundRefund.undoneBy(each).filter(ids::contains).isPresent())
+                .toList();
+        long refunded = LotSums.of(SaleTransfers.only(Refund.class, undoing)).total();
+        long revoked = LotSums.of(SaleTransfers.only(Revoke.class, undoing)).total();
+        return undoing.isEmpty() ? null : new ReversalView(all.transaction(), all.height(), refunded, revoked);
+    }
+
+    private static List<AssetOperation> operationsIn(Optional<Block> block, ReversalView sums) {
+        TransactionId id = TransactionId.fromHex(sums.transaction());
+        return block.stream()
+                .flatMap(it -> it.transactions().stream())
+                .flatMap(each -> each instanceof AssetTransaction it && it.id().equals(id)
+                        ? it.operations().stream()
+                        : Stream.empty())
+                .toList();
+    }
+
+    /** Without its block, a transaction has only its sums, and counts today. */
+    private FoundRefund read(Sale sale, SaleTransfers own, AssetDefinition asset, ReversalView sums) {
+        TransactionId id = TransactionId.fromHex(sums.transaction());
+        Optional<Block> block = block(sums.height());
+        List<AssetOperation> operations =
+                own.withoutOtherSales(operationsIn(block, sums), sale, accountsOf(Holding.of(sale.terms())));
+        long millis = block.filter(_ -> !operations.isEmpty())
+                .map(it -> it.header().timestampMillis())
+                .orElseGet(() -> assets.lots(asset.creator(), asset.id()).timeMillis());
+        return new FoundRefund(id, asset.dayAt(millis), millis, sums.refunded(), sums.revoked(), operations);
+    }
+
+    private Optional<Block> block(long height) {
+        try {
+            return Optional.of(nodes.chain()
+                    .flatMap(chain -> chain.block(height))
+                    .orElseThrow(() -> new NodeUnavailableException("the best node lacks block " + height)));
+        } catch (UnknownHistoryException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** An account, and those to which recoveries have moved its points. */
+    private List<PublicKey> accountsOf(Holding holding) {
+        List<PublicKey> all = new ArrayList<>();
+        Optional<PublicKey> next = Optional.of(holding.account());
+        while (next.isPresent() && !all.contains(next.get())) {
+            all.add(next.get());
+            next = store.successor(holding.in(next.get())).map(RefundStore.Successor::account);
+        }
+        return all;
+    }
+
+    /** The sales that a transaction undoes by naming another one. Only a shared earning has several. */
+    List<Sale> salesOf(RefundStore.Named named) {
+        Optional<Sale> first = saleOf(named);
+        if (first.isEmpty()
+                || !SaleTransfers.of(first.get(), transfers).sharedIds().contains(named.sale())) {
+            return first.stream().toList();
+        }
+        Holding holding = named.holding();
+        Stream<Sale> others =
+                reconciliation.reversalsOf(holding.network(), holding.asset(), Set.of(named.sale())).stream()
+                        .filter(each ->
+                                each.transaction().equals(named.reversal().toHex()))
+                        .flatMap(each ->
+                                SaleTransfers.only(Revoke.class, operationsIn(block(each.height()), each)).stream())
+                        .filter(each -> each.sale().equals(named.sale())
+                                && !each.holder().equals(holding.account()))
+                        .map(Revoke::holder)
+                        .distinct()
+                        .flatMap(holder -> saleWith(holding.in(holder), named.sale()).stream());
+        return Stream.concat(first.stream(), others).toList();
+    }
+
+    /** The sale that a reversal names, if a till has made it. A refund can go to another account than the payer's. */
+    private Optional<Sale> saleOf(RefundStore.Named named) {
+        Holding holding = named.holding();
+        return saleWith(holding, named.sale())
+                .or(() -> preparer.payer(assets.definition(holding.asset()), named.sale())
+                        .filter(payer -> !payer.equals(holding.account()))
+                        .flatMap(payer -> saleWith(holding.in(payer), named.sale())));
+    }
+
+    private Optional<Sale> saleWith(Holding holding, TransactionId id) {
+        return store.sales(holding).stream()
+                .flatMap(each -> sales.find(each).stream())
+                .filter(sale -> SaleTransfers.of(sale, transfers).ids().contains(id))
+                .findFirst();
+    }
+
+    /** The lots of a spending that no block has refunded. The latest ones return first. */
+    LotSums unrefunded(AssetId asset, Transfer spending) {
+        SaleRefunds refunds = reconciliation.refundsOf(spending.network(), asset, SaleTransfers.idOf(spending));
+        return SaleTransfers.lotsOf(spending).earliest(RefundLimit.left(refunds, List.of()));
+    }
+
+    /** The height of a refund's block. Empty if it names no transaction. */
+    Optional<Long> heightOf(String saleId, SaleRefund refund) {
+        TransactionId found = refund.origin().foundIn();
+        if (found == null) {
+            return Optional.ofNullable(refund.step().transfer())
+                    .flatMap(transfers::find)
+                    .map(Transfer::height);
+        }
+        Sale sale = sales.find(saleId).orElseThrow();
+        Set<TransactionId> ids = SaleTransfers.of(sale, transfers).ids();
+        return reconciliation.reversalsOf(sale.terms().network(), sale.terms().asset(), ids).stream()
+                .filter(each -> each.transaction().equals(found.toHex()))
+                .findFirst()
+                .map(ReversalView::height);
+    }
+
+    /** The height of the last block that the database has. */
+    long followedHeight(BlockHash network) {
+        return reconciliation
+                .followedUpTo(network, Long.MAX_VALUE)
+                .map(FollowedBlock::height)
+                .orElse(0L);
+    }
+
+    /** Refuses while the issuer has transactions that the wallet has not read. */
+    void requireRead(BlockHash network, PublicKey issuer) {
+        ReadBlocks.require(reconciliation, network, issuer, accounts.get(issuer));
+    }
+}

@@ -1,0 +1,96 @@
+package dev.rensa.wallet.shop.sale;
+
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Stores sales, their refunds and the daily sums of tills. Safe for concurrent threads and replicas. */
+public interface SaleStore {
+
+    /** Names one daily sum of a till. */
+    record Tally(Seller seller, AssetId asset, Day day, LimitKind kind) {}
+
+    /**
+     * Adds a sale with its first transfer. False if the shop has one with this order number.
+     *
+     * @param dueAtMillis when any replica may order the earned points; null if nothing is left to order
+     */
+    default boolean add(Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis) {
+        return addAll(List.of(new NewSale(terms, first, dueAtMillis))).getFirst();
+    }
+
+    /** The arguments of {@link #add}. */
+    record NewSale(
+            Sale.Terms terms, TransferId first, @Nullable Long dueAtMillis) {}
+
+    /** Like {@link #add} for each, in one round trip. */
+    List<Boolean> addAll(List<NewSale> sales);
+
+    /** Adds the transfers of a divided spending, in the transaction that adds its sale. */
+    void addParts(String id, List<Sale.Part> parts);
+
+    Optional<Sale> find(String id);
+
+    /** Records the transfer that gives the earned points. If the sale was cancelled, they are taken back. */
+    void earn(String id, TransferId transfer);
+
+    /** Records that the points will not be given, unless they were ordered meanwhile. */
+    void giveUpEarning(String id, Transfer.Reason reason);
+
+    /** Records why the points cannot be given now, and when to try again. */
+    void postponeEarning(String id, Transfer.Reason reason, long untilMillis);
+
+    /** Records that the seller has ended a sale. Points that are not ordered yet are given up. */
+    void cancel(String id, long nowMillis);
+
+    /** Returns divided, cancelled and postponed sales, and hides them from other calls until a time. */
+    List<String> claimChecks(long nowMillis, long untilMillis);
+
+    /** Sets the next check of a claimed sale, or none. A sale that has changed its time since the claim keeps it. */
+    void checkAgain(String id, long claimedUntilMillis, @Nullable Long atMillis);
+
+    /** Returns sales whose earned points are not ordered, and hides them from other calls until a time. */
+    List<String> claimDue(long nowMillis, long untilMillis);
+
+    /** What a daily sum contains of sales that have failed, or were undone on their own day. */
+    long freed(Tally tally);
+
+    long used(Tally tally);
+
+    /** Adds to a daily sum, unless it would then exceed the limit. */
+    default boolean use(Tally tally, long units, long limit) {
+        return useAll(List.of(new Use(tally, units, limit))).getFirst();
+    }
+
+    /** The arguments of {@link #use}. */
+    record Use(Tally tally, long units, long limit) {}
+
+    /** Like {@link #use} for each in turn, in one round trip. */
+    List<Boolean> useAll(List<Use> uses);
+
+    /** The last sales of a wallet's cards, newest first. */
+    List<Sale> latest(BlockHash network, WalletId wallet, int limit);
+
+    /** Whether the database has had a sale all the time, or has it from the ledger. */
+    enum Presence {
+        KEPT,
+        /** Its refunds are not read yet, or its earned points may still return. */
+        RETURNING,
+        RETURNED
+    }
+
+    Presence presence(String id);
+
+    /** Whether an unknown transaction is still to be examined for its sale. */
+    boolean mayReturn(TransactionId unknown);
+
+    /** Gives earned points to a sale that has returned without any. Only then it runs more, in the same transaction. */
+    void addEarned(String id, long units, Runnable more);
+}

@@ -1,0 +1,162 @@
+package dev.rensa.wallet.shop.sale.model;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.wallet.books.BookSubject;
+import dev.rensa.wallet.books.Bookkeeper;
+import dev.rensa.wallet.books.Books;
+import dev.rensa.wallet.shop.customer.Customers;
+import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.ShopBench;
+import dev.rensa.wallet.fixture.TestClock;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.WalletName;
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.payment.AssetOrders;
+import dev.rensa.wallet.payment.BenchOrders;
+import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.shop.sale.DayTotals;
+import dev.rensa.wallet.shop.sale.Sale;
+import dev.rensa.wallet.shop.sale.Sales;
+import dev.rensa.wallet.shop.sale.Seller;
+import dev.rensa.wallet.shop.sale.TillRefunds;
+import dev.rensa.wallet.shop.sale.totals.TillDay;
+import dev.rensa.wallet.store.JdbcPolicyStore;
+import dev.rensa.wallet.store.books.JdbcBookStore;
+import dev.rensa.wallet.store.packed.HistoryPacker;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.tracking.Tracker;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** One run of the wallet service. It offers what the API offers, and works only when the model calls it. */
+final class ShopService implements AutoCloseable {
+
+    final MortalDatabase database;
+    final ShopBench shop;
+
+    private final FakeChain chain;
+    private final ManualBroadcast broadcast;
+    private final Bookkeeper bookkeeper;
+    private final Books books;
+    private final HistoryPacker packer;
+    private final AssetOrders orders;
+    private long bookedHalfHour;
+
+    @SuppressWarnings("ReferenceEquality") // The proxy equals only itself.
+    ShopService(Path data, FakeNode node, FakeChain chain, TestClock clock) {
+        this.chain = chain;
+        database = new MortalDatabase(data);
+        // A plain node hides the certificates, whose signatures would take much of the time.
+        Node plain = (Node) Proxy.newProxyInstance(
+                Node.class.getClassLoader(),
+                new Class<?>[] {Node.class},
+                (self, method, arguments) -> method.getName().equals("equals")
+                        ? self == arguments[0]
+                        : ReflectionSupport.invokeMethod(method, node, arguments));
+        WalletBench wallet = new WalletBench(database.home(), data, chain, List.of(plain), store -> store, clock);
+        broadcast = new ManualBroadcast(wallet.engine());
+        shop = new ShopBench(node, wallet, clock);
+        JdbcBookStore store = new JdbcBookStore(wallet.database());
+        bookkeeper = new Bookkeeper(wallet.nodes(), store);
+        Tracker.Settings settings = new Tracker.Settings(1, Duration.ZERO, WalletBench.LEASE);
+        books = new Books(store, bookkeeper, wallet.nodes(), wallet.engine().tracker(), settings);
+        orders = BenchOrders.of(wallet, new SpendingRules(new JdbcPolicyStore(wallet.database()), clock));
+        packer = new HistoryPacker(wallet.database(), Duration.ofHours(1), clock);
+    }
+
+    /** Reads new blocks, runs the jobs and sends their transactions. Returns whether transfers are open. */
+    boolean work() {
+        shop.wallet.round();
+        // The books are written less often than in a service, which saves a commit per block.
+        long halfHour =
+                Duration.ofMillis(chain.tip().header().timestampMillis()).toMinutes() / 30;
+        if (halfHour != bookedHalfHour) {
+            bookedHalfHour = halfHour;
+            bookkeeper.round();
+        }
+        shop.runJobs();
+        return send();
+    }
+
+    /** Returns whether transfers are open. */
+    boolean send() {
+        boolean isBusy = awaitWriter();
+        return (!database.isDead() && broadcast.send()) ? awaitWriter() : isBusy;
+    }
+
+    private boolean awaitWriter() {
+        return shop.wallet
+                .engine()
+                .writer()
+                .call(chain.network(), state -> state.open().count() > 0);
+    }
+
+    void keepBooks() {
+        bookkeeper.round();
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = packer.step();
+        }
+    }
+
+    long bookedBefore(Shopper shopper, AssetDefinition asset, long untilMillis) {
+        return books.balanceBefore(new BookSubject(shopper.account.wallet(), null, asset), untilMillis)
+                .amount();
+    }
+
+    Sales.Charged charge(Purchase purchase, Seller key, AssetDefinition asset) {
+        return shop.sales.charge(
+                new Sales.Charge(key, purchase.order, purchase.shopper.card, asset, purchase.spent, purchase.earned));
+    }
+
+    Optional<Sale> find(Purchase purchase) {
+        return shop.store.find(Sale.id(chain.network(), purchase.till.shop(), purchase.order));
+    }
+
+    Transfer order(Account from, List<AssetOperation> operations, String key) {
+        if (operations.getFirst() instanceof Define define) {
+            return new AssetClient(shop.wallet, from).request(key, define);
+        }
+        return orders.order(from, operations, "", key, "local").transfer();
+    }
+
+    Account enrol(String reference) {
+        return shop.customers
+                .enrol(new WalletName(reference, reference), Customers.Origin.ENROLLER, "desk")
+                .wallet()
+                .accounts()
+                .getFirst();
+    }
+
+    void undo(Purchase purchase, TillRefunds.Part part, @Nullable String key) {
+        Sale sale = shop.sales.find(purchase.till, purchase.order);
+        if (!part.isWhole() || shop.cancellations.cancel(purchase.till, sale).isEmpty()) {
+            shop.refunds.refund(purchase.till, sale.terms().id(), part, key);
+        }
+    }
+
+    DayTotals totals(Seller till, AssetDefinition asset, Day day, int hour) {
+        return shop.journal
+                .read(new TillDay(chain.network(), till, asset, day, hour), null, 1)
+                .totals();
+    }
+
+    /** Ends like a killed process, without another write. */
+    @Override
+    public void close() {
+        database.dieAfter(0);
+        shop.close();
+        database.close();
+    }
+}
