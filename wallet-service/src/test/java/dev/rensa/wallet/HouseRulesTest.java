@@ -21,10 +21,18 @@ import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.payment.Deadlines;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.fate.Fate;
+import dev.rensa.wallet.transfer.fate.Verdict;
+import dev.rensa.wallet.transfer.writer.Verdicts;
 import jakarta.ws.rs.Path;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Paths;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The packages of the wallet and the direction of their dependencies. */
@@ -45,28 +53,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("transfer", Set.of("problem", "asset", "key", "node", "received")),
             Map.entry("payment", Set.of("problem", "asset", "access", "key", "policy", "node", "transfer")),
             Map.entry("listing", Set.of("asset", "key", "received", "transfer")),
-            Map.entry("card", Set.of("problem", "access", "key")),
-            Map.entry(
-                    "sale",
-                    Set.of(
-                            "problem",
-                            "asset",
-                            "access",
-                            "key",
-                            "policy",
-                            "node",
-                            "transfer",
-                            "payment",
-                            "card",
-                            "books")),
-            Map.entry(
-                    "customer",
-                    Set.of("asset", "access", "key", "node", "received", "transfer", "payment", "listing", "card")),
-            Map.entry("recovery", Set.of("problem", "asset", "key", "node", "transfer", "payment")),
             Map.entry("books", Set.of("problem", "key", "node", "transfer")),
-            Map.entry(
-                    "settlement",
-                    Set.of("problem", "asset", "key", "node", "received", "transfer", "listing", "books")),
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("problem", "key")),
             Map.entry(
@@ -82,9 +69,6 @@ class HouseRulesTest extends PackageRules {
                             "webhook",
                             "backup",
                             "listing",
-                            "card",
-                            "sale",
-                            "recovery",
                             "books")),
             Map.entry(
                     "api",
@@ -102,12 +86,23 @@ class HouseRulesTest extends PackageRules {
                             "webhook",
                             "backup",
                             "listing",
-                            "card",
-                            "sale",
-                            "recovery",
-                            "customer",
-                            "settlement",
                             "books")),
+            Map.entry(
+                    "shop",
+                    Set.of(
+                            "problem",
+                            "asset",
+                            "access",
+                            "key",
+                            "policy",
+                            "node",
+                            "received",
+                            "transfer",
+                            "payment",
+                            "listing",
+                            "books",
+                            "store",
+                            "api")),
             Map.entry("web", Set.of("api")),
             Map.entry(
                     "app",
@@ -121,9 +116,8 @@ class HouseRulesTest extends PackageRules {
                             "backup",
                             "payment",
                             "books",
-                            "sale",
-                            "recovery",
                             "store",
+                            "shop",
                             "api")));
 
     HouseRulesTest() {
@@ -133,8 +127,7 @@ class HouseRulesTest extends PackageRules {
     /** The parts of the API, each after all that it may import. */
     @Test
     void shouldKeepTheSubjectsOfTheApiApart() {
-        List<String> parts =
-                List.of("common", "caller", "books", "asset", "wallet", "payment", "till", "event", "admin");
+        List<String> parts = List.of("common", "caller", "books", "asset", "wallet", "payment", "event", "admin");
         for (int index = 0; index < parts.size() - 1; index++) {
             noClasses()
                     .that()
@@ -145,6 +138,50 @@ class HouseRulesTest extends PackageRules {
                             parts.stream().skip(index + 1L).map(API::concat).toArray(String[]::new))
                     .check(ours());
         }
+    }
+
+    @Test
+    void shouldKeepTheRulesOfTheShopFreeOfSqlAndHttp() {
+        noClasses()
+                .that()
+                .resideInAPackage("..wallet.shop..")
+                .and()
+                .resideOutsideOfPackages("..shop.api", "..shop.store")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("dev.rensa.wallet..api..", "dev.rensa.wallet..store..")
+                .check(ours());
+    }
+
+    /** The compiler copies constants, so only the sources show their use. */
+    @Test
+    void shouldKeepTheKeysOfTheShopOutOfTheCore() throws IOException {
+        Pattern shop = Pattern.compile(
+                "wallet\\.shop\\.|(startsWith\\(\"|LIKE '|= \")(sale|earn|earnings|refund|recovery|admit) [\"%]");
+        var root = Paths.get("src/main/java/dev/rensa/wallet");
+        try (var files = Files.walk(root)) {
+            assertThat(files.filter(Files::isRegularFile)
+                            .filter(file ->
+                                    !file.startsWith(root.resolve("shop")) && !file.startsWith(root.resolve("app"))))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file).content().doesNotContainPattern(shop));
+        }
+    }
+
+    @Test
+    void shouldEndTransfersInOnePlaceAndOnlyByAVerdict() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(Verdicts.class)
+                .should()
+                .callCodeUnitWhere(target(owner(assignableTo(Transfer.class))).and(target(nameMatching("ended"))))
+                .check(ours());
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(Fate.class)
+                .should()
+                .callConstructorWhere(target(owner(assignableTo(Verdict.class))))
+                .check(ours());
     }
 
     /** The feed reads the events of both kinds of payments in one pass. Anyone may use the switch. */
@@ -166,7 +203,7 @@ class HouseRulesTest extends PackageRules {
         List<String> uses = ours().stream()
                 .flatMap(each -> each.getDirectDependenciesFromSelf().stream())
                 .filter(use -> outermost(use.getTargetClass()).isAnnotatedWith(Path.class))
-                .filter(use -> use.getTargetClass().getName().startsWith(API))
+                .filter(use -> use.getTargetClass().getName().startsWith("dev.rensa.wallet."))
                 .filter(use -> !outermost(use.getOriginClass()).equals(outermost(use.getTargetClass())))
                 .map(Dependency::getDescription)
                 .toList();
@@ -184,7 +221,7 @@ class HouseRulesTest extends PackageRules {
     void shouldDecideFeesLotsAndLastDaysOutsideTheApi() {
         noClasses()
                 .that()
-                .resideInAPackage(API + ".")
+                .resideInAPackage("..api..")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(Deadlines.class, PlanningState.class, OperationPlanner.class, LinePacker.class)

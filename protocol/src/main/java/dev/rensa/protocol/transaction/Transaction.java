@@ -145,8 +145,12 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
 
     /** R-T8: checks the signature with the given verifier. */
     public final boolean isSignedFor(BlockHash network, SignatureVerifier verifier) {
-        byte[] message = TransactionDigest.message(network, encoded, encoded.length - Signature.LENGTH);
-        return verifier.verify(sender(), message, signature());
+        return verifier.verify(sender(), signedMessage(network), signature());
+    }
+
+    /** The 32 bytes that its signature covers. */
+    public final byte[] signedMessage(BlockHash network) {
+        return TransactionDigest.message(network, encoded, encoded.length - Signature.LENGTH);
     }
 
     @Override

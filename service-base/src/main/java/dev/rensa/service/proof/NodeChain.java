@@ -27,6 +27,7 @@ final class NodeChain {
     private final TrustAnchor anchor;
     private final AtomicLong doubtedSinceMillis = new AtomicLong(NO_DOUBT);
     private volatile ProvenHeader tip;
+    private volatile long provenAtMillis;
 
     NodeChain(ProofSource node, KnownLedger ledger, Proofs proofs) {
         this.node = node;
@@ -47,6 +48,19 @@ final class NodeChain {
         return tip;
     }
 
+    /** Whether it has proven no tip for a while. */
+    boolean isSilent() {
+        return proofs.now() - provenAtMillis >= GRACE_MILLIS;
+    }
+
+    /** Whether a restore lies between the tip of another node and this one's. */
+    boolean isRestoredAfter(NodeChain earlier) {
+        return ledger.hash().equals(earlier.ledger.hash())
+                && earlier.tip instanceof ProvenHeader.Certified before
+                && tip instanceof ProvenHeader.Certified after
+                && isRestoredAfter(before, after);
+    }
+
     /** The status with a proven tip. It is ready only if nothing speaks against that tip. */
     StatusView prove(StatusView claim) {
         Optional<ProvenHeader> claimed = find(claim.height(), BlockHash.fromHex(claim.tip()));
@@ -56,6 +70,7 @@ final class NodeChain {
             requireTrustedBlock();
         }
         // This comes before the comparison. After a restore, the nodes' old tips would otherwise refuse each other.
+        provenAtMillis = proofs.now();
         tip = proven;
         requireCurrent(proven);
         Optional<String> doubt =

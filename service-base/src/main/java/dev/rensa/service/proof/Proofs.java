@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class Proofs {
     private final LongAdder nanos = new LongAdder();
     private final LongAdder requests = new LongAdder();
     private volatile Supplier<Optional<BlockHash>> served = Optional::empty;
+    private volatile Predicate<String> isOwn = _ -> false;
     private Consumer<List<String>> listener = _ -> {};
 
     /** Takes a clock in milliseconds. No block can be read before {@link #serve}. */
@@ -41,6 +43,11 @@ public final class Proofs {
     /** Names the service's network. A node could otherwise prove blocks by a genesis of its own. */
     public void serve(Supplier<Optional<BlockHash>> network) {
         served = network;
+    }
+
+    /** Names the operator's nodes by their addresses. */
+    public void trust(Predicate<String> own) {
+        isOwn = own;
     }
 
     /** The addresses of the nodes that have failed the proof, and have not passed it since. */
@@ -105,11 +112,20 @@ public final class Proofs {
     Stream<ProvenHeader.Certified> finalTips(BlockHash network) {
         return chains.values().stream()
                 .filter(chain -> chain.ledger().hash().equals(network))
+                .filter(chain -> !isLeftBehind(chain))
                 .map(NodeChain::tip)
                 // Former validators can sign any change or restore, and would get the other nodes refused.
                 .filter(anchor::isEpochReachedBy)
                 .filter(ProvenHeader.Certified.class::isInstance)
                 .map(ProvenHeader.Certified.class::cast);
+    }
+
+    /** Whether a node is down, and an own node has proven a restore since its last block. */
+    private boolean isLeftBehind(NodeChain chain) {
+        return chain.isSilent()
+                && chains.entrySet().stream()
+                        .anyMatch(other -> other.getValue().isRestoredAfter(chain)
+                                && isOwn.test(other.getKey().toString()));
     }
 
     TrustAnchor anchor() {

@@ -106,6 +106,23 @@ class ProvenReadsTest {
         assertThat(reads.status().height()).isEqualTo(12);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLetOnlyAnOwnNodeTakeBackTheChangeThatASilentNodeHasProven(boolean isOwn) {
+        proofs.trust(_ -> isOwn);
+        reads(other.grow(3).change(2).grow(3)).status();
+        ProvenReads restored = reads(node.grow(3).restore(3).grow(9));
+        assertFails(restored, "lacks the change");
+
+        clock.addAndGet(10_000);
+
+        if (isOwn) {
+            assertThat(restored.status().height()).isEqualTo(12);
+        } else {
+            assertFails(restored, "lacks the change");
+        }
+    }
+
     @Test
     void shouldRefuseTheLongerHistoryThatARestoreGaveUp() {
         ProvenReads lost = reads(other.grow(9));

@@ -10,8 +10,6 @@ import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.TransferStore;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -55,11 +53,11 @@ class ScopeGuard {
             "POST /workbooks/payouts");
 
     private final Routes routes;
-    private final Provider<TransferStore> transfers;
+    private final Provider<TransferLookup> transfers;
     private final Provider<ApprovalStore> approvals;
 
     /** The framework creates filters before the database can be opened. */
-    ScopeGuard(Routes routes, Provider<TransferStore> transfers, Provider<ApprovalStore> approvals) {
+    ScopeGuard(Routes routes, Provider<TransferLookup> transfers, Provider<ApprovalStore> approvals) {
         this.routes = routes;
         this.transfers = transfers;
         this.approvals = approvals;
@@ -76,13 +74,7 @@ class ScopeGuard {
         if (route.template().startsWith("/wallets/{id}")) {
             require(Optional.of(path.apply("id")), scope, WalletLookup::unknownWallet);
         } else if (route.template().startsWith("/transfers/{transferId}")) {
-            require(
-                    transfers
-                            .get()
-                            .find(new TransferId(path.apply("transferId")))
-                            .map(found -> found.wallet().value()),
-                    scope,
-                    TransferLookup::unknownTransfer);
+            var _ = transfers.get().transfer(path.apply("transferId"), scope::permits);
         } else if (route.template().startsWith("/approvals/{approvalId}")) {
             require(
                     approvals.get().find(path.apply("approvalId")).map(found -> found.wallet()),

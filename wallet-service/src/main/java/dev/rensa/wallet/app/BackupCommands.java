@@ -117,7 +117,7 @@ class BackupCommands {
                 });
                 audit.add(ACTOR, "backup-restored", restored.summary());
                 out.println("Restored " + restored.summary() + ".");
-                out.println(Backups.AFTER_RESTORE + ".");
+                out.println(restored.warning() + ".");
             }
         }
     }

@@ -101,7 +101,12 @@ class ScheduledJobs {
 
     @Scheduled(every = "${rensa.wallet.health-interval:2s}", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void checkNodes() {
+        boolean hadNode = !nodes.usable().isEmpty();
         nodes.refresh();
+        if (!hadNode) {
+            // Requests arrive from now on, and wait for this round.
+            tracker.round();
+        }
     }
 
     /** A wallet without a node cannot pay, so it does not wait for the two intervals. */
@@ -109,7 +114,7 @@ class ScheduledJobs {
     void findAnyNode() {
         if (nodes.usable().isEmpty()) {
             pool.refresh(nodes::lastContact);
-            nodes.refresh();
+            checkNodes();
         }
     }
 

@@ -34,6 +34,12 @@ public interface WalletConfig {
     /** Further names in the same form. They are used only while no other address answers. */
     Optional<List<String>> fallbackDnsNames();
 
+    /**
+     * The nodes that the operator runs: URLs of {@link #nodes}, and {@code dns} for all that are found by names. Only they
+     * are believed where no proof covers an answer. The default is the first node.
+     */
+    Optional<List<String>> ownNodes();
+
     /** Interval between DNS lookups, at least 1 s. */
     @WithDefault("5s")
     Duration discoveryInterval();

@@ -1,9 +1,12 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.RecoveryWait;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.util.Optional;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
@@ -80,6 +83,34 @@ final class WalletHealth {
             var response = HealthCheckResponse.named("nodes").status(isUp).withData("usable", usable);
             String reasons = nodes.reasons();
             return (reasons.isEmpty() ? response : response.withData("reasons", reasons)).build();
+        }
+    }
+
+    /** A new replica gets no sales before it has read the latest blocks. A long recovery must not hide it from its operator. */
+    @Readiness
+    @Singleton
+    static class StartCheck implements HealthCheck {
+
+        private static final long MAX_WAIT_MILLIS = 30_000;
+
+        private final RecoveryPhase phase;
+        private final Nodes nodes;
+        private final Clock clock;
+
+        StartCheck(RecoveryPhase phase, Nodes nodes, Clock clock) {
+            this.phase = phase;
+            this.nodes = nodes;
+            this.clock = clock;
+        }
+
+        @Override
+        public HealthCheckResponse call() {
+            RecoveryPhase.State state = phase.state();
+            boolean isReading = state.load() == 0
+                    && state.waits().contains(RecoveryWait.BLOCKS)
+                    && !nodes.usable().isEmpty()
+                    && clock.millis() - state.sinceMillis() < MAX_WAIT_MILLIS;
+            return HealthCheckResponse.named("start").status(!isReading).build();
         }
     }
 }

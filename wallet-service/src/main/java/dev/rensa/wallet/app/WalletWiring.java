@@ -22,12 +22,14 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.node.ProvenNode;
+import dev.rensa.wallet.shop.store.ShopRows;
 import dev.rensa.wallet.store.JdbcArchive;
+import dev.rensa.wallet.store.SharingSwitch;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.store.packed.PackingSwitch;
-import dev.rensa.wallet.shop.store.SharingSwitch;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -57,6 +59,9 @@ class WalletWiring {
     private static final String POSTGRESQL = "postgresql";
     private static final URI LOCAL_NODE = URI.create("http://127.0.0.1:8080");
 
+    /** Longer than the recovery phase of an ordinary start, and shorter than the timeouts of clients. */
+    private static final Duration RECOVERY_PATIENCE = Duration.ofSeconds(3);
+
     private final WalletConfig config;
     private final boolean production;
     private final Clock clock = Clock.systemUTC();
@@ -85,7 +90,8 @@ class WalletWiring {
     @Singleton
     Tracker.Settings settings() {
 
-        return new Tracker.Settings(config.confirmations(), config.resubmitInterval(), config.lease());
+        return new Tracker.Settings(
+                config.confirmations(), config.resubmitInterval(), config.lease(), RECOVERY_PATIENCE);
     }
 
     @Produces
@@ -117,11 +123,12 @@ class WalletWiring {
                     postgresqlSchema.get(),
                     postgresql.get(),
                     schema -> migrate(schema, "rensa.wallet.postgresql.url to an empty database"));
-            return new WalletDatabase(PoolerCheck.install(postgresql.get()));
+            var source = PoolerCheck.install(postgresql.get());
+            return new WalletDatabase(source, source, new ShopRows());
         }
         directory.lock();
         migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory");
-        return new WalletDatabase(sqlite, sqliteWriter);
+        return new WalletDatabase(sqlite, sqliteWriter, new ShopRows());
     }
 
     /** Neither locks nor migrates, because the wallet may be running. */
@@ -188,16 +195,20 @@ class WalletWiring {
     @Singleton
     NodePool<Node> nodePool(Proofs proofs) {
         List<String> names = config.dnsNames().orElse(List.of());
-        List<URI> fixed = config.nodes().orElse(names.isEmpty() ? List.of(LOCAL_NODE) : List.of());
+
         return Nodes.pool(
                 new NodeSources(
                         "rensa.wallet",
-                        fixed,
+                        listedNodes(),
                         names,
                         config.fallbackDnsNames().orElse(List.of()),
                         InetAddress::getAllByName),
                 url -> new ProvenNode(new HttpNode(url, config.connectTimeout(), config.requestTimeout()), proofs),
                 clock);
+    }
+
+    private List<URI> listedNodes() {
+        return config.nodes().orElse(config.dnsNames().isEmpty() ? List.of(LOCAL_NODE) : List.of());
     }
 
     @Produces
@@ -210,12 +221,17 @@ class WalletWiring {
     @Produces
     @Singleton
     Nodes nodes(NodePool<Node> pool, Proofs proofs) {
+        OwnNodes own = OwnNodes.parse(
+                config.ownNodes().orElse(List.of()),
+                listedNodes(),
+                config.dnsNames().or(config::fallbackDnsNames).isPresent());
         Nodes nodes = new Nodes(
                 pool::clients,
                 new NodesPolicy(
-                        production, config.networkHash().map(BlockHash::fromHex).orElse(null)),
+                        production, config.networkHash().map(BlockHash::fromHex).orElse(null), own),
                 clock);
         proofs.serve(() -> nodes.network().map(Network::hash));
+        proofs.trust(nodes::isOwn);
         return nodes;
     }
 
@@ -236,6 +252,10 @@ class WalletWiring {
     @Produces
     @Singleton
     Presenter presenter(Nodes nodes, Tracker tracker) {
-        return new Presenter(nodes, config.addressPrefix(), tracker::height);
+        return new Presenter(
+                nodes,
+                config.addressPrefix(),
+                tracker::height,
+                () -> tracker.reconciliation().missingBlocks());
     }
 }

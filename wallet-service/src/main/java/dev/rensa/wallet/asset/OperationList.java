@@ -11,7 +11,6 @@ import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
-import dev.rensa.protocol.transaction.AssetOperation.Reversal;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
@@ -189,15 +188,17 @@ public record OperationList(
                 || one.memo().equals(ShopMark.plainMemo(other));
     }
 
-    /** Whether two operations differ at most in their lots, amounts and totals. */
+    /** Whether two operations differ at most in their lots, amounts, totals, and in the id of a renewed sale. */
     static boolean isAlike(AssetOperation one, AssetOperation other) {
         return one.kind() == other.kind()
                 && OperationView.recipientOf(one).equals(OperationView.recipientOf(other))
                 && OperationView.holderOf(one).equals(OperationView.holderOf(other))
-                && hasSameMemo(one, other)
+                && hasSameMemo(
+                        NamedSale.in(other)
+                                .map(sale -> NamedSale.replace(one, sale))
+                                .orElse(one),
+                        other)
                 && one.asset().equals(other.asset())
-                && (!(one instanceof Reversal mine && other instanceof Reversal theirs)
-                        || mine.sale().equals(theirs.sale()))
                 && (!(one instanceof Certify first && other instanceof Certify second)
                         || first.day().equals(second.day()));
     }

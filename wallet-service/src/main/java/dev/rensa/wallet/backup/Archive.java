@@ -2,6 +2,7 @@ package dev.rensa.wallet.backup;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** All data of the wallet as rows. Every method can throw {@link dev.rensa.wallet.transfer.DatabaseException}. */
@@ -19,10 +20,13 @@ public interface Archive {
     /**
      * Imports all rows atomically.
      *
-     * @param nowMillis for the log of what was done
+     * @param lost ends now
      * @throws BackupException if there are wallets, transfers, names or other processes here already
      */
-    Restored restore(Source source, Secrets secrets, long nowMillis) throws IOException;
+    Restored restore(Source source, Secrets secrets, LostPeriod lost) throws IOException;
+
+    /** Empty if no backup was restored into this database. */
+    Optional<LostPeriod> lastRestore();
 
     /** Takes rows. */
     interface Reader {
@@ -49,7 +53,12 @@ public interface Archive {
      * @param held transfers that were not signed yet
      * @param open transfers that were signed, and not final
      */
-    record Restored(int wallets, int transfers, int held, int open) {
+    record Restored(int wallets, int transfers, int held, int open, LostPeriod lost) {
+        /** What the operator must know and do. */
+        public String warning() {
+            return lost.advice() + ". " + Backups.AFTER_RESTORE;
+        }
+
         public String summary() {
             return wallets + " wallets, " + transfers + " transfers, " + held + " of them held";
         }

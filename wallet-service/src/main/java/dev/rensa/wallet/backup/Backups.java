@@ -23,6 +23,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Backups {
 
     /** What the operator must know after a restore. */
-    public static final String AFTER_RESTORE =
+    static final String AFTER_RESTORE =
             "Stop the wallet that made the backup: two wallets with the same keys use conflicting "
                     + "nonces. Transfers accepted after the backup are unknown here. Transfers that were "
                     + "unsigned in the backup are held until they are found on the chain, expire, are "
@@ -58,9 +59,11 @@ public final class Backups {
     private final SecureRandom random;
     private final Clock clock;
     private final ObjectMapper json = new ObjectMapper();
+    private volatile @Nullable LostPeriod lastRestore;
 
     public Backups(Archive archive, Vault vault, SecureRandom random, Clock clock) {
         this.archive = archive;
+        this.lastRestore = archive.lastRestore().orElse(null);
         this.vault = vault;
         this.random = random;
         this.clock = clock;
@@ -110,7 +113,8 @@ public final class Backups {
             return new Opened(
                     lines,
                     DataKey.ofBase64(begin.path(DATA_KEY).asText(), random),
-                    begin.path(SEED).textValue());
+                    begin.path(SEED).textValue(),
+                    begin.path(MADE_AT).asLong());
         } catch (ZipException | JsonProcessingException e) {
             lines.close();
             throw unreadable();
@@ -118,6 +122,11 @@ public final class Backups {
             lines.close();
             throw e;
         }
+    }
+
+    /** Empty without a restore. It needs no database, so the status stays available. */
+    public Optional<LostPeriod> lastRestore() {
+        return Optional.ofNullable(lastRestore);
     }
 
     private static BoundedLines lines(InputStream file, String passphrase) throws IOException {
@@ -136,8 +145,10 @@ public final class Backups {
         private final BoundedLines lines;
         private final DataKey former;
         private final @Nullable String sealedSeed;
+        private final long madeAtMillis;
 
-        private Opened(BoundedLines lines, DataKey former, @Nullable String sealedSeed) {
+        private Opened(BoundedLines lines, DataKey former, @Nullable String sealedSeed, long madeAtMillis) {
+            this.madeAtMillis = madeAtMillis;
             this.lines = lines;
             this.former = former;
             this.sealedSeed = sealedSeed;
@@ -152,14 +163,16 @@ public final class Backups {
          */
         public Archive.Restored restore(Runnable progress) throws IOException {
             try {
-                return archive.restore(
+                Archive.Restored restored = archive.restore(
                         reader -> {
                             give(lines, reader, progress);
                             // This joins the transaction of the rows.
                             former.passSeed(sealedSeed, vault);
                         },
                         (secret, place) -> former.reseal(secret, place, vault),
-                        clock.millis());
+                        new LostPeriod(madeAtMillis, clock.millis()));
+                lastRestore = restored.lost();
+                return restored;
             } catch (ZipException | JsonProcessingException e) {
                 throw unreadable();
             }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.key;
 
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
@@ -61,7 +62,7 @@ public final class Wallets {
         try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase);
                 PrivateKey key = AccountKeys.derive(secret, 0)) {
             // Fresh keys belong to no other wallet, so many wallets can be created at once.
-            Wallet wallet = withFirstAccount(newId(), name, key.publicKey());
+            Wallet wallet = withFirstAccount(idOf(key), name, key.publicKey());
             String sealed = seal(wallet.id(), secret);
             String sealedKey = keys.seal(wallet.accounts().getFirst(), key);
             scope.write(wallet, () -> store.addGenerated(wallet, sealed, sealedKey));
@@ -88,8 +89,9 @@ public final class Wallets {
      * @throws WalletExistsException if a wallet holds it
      */
     public Wallet importMnemonic(WalletName name, Mnemonic mnemonic, char[] passphrase, WriteScope scope) {
-        try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase)) {
-            return add(newId(), name, secret, scope);
+        try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase);
+                PrivateKey first = AccountKeys.derive(secret, 0)) {
+            return add(idOf(first), name, secret, scope);
         }
     }
 
@@ -147,7 +149,7 @@ public final class Wallets {
 
     public synchronized Wallet watch(WalletName name, List<PublicKey> keys, WriteScope scope) {
         keys.forEach(this::requireUnheld);
-        WalletId id = newId();
+        WalletId id = new WalletId(UUID.randomUUID().toString());
         long now = clock.millis();
         List<Account> accounts = new ArrayList<>();
         for (PublicKey key : keys) {
@@ -341,8 +343,18 @@ public final class Wallets {
         return "wallet/" + id;
     }
 
-    private static WalletId newId() {
-        return new WalletId(UUID.randomUUID().toString());
+    /**
+     * The marks of signatures depend on the id, so it must return with the words. It follows from the private key, because
+     * an address must not reveal it. The derivation must never change.
+     */
+    private static WalletId idOf(PrivateKey first) {
+        byte[] secret = first.toBytes();
+        try {
+            return new WalletId(UUID.nameUUIDFromBytes(Sha256.taggedHash("rensa/wallet-id", secret))
+                    .toString());
+        } finally {
+            Arrays.fill(secret, (byte) 0);
+        }
     }
 
     /** Writes a wallet and related data atomically. */

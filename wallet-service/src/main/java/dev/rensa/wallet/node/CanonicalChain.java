@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,15 @@ public final class CanonicalChain {
         StatusView status = best.status();
         shownHeight = Math.max(shownHeight, status.height());
         return status;
+    }
+
+    /** The greatest height that the best node has heard of, if it is connected to a quorum of validators. */
+    public OptionalLong heightOfQuorum() {
+        if (!best.hearsQuorum()) {
+            return OptionalLong.empty();
+        }
+        StatusView status = status();
+        return OptionalLong.of(Math.max(status.height(), status.sync().targetHeight()));
     }
 
     /** Whether another node proves a block, whatever the best one says. */

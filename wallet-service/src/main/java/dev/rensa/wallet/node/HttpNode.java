@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.TransactionView;
+import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.route.AssetApi;
@@ -124,6 +125,16 @@ public final class HttpNode extends RestNode implements Node {
                         address -> api.lots(address, asset, null, AssetApi.MAX_LOTS),
                         list -> api.lotsOfAccounts(list, asset).accounts(),
                         LotsView::address));
+    }
+
+    @Override
+    public boolean hearsQuorum() {
+        return calls.attempt(quorum::validators)
+                .filter(view -> view.validators().stream()
+                                .filter(ValidatorsView.ValidatorView::connected)
+                                .count()
+                        >= view.quorum())
+                .isPresent();
     }
 
     @Override

@@ -43,6 +43,11 @@ public interface Node extends RemoteNode, RemoteAssets {
      */
     MempoolPage pending(@Nullable String after);
 
+    /** Whether it says that it is connected to a quorum of validators. One of them has every final block. */
+    default boolean hearsQuorum() {
+        return false;
+    }
+
     /** Submits up to {@link #MAX_BATCH} transactions. Resubmitting is harmless. */
     BatchView submit(List<Transaction> transactions);
 

@@ -43,6 +43,7 @@ public final class Nodes {
 
     private final Supplier<List<Node>> source;
     private final NodeRanking ranking;
+    private final OwnNodes ownNodes;
     private final ServedLedger served;
     private final StatusProbes probes;
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
@@ -78,6 +79,7 @@ public final class Nodes {
     public Nodes(Supplier<List<Node>> source, NodesPolicy policy, Clock clock) {
         this.source = source;
         this.ranking = new NodeRanking(policy);
+        this.ownNodes = policy.own();
         this.served = new ServedLedger(ranking, policy, node -> healthOf(node).usable());
         this.probes = new StatusProbes(served, this::healthOf, clock);
     }
@@ -141,14 +143,14 @@ public final class Nodes {
 
     /**
      * With several blocks per second, the node that answers last has the most work. Changing to it at each refresh
-     * would show the wallet a chain that goes back and forth. The own node comes first, because balances and nonces
+     * would show the wallet a chain that goes back and forth. An own node comes first, because balances and nonces
      * are unproven.
      */
     private void prefer(long keepsUpFrom) {
         List<NodeHealth> usable = health().stream().filter(NodeHealth::usable).toList();
-        Optional<NodeHealth> own = health().stream()
-                .findFirst()
-                .filter(first -> first.usable() && first.keepsUp(Math.min(keepsUpFrom, heightBefore)));
+        Optional<NodeHealth> own = own().filter(
+                        each -> each.usable() && each.keepsUp(Math.min(keepsUpFrom, heightBefore)))
+                .findFirst();
         Network chosen = network().orElse(null);
         if (chosen == null || !chosen.isQuorum()) {
             preferred = null;
@@ -229,29 +231,35 @@ public final class Nodes {
         return Optional.of(new CanonicalChain(usable.getFirst(), others, hasEveryNode));
     }
 
-    /** Whether another node answers in the place of the own one now. */
-    public boolean usesSubstitute() {
-        return usable().stream().limit(1).anyMatch(this::isSubstitute);
+    /** Whether the wallet believes the node that answers now. */
+    public boolean trustsBest() {
+        return usable().stream().limit(1).allMatch(this::trusts);
     }
 
-    public boolean isSubstitute(CanonicalChain chain) {
-        return isSubstitute(chain.best());
+    public boolean trusts(CanonicalChain chain) {
+        return trusts(chain.best());
     }
 
-    /** Whether it is not the own node. A mining network prefers no node, so it has no substitutes. */
-    public boolean isSubstitute(Node node) {
-        return network().filter(Network::isQuorum).isPresent()
-                && source.get().stream()
-                        .filter(each -> healthOf(each).state() != NodeState.OTHER_NETWORK)
-                        .limit(1)
-                        .noneMatch(own -> own.url().equals(node.url()));
+    /** Whether its unproven figures count. A mining network must follow the most work, so it believes every node. */
+    public boolean trusts(Node node) {
+        return network().filter(Network::isQuorum).isEmpty() || isOwn(node.url());
+    }
+
+    public boolean isOwn(String url) {
+        return own().anyMatch(each -> each.url().equals(url));
+    }
+
+    private Stream<NodeHealth> own() {
+        return ownNodes.among(health().stream().filter(each -> each.state() != NodeState.OTHER_NETWORK));
     }
 
     /** The nodes that may have the wallet's ledger, for answers that no proof covers. */
     public SecondOpinions secondOpinions() {
-        return new SecondOpinions(source.get().stream()
-                .map(node -> new NodeRanking.Probe(node, healthOf(node)))
-                .toList());
+        return new SecondOpinions(
+                this::isOwn,
+                source.get().stream()
+                        .map(node -> new NodeRanking.Probe(node, healthOf(node)))
+                        .toList());
     }
 
     /** The highest block that no usable node has; 0 if one has all blocks, or none is usable. */

@@ -4,9 +4,14 @@ import dev.rensa.protocol.crypto.BlockHash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which networks the wallet serves.
+ * Which networks the wallet serves, and which nodes it believes.
  *
  * @param production refuse the development genesis
  * @param pinnedNetwork the only network that is served; any, when absent
  */
-public record NodesPolicy(boolean production, @Nullable BlockHash pinnedNetwork) {}
+public record NodesPolicy(boolean production, @Nullable BlockHash pinnedNetwork, OwnNodes own) {
+
+    public NodesPolicy(boolean production, @Nullable BlockHash pinnedNetwork) {
+        this(production, pinnedNetwork, OwnNodes.FIRST);
+    }
+}

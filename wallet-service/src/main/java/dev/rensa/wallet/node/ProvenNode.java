@@ -104,6 +104,11 @@ public final class ProvenNode extends ProvenReads implements Node {
     }
 
     @Override
+    public boolean hearsQuorum() {
+        return node.hearsQuorum();
+    }
+
+    @Override
     public MempoolPage pending(@Nullable String after) {
         return node.pending(after);
     }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -15,24 +17,30 @@ import java.util.stream.Stream;
  */
 public final class SecondOpinions {
 
+    private final Predicate<String> isOwn;
     private final List<NodeRanking.Probe> nodes;
 
-    /** Takes all nodes, the own one first. */
-    SecondOpinions(List<NodeRanking.Probe> nodes) {
+    SecondOpinions(Predicate<String> isOwn, List<NodeRanking.Probe> nodes) {
+        this.isOwn = isOwn;
         this.nodes = nodes;
     }
 
     /**
-     * The highest next nonce that any node reports for an account. Empty unless the own node has answered from a height
-     * on. That also holds while it is excluded, because another node can cause that.
+     * The highest next nonce that any node reports for an account. Empty unless an own node has answered from a height
+     * on. That also holds while they are excluded, because another node can cause that.
      */
     public OptionalLong highestNonce(String address, long height) {
-        return views(address, height).stream().mapToLong(AccountView::nextNonce).max();
-    }
-
-    /** The next nonce of an account at the own node; empty if that does not answer. */
-    public OptionalLong ownNonce(String address) {
-        return views(address, 0).stream().mapToLong(AccountView::nextNonce).findFirst();
+        List<Optional<AccountView>> answers = ParallelCalls.map(
+                nodes, probe -> ask(probe, node -> node.account(address)).filter(view -> view.height() >= height));
+        boolean hasOwn = IntStream.range(0, nodes.size())
+                .anyMatch(index -> answers.get(index).isPresent()
+                        && isOwn.test(nodes.get(index).node().url()));
+        return hasOwn
+                ? answers.stream()
+                        .flatMap(Optional::stream)
+                        .mapToLong(AccountView::nextNonce)
+                        .max()
+                : OptionalLong.empty();
     }
 
     /** Where any node proves a transaction to be. It may be on a branch that the wallet does not follow. */
@@ -40,17 +48,6 @@ public final class SecondOpinions {
         return nodes.stream()
                 .flatMap(probe -> ask(probe, node -> node.blockOf(transaction)).stream())
                 .flatMap(Optional::stream);
-    }
-
-    private List<AccountView> views(String address, long height) {
-        List<NodeRanking.Probe> asked = nodes.stream()
-                .filter(probe -> probe.health().state() != NodeState.OTHER_NETWORK)
-                .toList();
-        List<Optional<AccountView>> answers = ParallelCalls.map(
-                asked, probe -> ask(probe, node -> node.account(address)).filter(view -> view.height() >= height));
-        return !answers.isEmpty() && answers.getFirst().isPresent()
-                ? answers.stream().flatMap(Optional::stream).toList()
-                : List.of();
     }
 
     /** A node's key is only a claim, so a second address of the same node counts too. */

@@ -176,7 +176,7 @@ public final class RefundPreparer {
     }
 
     /**
-     * Returns the network. The database lacks the refunds in blocks that it has not read. Any node but the own one may
+     * Returns the network. The database lacks the refunds in blocks that it has not read. Any node but an own one may
      * hide them, so the others suffice only for a sale from the time in which the wallet has followed the chain.
      */
     private BlockHash note(MinedSale mined) {
@@ -192,7 +192,7 @@ public final class RefundPreparer {
         if (!answers.hasOwn()
                 && refunds.latestNonces(network, mined.block().height()).isEmpty()) {
             throw new NodeUnavailableException("the sale " + sale.id()
-                    + " is older than this service's payments, so its refund needs the first node: try again later");
+                    + " is older than this service's payments, so its refund needs an own node: try again later");
         }
         refunds.noteSale(network, sale, mined.block());
         return network;
@@ -212,7 +212,7 @@ public final class RefundPreparer {
             }
             try {
                 ReversalsView view = node.reversals(asset.toHex(), id.toHex());
-                boolean isOwn = !nodes.isSubstitute(node);
+                boolean isOwn = nodes.trusts(node);
                 hasOwnAnswer |= isOwn;
                 if (isOwn || view.complete()) {
                     found.addAll(isOwn ? view.transactions() : proven(node, view, known, asset, id));

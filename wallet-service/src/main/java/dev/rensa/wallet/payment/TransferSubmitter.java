@@ -1,7 +1,6 @@
 package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.policy.Approval;
@@ -111,11 +110,11 @@ public final class TransferSubmitter {
         return acceptance;
     }
 
-    /** The policy judges each of several shared earnings alone. */
+    /** The policy judges each of the separate operations of a request alone. */
     private List<String> pass(TransferRequest request, Policy policy) {
         String wallet = request.from().wallet().value();
         Order order = request.order();
-        return EarningKeys.isShared(request.idempotencyKey())
+        return order instanceof Order.Assets assets && assets.operations().isSeparable()
                 ? rules.passAll(wallet, Spendings.ofLines(order).toList(), spendingName(request))
                 : rules.pass(wallet, policy, Spendings.of(order), request.approval() != null, spendingName(request));
     }

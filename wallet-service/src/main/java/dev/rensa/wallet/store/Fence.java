@@ -49,6 +49,15 @@ final class Fence {
         });
     }
 
+    /** Whether the database has the last commit of each replica of this process. */
+    boolean isIntact() {
+        return Map.copyOf(commits).entrySet().stream()
+                .allMatch(last -> database.number(
+                                "SELECT commits FROM replica WHERE id = ?",
+                                last.getKey().value())
+                        >= last.getValue());
+    }
+
     void forget(ReplicaId replica) {
         commits.remove(replica);
     }

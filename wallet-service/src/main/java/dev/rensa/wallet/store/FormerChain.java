@@ -1,9 +1,7 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.shop.store.ChangedSales;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
@@ -60,9 +58,9 @@ final class FormerChain {
     private FormerChain() {}
 
     /** The network was reset: all that ended before belongs to its former chain. */
-    static void leave(Sql sql, Dialect dialect, BlockHash network) throws SQLException {
-        unpack(sql, dialect, network);
-        ChangedSales.ofNetwork(sql, network);
+    static void leave(Sql sql, WalletDatabase database, BlockHash network) throws SQLException {
+        unpack(sql, database, network);
+        database.listener().networkReset(sql, network);
         for (String step : LEAVE) {
             sql.update(step, network.toHex());
         }
@@ -72,7 +70,8 @@ final class FormerChain {
      * Moves payments in newly connected blocks back to the current chain, for example when a lost chain returns. They
      * regain their idempotency keys, even if the keys were reused meanwhile.
      */
-    static void rejoin(Sql sql, Dialect dialect, BlockHash network, List<FollowedBlock> connected) throws SQLException {
+    static void rejoin(Sql sql, WalletDatabase database, BlockHash network, List<FollowedBlock> connected)
+            throws SQLException {
         String returned =
                 "network = ? AND chain < 0 AND state = 'final' AND block IN " + Sql.placeholders(connected.size());
         List<Object> parameters = List.of(network.toHex(), FollowedBlockRows.hashes(connected));
@@ -81,8 +80,8 @@ final class FormerChain {
             return;
         }
         // A packed transfer may have reused a key.
-        unpack(sql, dialect, network);
-        ChangedSales.ofTransfers(sql, returned, parameters, AssetColumns::operations);
+        unpack(sql, database, network);
+        database.listener().endedTransfersChange(sql, returned, parameters, AssetColumns::operations);
         String payouts = "chain < 0 AND id IN (SELECT payout_id FROM payout_line WHERE transfer_id IN"
                 + " (SELECT id FROM transfer WHERE " + returned + "))";
         for (String step : List.of(
@@ -100,8 +99,8 @@ final class FormerChain {
         }
     }
 
-    private static void unpack(Sql sql, Dialect dialect, BlockHash network) throws SQLException {
-        SentPayments.unpackAll(sql, dialect, network);
-        ReceivedPayments.unpackAll(sql, dialect, network);
+    private static void unpack(Sql sql, WalletDatabase database, BlockHash network) throws SQLException {
+        SentPayments.unpackAll(sql, database.dialect(), network);
+        ReceivedPayments.unpackAll(sql, database.dialect(), network);
     }
 }

@@ -1,16 +1,14 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DeferredIndexes;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.BackupException;
+import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.wallet.store.packed.Segments;
-import dev.rensa.wallet.shop.store.ChangedSales;
-import dev.rensa.wallet.shop.store.SharingSwitch;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
 import java.io.Reader;
@@ -20,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +95,7 @@ public final class JdbcArchive implements Archive {
 
     private static final Map<String, String> PLACES = Map.of("wallet_secret", "wallet/", "webhook", "webhook/");
 
-    private final Database database;
+    private final WalletDatabase database;
     private final Supplier<@Nullable ReplicaId> self;
 
     /**
@@ -104,7 +103,7 @@ public final class JdbcArchive implements Archive {
      *
      * @param self the name under which this process holds its accounts, if it does
      */
-    public JdbcArchive(Database database, Supplier<@Nullable ReplicaId> self) {
+    public JdbcArchive(WalletDatabase database, Supplier<@Nullable ReplicaId> self) {
         this.database = database;
         this.self = self;
     }
@@ -147,7 +146,14 @@ public final class JdbcArchive implements Archive {
     }
 
     @Override
-    public Restored restore(Source source, Secrets secrets, long nowMillis) throws IOException {
+    public Optional<LostPeriod> lastRestore() {
+        return database.first(
+                "SELECT backup_at, epoch FROM event_counter WHERE backup_at IS NOT NULL",
+                row -> new LostPeriod(row.getLong(1), row.getLong(2)));
+    }
+
+    @Override
+    public Restored restore(Source source, Secrets secrets, LostPeriod lost) throws IOException {
         try {
             return database.inTransaction(() -> database.writeAndGet(sql -> {
                 try {
@@ -164,9 +170,10 @@ public final class JdbcArchive implements Archive {
                                 WalletProblem.WALLET_NOT_EMPTY,
                                 "an older version has used this database: restore the backup into a new one");
                     }
-                    RestoredRows.mark(sql, nowMillis);
-                    ChangedSales.ofBackup(sql);
-                    return count(sql);
+                    RestoredRows.mark(sql, lost.untilMillis());
+                    sql.update("UPDATE event_counter SET backup_at = ?", lost.fromMillis());
+                    database.listener().backupRestored(sql);
+                    return count(sql, lost);
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -227,12 +234,13 @@ public final class JdbcArchive implements Archive {
         }
     }
 
-    private static Restored count(Sql sql) throws SQLException {
+    private static Restored count(Sql sql, LostPeriod lost) throws SQLException {
         return new Restored(
                 (int) sql.number("SELECT COUNT(*) FROM wallet"),
                 (int) sql.number("SELECT (SELECT COUNT(*) FROM transfer) + (SELECT COUNT(*) FROM packed_transfer)"),
                 (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state = 'requested'"),
-                (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state IN ('signed', 'submitted', 'mined')"));
+                (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state IN ('signed', 'submitted', 'mined')"),
+                lost);
     }
 
     private static void read(Sql sql, String table, Reader reader) throws SQLException {
@@ -264,7 +272,7 @@ public final class JdbcArchive implements Archive {
 
         private static final int BATCH = 500;
 
-        private final Database database;
+        private final WalletDatabase database;
         private final Sql sql;
         private final Secrets secrets;
         private final List<List<@Nullable Object>> waiting = new ArrayList<>();
@@ -272,7 +280,7 @@ public final class JdbcArchive implements Archive {
         private List<String> columns = List.of();
         private int tables;
 
-        private Writer(Database database, Sql sql, Secrets secrets) {
+        private Writer(WalletDatabase database, Sql sql, Secrets secrets) {
             this.database = database;
             this.sql = sql;
             this.secrets = secrets;

@@ -4,7 +4,6 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Signal;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.shop.store.SharingSwitch;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -63,6 +62,23 @@ public final class JdbcLeaseStore implements LeaseStore {
         } catch (LostLeaseException e) {
             return false;
         }
+    }
+
+    @Override
+    public boolean hasOwnCommits() {
+        return !isShared() || database.fence().isIntact();
+    }
+
+    @Override
+    public void evict(BlockHash network, ReplicaId replica, Collection<PublicKey> senders) {
+        database.fence()
+                .write(
+                        replica,
+                        sql -> sql.batch(
+                                "DELETE FROM replica WHERE id <> ?"
+                                        + " AND id IN (SELECT holder FROM lane WHERE network = ? AND sender = ?)",
+                                senders,
+                                sender -> Sql.values(replica.value(), network.toHex(), sender.toHex())));
     }
 
     @Override

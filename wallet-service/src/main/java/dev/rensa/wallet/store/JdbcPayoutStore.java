@@ -45,7 +45,7 @@ public final class JdbcPayoutStore implements PayoutStore {
     public void insert(ReplicaId replica, Payout payout, List<Transition> requested) {
         database.fence().write(replica, sql -> {
             insert(sql, payout);
-            TransitionWriter.write(sql, database.dialect(), requested);
+            TransitionWriter.write(sql, database, requested);
             AtomicInteger line = new AtomicInteger();
             sql.batch(Sql.insert("payout_line", "payout_id, line, transfer_id, line_count"), requested, step -> {
                 int count = step.after().order().lines();

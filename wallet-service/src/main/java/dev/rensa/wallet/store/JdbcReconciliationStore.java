@@ -5,14 +5,14 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.store.listener.StoreListener;
 import dev.rensa.wallet.store.refund.RefundRows;
-import dev.rensa.wallet.shop.store.DueRows;
-import dev.rensa.wallet.shop.store.FoundEarningRows;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
@@ -22,12 +22,12 @@ import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.Transition;
-import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
 import jakarta.inject.Singleton;
+import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,34 +36,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Unknown transactions and divergences, and what the other tables say about nonces and blocks. */
 @Singleton
-public final class JdbcReconciliationStore implements ReconciliationStore, UnknownTransactions {
+public final class JdbcReconciliationStore implements ReconciliationStore {
 
     /** The columns that {@link #readDivergence} reads. */
     static final String SELECT_DIVERGENCE = "SELECT seq, network, at, type, height, block, detail FROM divergence";
 
-    private final Database database;
+    private final WalletDatabase database;
     private final SentPayments sent;
     private final ReceivedPayments received;
 
-    public JdbcReconciliationStore(Database database) {
+    public JdbcReconciliationStore(WalletDatabase database) {
         this.database = database;
         this.sent = new SentPayments(database);
         this.received = new ReceivedPayments(database);
     }
 
     /** Runs in the transaction that writes the blocks above a fork. */
-    static void write(Sql sql, BlockHash network, long forkHeight, Findings findings) throws SQLException {
+    static void write(Sql sql, StoreListener listener, BlockHash network, long forkHeight, Findings findings)
+            throws SQLException {
         if (findings.equals(Findings.NONE)) {
             return;
         }
         if (findings.divergences().stream().anyMatch(each -> each.type() == NoticeType.CHAIN_BEHIND)) {
-            RefundRows.forgetAbove(sql, network, forkHeight);
+            RefundRows.forgetAbove(sql, listener, network, forkHeight);
         }
         sql.batch(
-                Sql.insert("unknown_transaction", "id, network, sender, recipient, raw")
+                Sql.insert("unknown_transaction", "id, network, sender, recipient, raw, due_at")
                         + " ON CONFLICT (id) DO NOTHING",
                 findings.unknown(),
                 transaction -> Sql.values(
@@ -71,8 +73,9 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
                         network.toHex(),
                         transaction.sender().toHex(),
                         Counterparties.first(transaction).toHex(),
-                        TransferRows.encode(transaction)));
-        FoundEarningRows.ofUnknown(sql, network, findings.unknown());
+                        TransferRows.encode(transaction),
+                        Sql.typed(transaction instanceof AssetTransaction ? Long.valueOf(0) : null, JDBCType.BIGINT)));
+
         JdbcTransferFeed.append(
                 sql,
                 Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
@@ -86,24 +89,20 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
                         divergence.block().hash().toHex(),
                         divergence.detail()));
         RefundRows.write(sql, network, findings);
+        listener.blocksRead(sql, network, findings);
     }
 
     /** Runs in the transaction that writes the steps. */
-    static void forgetRecognised(Sql sql, List<Transition> transitions) throws SQLException {
+    static void forgetRecognised(Sql sql, StoreListener listener, List<Transition> transitions) throws SQLException {
         for (Transition transition : transitions) {
             Transaction transaction = transition.after().transaction();
             if (transition.recognises() && transaction != null) {
-                FoundEarningRows.ofRecognised(sql, transition.after(), transaction);
+                listener.transferRecognised(sql, transition.after(), transaction);
                 sql.update(
                         "DELETE FROM unknown_transaction WHERE id = ?",
                         transaction.id().toHex());
             }
         }
-    }
-
-    @Override
-    public Set<TransferId> withFoundEarnings(List<Transfer> earnings) {
-        return FoundEarningRows.repeating(database, earnings);
     }
 
     @Override
@@ -229,11 +228,62 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
     }
 
     @Override
-    public Set<PublicKey> sendersOfUnknown(BlockHash network) {
+    public List<Account> sendersOfUnknown(BlockHash network) {
+        return database.query(
+                JdbcWalletStore.SELECT_ACCOUNT
+                        + " WHERE public_key IN (SELECT sender FROM unknown_transaction WHERE network = ?)",
+                JdbcWalletStore::readAccount,
+                network.toHex());
+    }
+
+    @Override
+    public Set<TransactionId> unknownIds(BlockHash network, PublicKey sender) {
         return Set.copyOf(database.query(
-                "SELECT DISTINCT sender FROM unknown_transaction WHERE network = ?",
-                row -> PublicKey.fromHex(row.getString(1)),
-                network.toHex()));
+                "SELECT id FROM unknown_transaction WHERE network = ? AND sender = ?",
+                row -> TransactionId.fromHex(row.getString(1)),
+                network.toHex(),
+                sender.toHex()));
+    }
+
+    @Override
+    public List<Transaction> unknownById(BlockHash network, Collection<TransactionId> ids) {
+        return JdbcUnknownTransactions.read(
+                database, network, ids.stream().map(TransactionId::toHex).toList());
+    }
+
+    @Override
+    public List<Transfer> endedFrom(BlockHash network, PublicKey sender, long nonce) {
+        return sent.withFormer(
+                JdbcTransferStore.ENDED + " AND chain = 0 AND sender = ? AND nonce >= ?",
+                network.toHex(),
+                sender.toHex(),
+                nonce);
+    }
+
+    @Override
+    public boolean isReleased(BlockHash network, PublicKey sender) {
+        String released = """
+        SELECT 1 FROM network, account JOIN wallet ON wallet.id = wallet_id
+        WHERE hash = ? AND public_key = ? AND released_at IS NOT NULL
+        AND (account.created_at <= released_at OR wallet.returned = 1)
+        """;
+        return database.number(released, network.toHex(), sender.toHex()) == 1;
+    }
+
+    @Override
+    public void setReleased(BlockHash network, @Nullable Long atMillis) {
+        database.update(
+                "UPDATE network SET released_at = ? WHERE hash = ?",
+                Sql.typed(atMillis, JDBCType.BIGINT),
+                network.toHex());
+    }
+
+    @Override
+    public int waitingFor(BlockHash network, String reasonCode) {
+        return (int) database.number(
+                "SELECT COUNT(*) FROM transfer WHERE network = ? AND state = 'requested' AND reason_code = ?",
+                network.toHex(),
+                reasonCode);
     }
 
     @Override
@@ -258,43 +308,10 @@ public final class JdbcReconciliationStore implements ReconciliationStore, Unkno
     }
 
     @Override
-    public List<Transaction> claimDue(BlockHash network, long nowMillis, long untilMillis) {
-        List<String> ids = DueRows.claim(database, "unknown_transaction", network, nowMillis, untilMillis);
-        return database
-                .textsAmong(
-                        "SELECT raw FROM unknown_transaction WHERE network = ? AND id IN ",
-                        List.of(network.toHex()),
-                        ids)
-                .stream()
-                .map(TransferRows::decode)
-                .toList();
-    }
-
-    @Override
-    public void markExamined(TransactionId transaction) {
-        database.update(
-                "UPDATE unknown_transaction SET due_at = NULL WHERE id = ? AND due_at <> 0", transaction.toHex());
-    }
-
-    @Override
-    public void examineAgain(PublicKey counterparty) {
-        database.update("UPDATE unknown_transaction SET due_at = 0 WHERE recipient = ?", counterparty.toHex());
-    }
-
-    @Override
-    public List<Transaction> with(BlockHash network, PublicKey counterparty) {
-        return database.query(
-                "SELECT raw FROM unknown_transaction WHERE recipient = ? AND network = ?",
-                row -> TransferRows.decode(row.getString(1)),
-                counterparty.toHex(),
-                network.toHex());
-    }
-
-    @Override
-    public void add(List<Transaction> transactions, Divergence divergence) {
+    public void addUnknown(List<Transaction> transactions, Divergence divergence) {
         long height = divergence.block().height();
         Findings findings = Findings.of(List.of(), transactions, List.of(divergence));
-        database.write(sql -> write(sql, divergence.network(), height, findings));
+        database.write(sql -> write(sql, database.listener(), divergence.network(), height, findings));
     }
 
     @Override

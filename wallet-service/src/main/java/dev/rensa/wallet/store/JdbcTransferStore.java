@@ -19,6 +19,7 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.step.StepKind;
 import jakarta.inject.Singleton;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Transfers, their audit log, and the blocks that were followed. */
 @Singleton
@@ -42,7 +44,7 @@ public final class JdbcTransferStore implements TransferStore {
     private static final String HELD = " AND EXISTS (SELECT 1 FROM lane WHERE lane.network = transfer.network"
             + " AND lane.sender = transfer.sender AND lane.holder = ?)";
 
-    private static final String ENDED =
+    static final String ENDED =
             " WHERE network = ? AND state IN ('failed', 'replaced', 'expired')" + " AND transaction_id IS NOT NULL";
 
     private final WalletDatabase database;
@@ -63,7 +65,7 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public void record(ReplicaId replica, List<Transition> transitions) {
         database.inTransaction(() -> database.fence().writeAndGet(replica, sql -> {
-            TransitionWriter.write(sql, database.dialect(), transitions);
+            TransitionWriter.write(sql, database, transitions);
             writeCompanions(transitions);
             return true;
         }));
@@ -110,14 +112,14 @@ public final class JdbcTransferStore implements TransferStore {
             if (paidTip.isPresent()) {
                 FollowedBlockRows.keep(sql, network, paidTip.get());
             }
-            TransitionWriter.writeRows(sql, database.dialect(), transitions);
+            TransitionWriter.writeRows(sql, database, transitions);
             new IncomeWriter(sql, database.dialect(), network, income)
                     .write(forkHeight, connected, _ -> TransitionWriter.writeEvents(sql, transitions));
             if (forkHeight == CHAIN_RESET) {
-                FormerChain.leave(sql, database.dialect(), network);
+                FormerChain.leave(sql, database, network);
             }
-            FormerChain.rejoin(sql, database.dialect(), network, connected);
-            JdbcReconciliationStore.write(sql, network, forkHeight, findings);
+            FormerChain.rejoin(sql, database, network, connected);
+            JdbcReconciliationStore.write(sql, database.listener(), network, forkHeight, findings);
         });
         statistics.added(income.payments().size());
     }
@@ -204,6 +206,36 @@ public final class JdbcTransferStore implements TransferStore {
         String condition = ENDED + " AND (transaction_id = ? OR id IN" + FormerTransactions.HOLDER + ")";
         return sent.withFormer(condition, network.toHex(), transaction.toHex(), transaction.toHex()).stream()
                 .findFirst();
+    }
+
+    @Override
+    public Optional<Transfer> findByFormer(BlockHash network, TransactionId former) {
+        return sent.withFormer(" WHERE id IN" + FormerTransactions.HOLDER, former.toHex()).stream()
+                .filter(each -> each.network().equals(network))
+                .findFirst();
+    }
+
+    @Override
+    public Map<TransferId, TransferId> payoutsOf(List<TransferId> transfers) {
+        return Sql.chunks(transfers.stream().map(TransferId::value).toList()).stream()
+                .flatMap(ids -> database
+                        .query(
+                                "SELECT transfer_id, payout_id FROM payout_line WHERE transfer_id IN "
+                                        + Sql.placeholders(ids.size()),
+                                row -> Map.entry(new TransferId(row.getString(1)), new TransferId(row.getString(2))),
+                                ids)
+                        .stream())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public List<Transfer> firstUnrecognised(TransferId payout, int limit) {
+        return sent.select(
+                " WHERE id IN (SELECT transfer_id FROM payout_line WHERE payout_id = ?) AND state <> 'final'"
+                        + " AND NOT EXISTS (SELECT 1 FROM transfer_event WHERE transfer_id = transfer.id AND "
+                        + StepKind.RECOGNISED.matchesSql("cause") + ") ORDER BY id LIMIT ?",
+                payout.value(),
+                limit);
     }
 
     @Override

@@ -1,9 +1,7 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.TransferRows.Change;
-import dev.rensa.wallet.shop.store.ChangedSales;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.List;
@@ -41,7 +39,7 @@ final class TransferUpdates {
         return List.of(change.after().state().isOpen() ? 1 : 0, change.firstVersion() - 1, alsoEnded ? 1 : 0);
     }
 
-    static void write(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
+    static void write(Sql sql, WalletDatabase database, List<Change> changes) throws SQLException {
         int written = 0;
         for (int start = 0; start < changes.size(); ) {
             int end = start + 1;
@@ -50,13 +48,13 @@ final class TransferUpdates {
                 end++;
             }
             if (end - start >= MIN_TOGETHER) {
-                writeEach(sql, dialect, changes.subList(written, start));
-                writeTogether(sql, dialect, changes.subList(start, end));
+                writeEach(sql, database, changes.subList(written, start));
+                writeTogether(sql, database, changes.subList(start, end));
                 written = end;
             }
             start = end;
         }
-        writeEach(sql, dialect, changes.subList(written, changes.size()));
+        writeEach(sql, database, changes.subList(written, changes.size()));
     }
 
     private static boolean isSameStep(Change first, Change other) {
@@ -69,30 +67,32 @@ final class TransferUpdates {
                 && Objects.equals(one.minedIn(), two.minedIn());
     }
 
-    private static void writeTogether(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
+    private static void writeTogether(Sql sql, WalletDatabase database, List<Change> changes) throws SQLException {
         int changed = updateTogether(sql, changes, false);
         if (changed < changes.size()) {
-            prepareEnded(sql, dialect, changes);
+            prepareEnded(sql, database, changes);
             changed += updateTogether(sql, changes, true);
         }
         requireCurrent(changed == changes.size());
     }
 
-    private static void writeEach(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
+    private static void writeEach(Sql sql, WalletDatabase database, List<Change> changes) throws SQLException {
         List<Change> missed = updateEach(sql, changes, false);
         if (!missed.isEmpty()) {
-            prepareEnded(sql, dialect, missed);
+            prepareEnded(sql, database, missed);
             requireCurrent(updateEach(sql, missed, true).isEmpty());
         }
     }
 
     /** A final transfer changes if the chain loses its block. By then it may be packed, and counted for a till. */
-    private static void prepareEnded(Sql sql, Dialect dialect, List<Change> changes) throws SQLException {
+    private static void prepareEnded(Sql sql, WalletDatabase database, List<Change> changes) throws SQLException {
         List<String> ids =
                 changes.stream().map(change -> change.after().id().value()).toList();
-        SentPayments.unpack(sql, dialect, ids);
+        SentPayments.unpack(sql, database.dialect(), ids);
         for (List<String> some : Sql.chunks(ids)) {
-            ChangedSales.ofTransfers(sql, "id IN " + Sql.placeholders(some.size()), some, AssetColumns::operations);
+            database.listener()
+                    .endedTransfersChange(
+                            sql, "id IN " + Sql.placeholders(some.size()), some, AssetColumns::operations);
         }
     }
 

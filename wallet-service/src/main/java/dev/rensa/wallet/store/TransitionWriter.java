@@ -1,9 +1,7 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.refund.RefundRows;
-import dev.rensa.wallet.shop.store.UnpaidSaleSteps;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
@@ -19,18 +17,23 @@ final class TransitionWriter {
 
     private TransitionWriter() {}
 
-    static void write(Sql sql, Dialect dialect, List<Transition> transitions) throws SQLException {
-        writeRows(sql, dialect, transitions);
+    static void write(Sql sql, WalletDatabase database, List<Transition> transitions) throws SQLException {
+        writeRows(sql, database, transitions);
         writeEvents(sql, transitions);
     }
 
     /** Everything except the events. */
-    static void writeRows(Sql sql, Dialect dialect, List<Transition> transitions) throws SQLException {
+    static void writeRows(Sql sql, WalletDatabase database, List<Transition> transitions) throws SQLException {
         List<TransferRows.Change> changes = TransferRows.changes(transitions);
         // Existing transfers are written first, because one may release a nonce that a new transfer uses.
         TransferUpdates.write(
-                sql, dialect, changes.stream().filter(change -> !change.isNew()).toList());
-        insert(sql, dialect, changes.stream().filter(TransferRows.Change::isNew).toList());
+                sql,
+                database,
+                changes.stream().filter(change -> !change.isNew()).toList());
+        insert(
+                sql,
+                database,
+                changes.stream().filter(TransferRows.Change::isNew).toList());
         for (Transition transition : transitions) {
             String approval = transition.approval();
             if (approval != null
@@ -42,21 +45,22 @@ final class TransitionWriter {
         JdbcValidityStore.saveDefined(sql, changes);
         FormerTransactions.write(sql, transitions);
         for (TransferRows.Change change : changes) {
-            RefundRows.follow(sql, change.after());
-            UnpaidSaleSteps.follow(sql, change.after());
+            RefundRows.follow(sql, database.listener(), change.after());
+            database.listener().transferChanged(sql, change.after());
         }
-        JdbcReconciliationStore.forgetRecognised(sql, transitions);
+        JdbcReconciliationStore.forgetRecognised(sql, database.listener(), transitions);
     }
 
     static void writeEvents(Sql sql, List<Transition> transitions) throws SQLException {
         JdbcTransferFeed.append(sql, INSERT_EVENT, transitions, TransitionWriter::event);
     }
 
-    private static void insert(Sql sql, Dialect dialect, List<TransferRows.Change> changes) throws SQLException {
+    private static void insert(Sql sql, WalletDatabase database, List<TransferRows.Change> changes)
+            throws SQLException {
         try {
             sql.batch(TransferRows.INSERT, changes, change -> TransferRows.insertValues(change.after()));
         } catch (SQLException e) {
-            if (dialect.isDuplicate(e)) {
+            if (database.dialect().isDuplicate(e)) {
                 throw new RequestTakenException(e);
             }
             throw e;

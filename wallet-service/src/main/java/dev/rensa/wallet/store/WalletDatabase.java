@@ -5,8 +5,8 @@ import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Schema;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.listener.StoreListener;
 import dev.rensa.wallet.store.packed.PackingSwitch;
-import dev.rensa.wallet.shop.store.SharingSwitch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -43,13 +43,16 @@ public final class WalletDatabase extends Database {
     private static final Logger LOG = Logger.getLogger(WalletDatabase.class);
 
     private final Fence fence = new Fence(this);
+    private final StoreListener listener;
 
+    /** Opens it for work that changes no transfer. */
     public WalletDatabase(DataSource source) {
-        this(source, source);
+        this(source, source, StoreListener.NONE);
     }
 
-    public WalletDatabase(DataSource source, DataSource writeSource) {
+    public WalletDatabase(DataSource source, DataSource writeSource, StoreListener listener) {
         super(source, writeSource, "wallet", Map.of(Dialect.POSTGRESQL, LIMIT_PAUSES + "; " + USE_INDEXES));
+        this.listener = listener;
     }
 
     /**
@@ -103,6 +106,10 @@ public final class WalletDatabase extends Database {
             // Every size works, and the migration explains a database that does not.
             LOG.debug("the size of pages stays as it is", e);
         }
+    }
+
+    StoreListener listener() {
+        return listener;
     }
 
     Fence fence() {

@@ -1,11 +1,8 @@
 package dev.rensa.wallet.transfer;
 
-import dev.rensa.protocol.transaction.Transaction;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 
 /** Rows that are stored in the transaction that accepts a transfer. Both are committed, or neither. */
 @FunctionalInterface
@@ -38,10 +35,9 @@ public interface Companion {
     /**
      * Runs on the writer thread before the request is accepted.
      *
-     * @param paid searches the transactions that paid the request before the database went back
      * @throws TransferRefusedException to refuse the request
      */
-    default void checkForgotten(Supplier<Collection<Transaction>> paid) {}
+    default void check() {}
 
     /** Runs instead of {@link #write} for a request that became parts. Only a sale permits that. */
     default void writeParts(List<Transfer> parts) {

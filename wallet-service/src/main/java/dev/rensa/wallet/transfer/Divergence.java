@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -16,14 +17,21 @@ import java.util.List;
 public record Divergence(NoticeType type, BlockHash network, FollowedBlock block, String detail, long atMillis) {
 
     /** The chain has transactions of paying accounts that the database does not know. */
-    public static Divergence ahead(BlockHash network, Block first, List<Transaction> unknown, long now) {
+    public static Divergence ahead(BlockHash network, List<Block> blocks, List<Transaction> unknown, long now) {
+        Block first = blocks.stream()
+                .filter(block -> block.transactions().contains(unknown.getFirst()))
+                .findFirst()
+                .orElseThrow();
         return new Divergence(
                 NoticeType.CHAIN_AHEAD,
                 network,
                 new FollowedBlock(first.height(), first.hash()),
                 "the chain has transactions of this wallet's accounts that the database does not know: "
                         + unknown.size() + " from height " + first.height() + " on, the first is "
-                        + unknown.getFirst().id() + ". The database went back, or another program uses the same keys",
+                        + unknown.getFirst().id()
+                        + ". The keys were imported, another program uses them, or the database went back to before "
+                        + Instant.ofEpochMilli(first.header().timestampMillis())
+                        + ". In that case repeat the revocations, recoveries and new cards since its snapshot",
                 now);
     }
 

@@ -2,9 +2,11 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.asset.MinedReversal;
 import dev.rensa.wallet.asset.OperationList;
@@ -19,18 +21,21 @@ import java.util.Set;
  * @param unknown transactions of paying accounts that belong to no transfer
  * @param reversals refunds and revocations, whoever sent them
  * @param credited accounts that have got assets, which may settle a debt. Also those that the issuer has changed
+ * @param unfrozen accounts whose freeze has ended
  */
 public record Findings(
         List<Transaction> unknown,
         List<MinedReversal> reversals,
         Set<PublicKey> credited,
+        List<StandingKey> unfrozen,
         List<Divergence> divergences) {
 
-    public static final Findings NONE = new Findings(List.of(), List.of(), Set.of(), List.of());
+    public static final Findings NONE = new Findings(List.of(), List.of(), Set.of(), List.of(), List.of());
 
     public static Findings of(List<Block> blocks, List<Transaction> unknown, List<Divergence> divergences) {
         List<MinedReversal> reversals = new ArrayList<>();
         Set<PublicKey> credited = new HashSet<>();
+        List<StandingKey> unfrozen = new ArrayList<>();
         for (Block block : blocks) {
             reversals.addAll(MinedReversal.in(block));
             for (Transaction transaction : block.transactions()) {
@@ -38,9 +43,13 @@ public record Findings(
                     it.operations().stream()
                             .filter(each -> !(each instanceof Redeem || each instanceof Clear))
                             .forEach(each -> credited.addAll(OperationList.counterparties(each, it.sender())));
+                    it.operations().stream()
+                            .filter(each -> each.kind() == OperationKind.UNFREEZE)
+                            .forEach(each -> unfrozen.add(
+                                    new StandingKey(OperationList.counterparty(each, it.sender()), each.asset())));
                 }
             }
         }
-        return new Findings(unknown, reversals, credited, divergences);
+        return new Findings(unknown, reversals, credited, unfrozen, divergences);
     }
 }

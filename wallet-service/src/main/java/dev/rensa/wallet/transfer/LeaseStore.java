@@ -27,6 +27,12 @@ public interface LeaseStore {
     /** Renews a lease; false when it is lost. */
     boolean renew(ReplicaId replica);
 
+    /** Whether the database has all that this process has committed under its lease. It only reads. */
+    boolean hasOwnCommits();
+
+    /** Ends the leases of the other replicas that hold any of these accounts. */
+    void evict(BlockHash network, ReplicaId replica, Collection<PublicKey> senders);
+
     /** Frees the accounts of all whose lease has run out. */
     void removeExpired();
 

@@ -2,7 +2,6 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.Sha256;
-import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.key.WalletId;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +21,9 @@ public final class Marks {
         return idempotencyKey == null ? hash(wallet, "id", id.value()) : ofKey(wallet, idempotencyKey);
     }
 
-    /** All shared earnings have one mark, because nobody can repeat the choice of their lines. */
+    /** Takes the part of the key that {@link RequestMatcher#markedPart} names. */
     public static Hash ofKey(WalletId wallet, String idempotencyKey) {
-        return hash(wallet, "key", EarningKeys.withoutRandomEnd(idempotencyKey));
+        return hash(wallet, "key", idempotencyKey);
     }
 
     /** The mark of a payout's line, counted from 0. */

@@ -57,6 +57,14 @@ public sealed interface Order {
         };
     }
 
+    /** The transaction that cancels it, in words. */
+    default String describeCancellation() {
+        return switch (this) {
+            case Coins _ -> "a payment of 1 mon to its own account";
+            case Assets _ -> "a transaction without operations";
+        };
+    }
+
     /** The body of a transaction of either version. */
     interface Unsigned {
         Transaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness);

@@ -10,10 +10,13 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
+import dev.rensa.wallet.key.Account;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what is needed to compare the database with the chain. {@link TransferStore} writes most of it. Thread-safe. Every
@@ -54,7 +57,26 @@ public interface ReconciliationStore {
     List<Transaction> unrecorded(BlockHash network, List<Transaction> transactions);
 
     /** The senders of unknown transactions. */
-    Set<PublicKey> sendersOfUnknown(BlockHash network);
+    List<Account> sendersOfUnknown(BlockHash network);
+
+    /** Adds unknown transactions of older blocks. */
+    void addUnknown(List<Transaction> transactions, Divergence divergence);
+
+    Set<TransactionId> unknownIds(BlockHash network, PublicKey sender);
+
+    List<Transaction> unknownById(BlockHash network, Collection<TransactionId> ids);
+
+    /** A sender's transfers from a nonce on that were signed, and have ended unpaid. */
+    List<Transfer> endedFrom(BlockHash network, PublicKey sender, long nonce);
+
+    /** Whether the operator has let this account pay although the wallet lacks some of its transactions. */
+    boolean isReleased(BlockHash network, PublicKey sender);
+
+    /** Releases the accounts that exist at a time, and customers who return later. Null takes that back. */
+    void setReleased(BlockHash network, @Nullable Long atMillis);
+
+    /** The number of unsigned transfers of all replicas that wait for a reason. */
+    int waitingFor(BlockHash network, String reasonCode);
 
     /** The unknown transactions from a sender to any of the recipients. */
     List<Transaction> unknown(BlockHash network, PublicKey sender, Set<PublicKey> recipients);
@@ -72,6 +94,13 @@ public interface ReconciliationStore {
     default boolean covers(BlockHash network, AccountView view) {
         return followedUpTo(network, view.height())
                 .filter(block -> block.hash().toHex().equals(view.block()))
+                .isPresent();
+    }
+
+    /** Whether the stored blocks reach a height. */
+    default boolean covers(BlockHash network, long height) {
+        return followedUpTo(network, Long.MAX_VALUE)
+                .filter(tip -> tip.height() >= height)
                 .isPresent();
     }
 
@@ -105,7 +134,4 @@ public interface ReconciliationStore {
 
     /** The final transfers of a former chain that has returned without them. It may read all transfers. */
     List<Transfer> missingAfterReturn(BlockHash network);
-
-    /** Those of these earnings that have a line of a shared transaction which the database had forgotten. */
-    Set<TransferId> withFoundEarnings(List<Transfer> earnings);
 }

@@ -7,7 +7,6 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
@@ -40,8 +39,11 @@ public record Transfer(
     /** Reason code of a transfer that was unsigned in a backup and may have been paid since. */
     public static final String RESTORED = "restored";
 
-    /** Reason of one that waits because the nodes and the database disagree about its account. */
+    /** Reason of one that waits until the wallet knows the past of its account. */
     public static final String RECONCILING = "reconciling";
+
+    /** Reason of one that waits because the wallet cannot find some transactions of its account. */
+    public static final String UNEXPLAINED_NONCES = "unexplained-nonces";
 
     /** Reason of one that was open when its network was reset. */
     public static final String NETWORK_RESET = "network-reset";
@@ -379,11 +381,11 @@ public record Transfer(
                 && !coins.isSelfPaymentOf(sender());
     }
 
-    /** Whether it gives the points of several sales. It asks the mark, because a network reset removes the key. */
-    public boolean isSharedEarning() {
+    /** Whether it is one request whose operations succeed separately. The transfers of a payout have no keys. */
+    public boolean isBundle() {
         return order() instanceof Order.Assets assets
                 && assets.operations().isSeparable()
-                && Marks.ofKey(wallet(), EarningKeys.SHARED).equals(request.mark());
+                && request.idempotencyKey() != null;
     }
 
     public boolean isGapFiller() {

@@ -37,14 +37,6 @@ public final class TransferRefusedException extends RuntimeException {
         this.document = Problem.of(RejectionStatus.of(rejection.reason()), rejection);
     }
 
-    /** The answer depends on transactions that the wallet has not examined yet. */
-    public static TransferRefusedException reconciling() {
-        return new TransferRefusedException(
-                WalletProblem.BUSY,
-                "the wallet is comparing this account with the chain, which may have paid this request already: "
-                        + "repeat the request later");
-    }
-
     /** Names all senders whose companions have refused a shared commit. */
     public TransferRefusedException concerning(Set<PublicKey> refused) {
         senders = Set.copyOf(refused);

@@ -117,6 +117,15 @@ public interface TransferStore {
     /** Such a transfer by its transaction. */
     Optional<Transfer> findEnded(BlockHash network, TransactionId transaction);
 
+    /** The transfer that has replaced one of its transactions by another. */
+    Optional<Transfer> findByFormer(BlockHash network, TransactionId former);
+
+    /** The ids of the payouts that have some of these transfers. */
+    Map<TransferId, TransferId> payoutsOf(List<TransferId> transfers);
+
+    /** The first transfers of a payout that are not final, and have taken no forgotten transaction. */
+    List<Transfer> firstUnrecognised(TransferId payout, int limit);
+
     /** A sender's final transfer on the current chain that has the highest nonce below a limit. */
     Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce);
 

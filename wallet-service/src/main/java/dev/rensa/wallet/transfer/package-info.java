@@ -31,14 +31,21 @@
 /// together with their blocks. A transfer is compared with them before it gets a nonce and before it ends unpaid
 /// (`Recognition`). The transaction that uses up the nonce of an ended request has its mark too.
 ///
+/// **The wallet signs only when it knows its past** (`RecoveryPhase`). Requests are stored meanwhile. `RecoveryNeed`
+/// says which work waits for which part of the phase. An idle network makes no block that could end it, so each account
+/// may sign its next nonce earlier: any hidden payment of that account has used this nonce.
+///
+/// **A used key stays used** (`UsedKeys`). A new wallet's id follows from its words, so its marks return with them.
+///
 /// **An account gets no nonce while a used nonce is unexplained** (`NonceMismatch`). It waits until these transactions
 /// are in stored blocks. The mempool is not searched instead, because its content differs between nodes and is not
 /// final. A transfer that has expired, or that no node has confirmed, explains no nonce: lost commits may have passed
-/// it on. Without unknown transactions all this costs one hash per transfer and one query per account.
+/// it on. Older transactions are searched backwards (`AccountHistory`), so a node cannot invent used nonces. Without
+/// unknown transactions all this costs one hash per transfer and one query per account.
 ///
 /// **A shorter chain frees no nonce.** If the chain has lost a final transfer, its bytes are submitted again. Neither
 /// a later transfer nor a gap filler takes its nonce meanwhile. After its deadline it is signed again with that nonce
-/// (`Repayments`).
+/// (`Repayments`). Its refunds then name the new transaction (`RenewedSales`).
 ///
 /// **One transfer can have several transactions with the same nonce.** Raising the fee or cancelling signs a
 /// replacement. The chain accepts only one of them. All are kept, also for completed transfers, because a block

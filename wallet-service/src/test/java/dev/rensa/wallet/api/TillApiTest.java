@@ -19,6 +19,7 @@ import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
 import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.shop.customer.Customers;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.tls.TlsConfigurationRegistry;
@@ -53,6 +54,9 @@ class TillApiTest {
 
     @Inject
     Nodes nodes;
+
+    @Inject
+    Customers customers;
 
     @Inject
     RequestAdmission admission;
@@ -99,6 +103,12 @@ class TillApiTest {
                 .jsonPath();
         post(enroller, "/wallets", request).statusCode(200).body("id", equalTo(hanako.get("id")));
         refused(post(ADMIN, "/wallets", request), 409, "reference-taken");
+        chain.fund(customers.keyOf("namesake", Customers.Origin.ENROLLER), 1);
+        for (int status : List.of(201, 200)) {
+            post(enroller, "/wallets", "{'label':'taro','reference':'namesake'}")
+                    .statusCode(status)
+                    .body("returned", equalTo(true));
+        }
         refused(
                 json(enroller, "{'label':'Hanako'}")
                         .header("Prefer", "names=distinct")

@@ -145,7 +145,7 @@ class BackupStoryTest {
         Archive.Restored restored = next.restore(former.backup(PASSPHRASE), PASSPHRASE);
 
         assertThat(indexes()).isNotEmpty().containsExactlyInAnyOrderElementsOf(indexes);
-        assertThat(restored).isEqualTo(new Archive.Restored(2, 4, 0, 0));
+        assertThat(restored).isEqualTo(new Archive.Restored(2, 4, 0, 0, restored.lost()));
         assertThat(Rows.of(next.database())).isEqualTo(before);
         assertThat(approval(former).restored()).isFalse();
         assertThat(approval(next).restored()).isTrue();

@@ -368,7 +368,7 @@ class BooksStoryTest {
                 bookkeeper,
                 bench.nodes(),
                 bench.engine().tracker(),
-                new Tracker.Settings(WalletBench.CONFIRMATIONS, Duration.ZERO, WalletBench.LEASE));
+                new Tracker.Settings(WalletBench.CONFIRMATIONS, Duration.ZERO, WalletBench.LEASE, Duration.ZERO));
     }
 
     private void pay(Account from, PublicKey to, long mon) {

@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.wallet.backup.Archive;
+import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ class EarlierBackupTest {
         archive.restore(
                 reader -> new JdbcArchive(former, () -> null).read(new WithoutAdded(reader)),
                 (secret, place) -> secret,
-                1);
+                new LostPeriod(0, 1));
 
         assertThat(present.first("SELECT chain FROM payout", row -> row.getInt(1)))
                 .contains(0);

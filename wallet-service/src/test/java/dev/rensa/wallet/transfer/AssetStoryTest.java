@@ -370,7 +370,7 @@ class AssetStoryTest {
     }
 
     private EventPresenter presenter() {
-        Presenter presenter = new Presenter(wallet.nodes(), "rns", chain::height);
+        Presenter presenter = new Presenter(wallet.nodes(), "rns", chain::height, () -> 0);
         return new EventPresenter(presenter, new ReceivedPresenter(presenter));
     }
 }

@@ -57,9 +57,9 @@ class OlderChainReplicasTest {
     }
 
     @Test
-    void shouldPayThemAgainWithoutANewRequest() {
+    void shouldPayThemAgainWithoutANewRequestAfterAllReplicasHaveRestarted() {
         outgrowTheLostBlocks();
-        holder.close();
+        restart();
 
         keeper.runUntil(() -> chain.balance(SHOP) == 11 && areFinal());
     }

@@ -28,7 +28,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcReconciliationStore;
-import dev.rensa.wallet.transfer.writer.TransferJournal;
+import dev.rensa.wallet.transfer.fate.Fate;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -333,7 +333,7 @@ class RestoredLedgerTest {
         paid(give(means, "second"));
         wallet.runUntil(() -> !wallet.current(repeated).state().isOpen());
 
-        assertThat(wallet.current(repeated).reasonCode()).isEqualTo(TransferJournal.ENDED_BEFORE);
+        assertThat(wallet.current(repeated).reasonCode()).isEqualTo(Fate.ENDED_BEFORE);
         assertThat(held(means)).isEqualTo(500);
         assertThat(wallet.lost()).isEmpty();
     }

@@ -1,13 +1,12 @@
 package dev.rensa.wallet.api.admin;
 
-import dev.rensa.wallet.api.common.TillAssetView;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.api.common.PublicUrl;
-
+import dev.rensa.wallet.api.common.TillAssetView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,9 +47,7 @@ public final class AdminViews {
                     till == null ? null : till.shopWallet(),
                     till == null
                             ? null
-                            : till.assets().stream()
-                                    .map(TillAssetView::of)
-                                    .toList(),
+                            : till.assets().stream().map(TillAssetView::of).toList(),
                     key.admits().isEmpty()
                             ? null
                             : key.admits().stream().map(AssetId::toHex).toList(),

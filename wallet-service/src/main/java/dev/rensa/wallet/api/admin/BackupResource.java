@@ -40,6 +40,7 @@ import java.util.concurrent.Semaphore;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
 
@@ -49,6 +50,8 @@ import org.jboss.resteasy.reactive.multipart.FileUpload;
 @RolesAllowed("admin")
 @Tag(name = "backup")
 public class BackupResource {
+
+    private static final Logger LOG = Logger.getLogger(BackupResource.class);
 
     private final Backups backups;
     private final Restoration restoration;
@@ -150,11 +153,12 @@ public class BackupResource {
             } finally {
                 policies.forget();
             }
+            LOG.warn(restored.lost().advice());
             faucet.forget();
             ring.refresh();
             audit.add(caller.actor(), "backup-restored", restored.summary());
             return new AdminViews.RestoredView(
-                    restored.wallets(), restored.transfers(), restored.held(), restored.open(), Backups.AFTER_RESTORE);
+                    restored.wallets(), restored.transfers(), restored.held(), restored.open(), restored.warning());
         } finally {
             turn.release();
         }
@@ -165,7 +169,10 @@ public class BackupResource {
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Releases the unsigned transfers of a restored backup. Use it only if the original "
-                    + "wallet is permanently stopped and has not paid them")
+                    + "wallet is permanently stopped and has not paid them",
+            description =
+                    "If an account waits with `unexplained-nonces`, this also lets all present accounts pay without"
+                            + " their missing transactions. A request that one of those has paid is then no longer recognised.")
     @APIResponse(responseCode = "200", description = "The numbers of released and of still held transfers")
     @APIResponse(responseCode = "503", description = "no-node")
     public AdminViews.ReleasedView releaseTransfers() {

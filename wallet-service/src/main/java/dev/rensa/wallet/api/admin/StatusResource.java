@@ -4,10 +4,12 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import io.quarkus.vertx.http.Compressed;
@@ -29,6 +31,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "status")
 public class StatusResource {
 
+    private final Backups backups;
+    private final RecoveryPhase phase;
     private final Nodes nodes;
     private final TransferWriter writer;
     private final Tracker tracker;
@@ -48,7 +52,11 @@ public class StatusResource {
             Tracker.Settings settings,
             KeyRing ring,
             Caller caller,
-            Clock clock) {
+            Clock clock,
+            RecoveryPhase phase,
+            Backups backups) {
+        this.backups = backups;
+        this.phase = phase;
         this.nodes = nodes;
         this.writer = writer;
         this.tracker = tracker;
@@ -88,12 +96,17 @@ public class StatusResource {
                 clock.millis(),
                 isLimited
                         ? new StatusViews.ReconciliationView(
-                                0, reconciliation.missingBlocks(), null, reconciliation.problem())
+                                0, reconciliation.missingBlocks(), null, reconciliation.problem(), null)
                         : reconciliation,
                 ledger.map(StatusView.LedgerView::rules).orElse(null),
                 ledger.map(StatusView.LedgerView::timeMillis).orElse(null),
                 NodeHealth.standstillOf(nodes.health()).orElse(null),
-                isLimited ? true : null);
+                isLimited ? true : null,
+                StatusViews.RecoveryPhaseView.of(phase.state()),
+                backups.lastRestore()
+                        .filter(_ -> !isLimited)
+                        .map(StatusViews.LostPeriodView::of)
+                        .orElse(null));
     }
 
     private static StatusViews.NodeHealthView view(NodeHealth health) {

@@ -3,8 +3,12 @@ package dev.rensa.wallet.api.admin;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.wallet.api.event.EventViews;
+import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Reconciliation;
+import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.RecoveryWait;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.tracking.TrackingProblem;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -28,6 +32,8 @@ public final class StatusViews {
      * @param ledgerTimeMillis the ledger time at the last check of the nodes
      * @param standstill why no block of a quorum network becomes final; absent if blocks follow
      * @param limited present if the caller's key is limited to some wallets
+     * @param recovery present while the wallet does not know its past
+     * @param lastRestore absent if no backup was restored into this database
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "StatusView")
@@ -46,7 +52,42 @@ public final class StatusViews {
             @Nullable Integer rules,
             @Nullable Long ledgerTimeMillis,
             @Nullable StandstillView standstill,
-            @Nullable Boolean limited) {}
+            @Nullable Boolean limited,
+            @Nullable RecoveryPhaseView recovery,
+            @Nullable LostPeriodView lastRestore) {}
+
+    /**
+     * What the wallet waits for until it knows its past.
+     *
+     * @param sinceMillis when the phase began
+     * @param waitsFor some of {@code blocks}, {@code old-blocks}, {@code new-block}, {@code sales}, {@code node} and
+     *     {@code repayments}
+     * @param detail the same as a sentence
+     */
+    public record RecoveryPhaseView(long sinceMillis, List<String> waitsFor, String detail) {
+
+        static @Nullable RecoveryPhaseView of(RecoveryPhase.State state) {
+            List<String> codes =
+                    state.waits().stream().sorted().map(RecoveryWait::code).toList();
+            return codes.isEmpty()
+                    ? null
+                    : new RecoveryPhaseView(state.sinceMillis(), codes, RecoveryWait.describe(state.waits()));
+        }
+    }
+
+    /**
+     * The time whose changes a restore has lost.
+     *
+     * @param lostFromMillis when the backup was made
+     * @param lostUntilMillis when it was restored
+     * @param step what the operator must repeat
+     */
+    public record LostPeriodView(long lostFromMillis, long lostUntilMillis, String step) {
+
+        static LostPeriodView of(LostPeriod lost) {
+            return new LostPeriodView(lost.fromMillis(), lost.untilMillis(), lost.advice() + ".");
+        }
+    }
 
     /**
      * How far the wallet and the chain agree.
@@ -55,13 +96,15 @@ public final class StatusViews {
      * @param missingBlocks blocks that the wallet has read and the best node lacks
      * @param lastDivergence the latest event {@code chain}, absent if there never was one
      * @param problem why the wallet waits for its operator, if it does
+     * @param stuckTransfers ids of up to 20 transfers that have held up their accounts for too long; absent without any
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReconciliationView(
             int heldTransfers,
             long missingBlocks,
             EventViews.@Nullable DivergenceView lastDivergence,
-            @Nullable TrackingProblemView problem) {
+            @Nullable TrackingProblemView problem,
+            @Nullable List<String> stuckTransfers) {
 
         public static ReconciliationView of(Reconciliation state, @Nullable TrackingProblem problem) {
             DivergenceNotice last = state.last();
@@ -69,14 +112,18 @@ public final class StatusViews {
                     state.heldTransfers(),
                     state.missingBlocks(),
                     last == null ? null : EventViews.DivergenceView.of(last),
-                    problem == null ? null : new TrackingProblemView(problem.code(), problem.detail(), problem.step()));
+                    problem == null ? null : new TrackingProblemView(problem.code(), problem.detail(), problem.step()),
+                    state.stuck().isEmpty()
+                            ? null
+                            : state.stuck().stream().map(TransferId::value).toList());
         }
     }
 
     /**
      * Why the wallet waits for its operator.
      *
-     * @param code {@code other-ledger}, {@code other-network} or {@code history-missing}
+     * @param code {@code other-ledger}, {@code other-network}, {@code history-missing},
+     *     {@code unexplained-nonces}, {@code recovery-stuck} or {@code transfer-stuck}
      * @param step what ends it
      */
     public record TrackingProblemView(String code, String detail, String step) {}

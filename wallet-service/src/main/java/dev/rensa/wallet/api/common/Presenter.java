@@ -14,14 +14,17 @@ public final class Presenter {
     private final Nodes nodes;
     private final String fallbackPrefix;
     private final LongSupplier followedHeight;
+    private final LongSupplier missingBlocks;
 
     /**
      * Creates a presenter.
      *
      * @param followedHeight height up to which transfer states reflect the chain
      * @param fallbackPrefix prefix of addresses until a node has reported the network's
+     * @param missingBlocks the followed blocks that the best node lacks
      */
-    public Presenter(Nodes nodes, String fallbackPrefix, LongSupplier followedHeight) {
+    public Presenter(Nodes nodes, String fallbackPrefix, LongSupplier followedHeight, LongSupplier missingBlocks) {
+        this.missingBlocks = missingBlocks;
         this.nodes = nodes;
         this.fallbackPrefix = fallbackPrefix;
         this.followedHeight = followedHeight;
@@ -31,6 +34,12 @@ public final class Presenter {
     public @Nullable Long followedHeight() {
         long height = followedHeight.getAsLong();
         return height < 0 ? null : height;
+    }
+
+    /** Whether the wallet has read the block of this height, and the best node lacks it now. */
+    public boolean isMissing(@Nullable Long height) {
+        long missing = missingBlocks.getAsLong();
+        return height != null && missing > 0 && height > followedHeight.getAsLong() - missing;
     }
 
     public String address(PublicKey key) {

@@ -2,9 +2,9 @@ package dev.rensa.wallet.api.common;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.wallet.access.Till;
+
 /** An asset of a till, with the daily limits as quantities. */
-public record TillAssetView(
-        String asset, String symbol, String name, int decimals, String maxCharge, String maxEarn) {
+public record TillAssetView(String asset, String symbol, String name, int decimals, String maxCharge, String maxEarn) {
 
     public static TillAssetView of(Till.Allowance allowance) {
         AssetDefinition asset = allowance.definition();

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.api.payment;
 
-import dev.rensa.wallet.api.wallet.CustomerDesk;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.asset.AssetId;
@@ -14,7 +13,7 @@ import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.common.WalletLookup;
-
+import dev.rensa.wallet.api.wallet.CustomerDesk;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.Wallets;
@@ -173,8 +172,7 @@ public class MoveInTrialResource {
 
     /** Whether a restore has lost this customer. Only the real payout can then recognise what was issued before. */
     private boolean isForgotten(String reference) {
-        return assets.lots(customers.keyOf(reference), null)
-                .known();
+        return assets.lots(customers.keyOf(reference), null).known();
     }
 
     private List<String> frozen(AssetId asset, Map<PublicKey, String> existing) {

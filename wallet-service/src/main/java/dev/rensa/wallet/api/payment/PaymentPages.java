@@ -14,6 +14,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class PaymentPages {
 
+    private final RecoveryPhase phase;
     private final PaymentLists lists;
     private final AssetLookup assets;
     private final Nodes nodes;
@@ -42,7 +44,9 @@ public final class PaymentPages {
             TransferPresenter presenter,
             ReceivedPresenter received,
             BlockTimes times,
-            ReceivedStore searches) {
+            ReceivedStore searches,
+            RecoveryPhase phase) {
+        this.phase = phase;
         this.searches = searches;
         this.times = times;
         this.lists = lists;
@@ -98,9 +102,9 @@ public final class PaymentPages {
     public ReceivedPayment findReceived(List<String> wallets, String id) {
         BlockHash network = nodes.requireNetwork().hash();
         try {
-            return lists.findReceived(network, Hash.fromHex(id))
-                    .filter(found ->
-                            wallets.isEmpty() || wallets.contains(found.wallet().value()))
+            return phase.find(() -> lists.findReceived(network, Hash.fromHex(id))
+                            .filter(found -> wallets.isEmpty()
+                                    || wallets.contains(found.wallet().value())))
                     .orElseThrow(PaymentPages::unknownPayment);
         } catch (IllegalArgumentException e) {
             throw unknownPayment();

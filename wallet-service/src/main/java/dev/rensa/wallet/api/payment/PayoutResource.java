@@ -18,6 +18,7 @@ import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.writer.Payouts;
@@ -64,6 +65,7 @@ public class PayoutResource {
     /** The states of each are counted. */
     private static final int MAX_LIST = 100;
 
+    private final RecoveryPhase phase;
     private final PayoutSubmitter payouts;
     private final WalletLookup lookup;
     private final CoinReader reader;
@@ -83,7 +85,9 @@ public class PayoutResource {
             Nodes nodes,
             PayoutStore store,
             PayoutPresenter presenter,
-            Caller caller) {
+            Caller caller,
+            RecoveryPhase phase) {
+        this.phase = phase;
         this.payouts = payouts;
         this.lookup = lookup;
         this.reader = reader;
@@ -236,8 +240,8 @@ public class PayoutResource {
                     int from,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
         Wallet wallet = lookup.wallet(id);
-        Payout payout = store.find(new TransferId(payoutId))
-                .filter(found -> found.wallet().equals(wallet.id()))
+        Payout payout = phase.find(() -> store.find(new TransferId(payoutId))
+                        .filter(found -> found.wallet().equals(wallet.id())))
                 .orElseThrow(() ->
                         new ProblemException(WalletProblem.UNKNOWN_PAYOUT, "this wallet has no payout with this id"));
 

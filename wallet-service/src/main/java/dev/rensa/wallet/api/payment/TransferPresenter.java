@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class TransferPresenter {
 
+    private static final String MISSING =
+            "the nodes lack its block now. If the ledger has lost it, the wallet pays it again";
+
     private final Presenter presenter;
 
     public TransferPresenter(Presenter presenter) {
@@ -43,10 +46,11 @@ public final class TransferPresenter {
     }
 
     private Outcome outcome(Transfer transfer) {
+        boolean isMissing = !transfer.isOfFormerChain() && presenter.isMissing(transfer.height());
         return new Outcome(
                 transfer.state(),
-                transfer.reasonCode(),
-                transfer.reason(),
+                isMissing ? Transfer.RECONCILING : transfer.reasonCode(),
+                isMissing ? MISSING : transfer.reason(),
                 transfer.order().memo(),
                 operations(transfer));
     }

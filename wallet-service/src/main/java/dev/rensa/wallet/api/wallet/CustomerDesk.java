@@ -1,8 +1,9 @@
 package dev.rensa.wallet.api.wallet;
 
 import dev.rensa.protocol.crypto.PublicKey;
-import jakarta.ws.rs.core.Response;
 import dev.rensa.wallet.key.WalletId;
+import jakarta.ws.rs.core.Response;
+
 /** The wallets of customers. They share their routes with other wallets, and the shop keeps them. */
 public interface CustomerDesk {
 

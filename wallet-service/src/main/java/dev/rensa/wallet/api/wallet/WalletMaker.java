@@ -4,7 +4,6 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.common.RequestReader;
-
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;

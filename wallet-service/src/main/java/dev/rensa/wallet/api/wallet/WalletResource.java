@@ -9,7 +9,6 @@ import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
-
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
@@ -79,7 +78,6 @@ public class WalletResource {
             AuditLog audit,
             Caller caller,
             DistinctNames names,
-            
             CustomerDesk customers) {
         this.customers = customers;
         this.names = names;

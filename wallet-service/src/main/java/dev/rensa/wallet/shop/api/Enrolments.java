@@ -1,25 +1,25 @@
 package dev.rensa.wallet.shop.api;
 
-import dev.rensa.wallet.api.wallet.CustomerDesk;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.wallet.api.wallet.WalletBodies;
-import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.api.wallet.WalletPresenter;
-import dev.rensa.wallet.api.wallet.WalletViews;
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.api.caller.Caller;
-import dev.rensa.wallet.shop.card.CardStore;
-import dev.rensa.wallet.shop.customer.Admissions;
-import dev.rensa.wallet.shop.customer.Customers;
+import dev.rensa.wallet.api.wallet.CustomerDesk;
+import dev.rensa.wallet.api.wallet.WalletBodies;
+import dev.rensa.wallet.api.wallet.WalletPresenter;
+import dev.rensa.wallet.api.wallet.WalletViews;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
+import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.shop.card.CardStore;
+import dev.rensa.wallet.shop.customer.Admissions;
+import dev.rensa.wallet.shop.customer.Customers;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -95,7 +95,9 @@ final class Enrolments implements CustomerDesk {
                         .findFirst())
                 .map(wallet -> {
                     requireUsable(wallet);
-                    return Response.ok(admitted(wallet)).build();
+                    WalletViews.WalletView view = admitted(wallet);
+                    return Response.ok(cards.hasReturned(wallet.id()) ? view.asReturned() : view)
+                            .build();
                 });
     }
 

@@ -1,9 +1,8 @@
 package dev.rensa.wallet.shop.api;
 
-import dev.rensa.wallet.api.common.TillAssetView;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.wallet.access.Till;
+import dev.rensa.wallet.api.common.TillAssetView;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,6 @@ public final class SaleViews {
 
     /** What a till's key is for. */
     public record TillView(String name, String shop, String shopName, List<TillAssetView> assets) {}
-
 
     /**
      * A sale as it is now.

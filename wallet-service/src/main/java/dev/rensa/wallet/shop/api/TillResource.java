@@ -1,7 +1,7 @@
 package dev.rensa.wallet.shop.api;
 
-import dev.rensa.wallet.api.common.TillAssetView;
 import dev.rensa.wallet.api.common.Presenter;
+import dev.rensa.wallet.api.common.TillAssetView;
 import dev.rensa.wallet.shop.sale.Seller;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;

@@ -33,4 +33,9 @@ public interface CardStore {
 
     /** Whether an enroller has created the wallet, or an administrator has permitted it. */
     boolean isOpenToEnrollers(WalletId wallet);
+
+    /** Notes that the ledger knew a customer's account before the wallet was stored. */
+    void markReturned(WalletId wallet);
+
+    boolean hasReturned(WalletId wallet);
 }

@@ -19,7 +19,8 @@ import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.tracking.ReadBlocks;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -36,6 +37,7 @@ public final class CustomerHistory {
 
     private static final int PAGE = 1_000;
 
+    private final RecoveryPhase phase;
     private final Nodes nodes;
     private final PaymentLists payments;
     private final ReceivedStore received;
@@ -49,7 +51,9 @@ public final class CustomerHistory {
             ReceivedStore received,
             ReconciliationStore reconciliation,
             UnknownTransactions unknown,
-            Clock clock) {
+            Clock clock,
+            RecoveryPhase phase) {
+        this.phase = phase;
         this.nodes = nodes;
         this.payments = payments;
         this.received = received;
@@ -73,12 +77,14 @@ public final class CustomerHistory {
     /** Empty for an account that was never used. */
     Optional<Past> of(PublicKey account) {
         Network network = nodes.requireNetwork();
+        // A stale node would show an earlier customer as a new one.
+        phase.require(RecoveryNeed.PAST);
         CanonicalChain chain = nodes.chain()
                 .orElseThrow(() -> new NodeUnavailableException("no node can tell whether this customer has points"));
         String address = new Address(network.addressPrefix(), account).toString();
         AccountView view = chain.account(address);
         if (view.pendingNextNonce() > 0) {
-            ReadBlocks.require(reconciliation, network.hash(), account, view);
+            phase.require(() -> !reconciliation.isBehind(network.hash(), account, view));
             return Optional.of(read(network.hash(), account, chain));
         }
         boolean hasReceived = view.pendingBalance() > 0
@@ -91,7 +97,8 @@ public final class CustomerHistory {
     void record(Past past) {
         Block first = past.first();
         if (first != null) {
-            unknown.add(past.sent(), Divergence.ahead(past.network(), first, past.sent(), clock.millis()));
+            reconciliation.addUnknown(
+                    past.sent(), Divergence.ahead(past.network(), List.of(first), past.sent(), clock.millis()));
         }
         unknown.examineAgain(past.account());
         received.requestSearch(past.network());

@@ -2,11 +2,11 @@ package dev.rensa.wallet.shop.customer;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.access.AuditLog;
-import dev.rensa.wallet.shop.card.CardStore;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.shop.card.CardStore;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
@@ -82,6 +82,7 @@ public final class Customers {
         Optional<CustomerHistory.Past> past = history.of(derived.key());
         past.ifPresent(found -> store(derived.wallet(), origin, actor, () -> {
             wallets.addDerived(derived, true);
+            cards.markReturned(derived.wallet().id());
             history.record(found);
         }));
         return past.isPresent();

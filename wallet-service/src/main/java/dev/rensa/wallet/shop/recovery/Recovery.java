@@ -24,8 +24,11 @@ public record Recovery(
         boolean isOpen,
         Transfer.@Nullable Reason failure) {
 
+    /** Begins the idempotency keys of the steps. */
+    public static final String KEY = "recovery ";
+
     /** The idempotency key of a step. The freeze is step 0. No client's key has a space. */
     String key(int step) {
-        return "recovery " + id + " " + step;
+        return KEY + id + " " + step;
     }
 }

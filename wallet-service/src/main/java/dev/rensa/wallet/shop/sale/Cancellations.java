@@ -110,7 +110,7 @@ public final class Cancellations {
         Stream.concat(sale.parts().reversed().stream().map(Sale.Part::step), Stream.of(sale.earning()))
                 .filter(SaleStep::isPending)
                 .flatMap(step -> Optional.ofNullable(step.transfer()).flatMap(transfers::find).stream())
-                .filter(transfer -> !transfer.isSharedEarning())
+                .filter(transfer -> !EarningKeys.isShared(transfer))
                 // Refunds may name a transfer that the chain has lost, so that one is paid again first.
                 .filter(transfer -> !transfer.isBeingCancelled() && !transfers.wasFinal(transfer.id()))
                 .forEach(transfer -> {

@@ -103,7 +103,7 @@ public final class CardPositions {
         Set<PublicKey> passed = new HashSet<>();
         Holding holding = first;
         while (passed.add(holding.account())) {
-            Optional<RefundStore.Successor> next = store.successor(holding);
+            Optional<RefundStore.Successor> next = store.successor(holding).filter(it -> !it.isOutdated());
             if (next.isPresent() && next.get().isMoving()) {
                 throw new ProblemException(WalletProblem.BUSY, "a recovery is moving this card's points: try again");
             }

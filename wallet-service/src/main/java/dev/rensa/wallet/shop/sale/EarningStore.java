@@ -4,9 +4,11 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Stores which transfer gives the points of a sale. Safe for concurrent threads and replicas. */
@@ -39,4 +41,7 @@ public interface EarningStore {
 
     /** Deletes the lines of an unknown transaction that was not signed as shared or forwarded earnings. */
     void dismiss(BlockHash network, Transaction unknown);
+
+    /** Those of these earnings that would pay a found line again. */
+    Set<TransferId> withFoundLines(List<Transfer> earnings);
 }

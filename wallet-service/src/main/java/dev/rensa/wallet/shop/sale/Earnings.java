@@ -21,15 +21,18 @@ import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.Transition;
-import dev.rensa.wallet.transfer.writer.TransferJournal;
+import dev.rensa.wallet.transfer.fate.Fate;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
 
@@ -44,7 +47,7 @@ public final class Earnings {
 
     private static final long MAX_PAUSE_MILLIS = 600_000;
 
-    /** No backup brings back a sale of this age while the process runs, so the nodes are not asked for its refunds. */
+    /** The wallet has read all blocks since a sale of this age, so the nodes are not asked for its refunds. */
     static final long NEW_FOR_MILLIS = 30_000;
 
     /** A refused order waits for this fraction of its sale's age, so that lasting refusals cost little. */
@@ -53,14 +56,19 @@ public final class Earnings {
     /** Sales of one round that are ordered at the same time, so that they share commits. */
     private static final int MAX_AT_ONCE = 32;
 
+    /** Refusals that no later attempt can overcome. */
+    private static final Set<String> LASTING =
+            Set.of(WalletProblem.OTHER_NETWORK.code(), WalletProblem.ORDER_PAID.code());
+
     private static final Transfer.Reason UNDONE =
             new Transfer.Reason(WalletProblem.ORDER_UNDONE.code(), "the sale was undone before its points were given");
 
+    private final RecoveryPhase phase;
     private final SaleStore store;
     private final EarningStore earnings;
     private final SharedEarnings shared;
     private final ForwardedEarnings forwarded;
-    private final ForgottenIssues forgotten;
+    private final ForgottenSales forgotten;
     private final LedgerRefunds ledger;
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
@@ -68,23 +76,24 @@ public final class Earnings {
     private final Assets assets;
     private final Nodes nodes;
     private final Clock clock;
-    private final long startedMillis;
 
     public Earnings(
             SaleStore store,
             EarningStore earnings,
             ForwardedEarnings forwarded,
-            ForgottenIssues forgotten,
+            ForgottenSales forgotten,
             LedgerRefunds ledger,
             AssetOrders orders,
             IssuerAccounts issuers,
             SpendingRules rules,
             Assets assets,
             Nodes nodes,
-            Clock clock) {
+            Clock clock,
+            RecoveryPhase phase) {
+        this.phase = phase;
         this.store = store;
         this.earnings = earnings;
-        this.shared = new SharedEarnings(earnings, orders, issuers, assets, nodes, clock);
+        this.shared = new SharedEarnings(earnings, orders, issuers, assets, nodes, clock, phase);
         this.forwarded = forwarded;
         this.forgotten = forgotten;
         this.ledger = ledger;
@@ -94,13 +103,12 @@ public final class Earnings {
         this.assets = assets;
         this.nodes = nodes;
         this.clock = clock;
-        this.startedMillis = clock.millis();
     }
 
     /** Refuses a sale before anything is spent, if it is known that the issuer cannot give its points. */
     void requirePossible(Sale.Terms terms) {
         Account issuer = issuers.of(terms.asset());
-        forgotten.checkNew(terms, issuer.key());
+        forgotten.requireUngiven(terms, issuer::key);
         String wallet = issuer.wallet().value();
         AssetDefinition asset = assets.definition(terms.asset());
         rules.policy(wallet).ifPresent(policy -> {
@@ -125,7 +133,10 @@ public final class Earnings {
     /** Prepares the issue of a new sale that spends nothing. */
     PreparedTransfer prepareFirst(Sale.Terms terms, String actor) {
         PreparedTransfer prepared = prepare(terms, 1, actor);
-        forgotten.checkNew(terms, prepared.request().from().key());
+        // The nonce of this issuer does not show what a former one has given.
+        phase.require(() -> phase.allows(RecoveryNeed.PAST)
+                || ledger.followedHeight(terms.network()) >= prepared.sender().height());
+        forgotten.requireUngiven(terms, prepared.request().from()::key);
         return prepared;
     }
 
@@ -169,7 +180,7 @@ public final class Earnings {
             return orderIfOwed(id);
         }
         LaterOrders.refusal("the points of sale " + id, () -> give(sale)).ifPresent(refusal -> {
-            if (refusal.code().equals(WalletProblem.OTHER_NETWORK.code())) {
+            if (LASTING.contains(refusal.code())) {
                 store.giveUpEarning(id, refusal);
             } else {
                 store.postponeEarning(id, refusal, nextAttemptMillis(sale, clock.millis()));
@@ -186,10 +197,11 @@ public final class Earnings {
     private void give(Sale sale) {
         Sale.Terms terms = sale.terms();
         CurrentNetwork.require(nodes, "the sale", terms.network());
-        boolean isNew = terms.atMillis() >= Math.max(startedMillis, clock.millis() - NEW_FOR_MILLIS);
-        if (!isNew) {
-            forgotten.checkOwed(terms);
+        boolean isNew = terms.atMillis() >= clock.millis() - NEW_FOR_MILLIS;
+        if (!phase.allows(RecoveryNeed.EVERYTHING) || !forgotten.areExamined(terms.network(), terms.holder())) {
+            return;
         }
+        forgotten.requireUngiven(terms, () -> issuers.of(terms.asset()).key());
         Optional<EarningStore.Found> found = earnings.found(terms).filter(line -> line.units() == terms.earned());
         if (found.isPresent()) {
             found.map(EarningStore.Found::transfer).ifPresent(transfer -> earnings.link(terms.id(), transfer));
@@ -247,7 +259,7 @@ public final class Earnings {
     /** Whether an issue has ended unpaid, and is to be ordered again. One that somebody has cancelled is not. */
     public static boolean wasRefused(Transfer issue) {
         return !issue.state().isOpen()
-                && (Obstacle.isRuleCode(issue.reasonCode()) || TransferJournal.ENDED_BEFORE.equals(issue.reasonCode()));
+                && (Obstacle.isRuleCode(issue.reasonCode()) || Fate.ENDED_BEFORE.equals(issue.reasonCode()));
     }
 
     /** Continues the sales that no request waits for. */

@@ -2,7 +2,6 @@ package dev.rensa.wallet.shop.sale;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.IssuerAccounts;
@@ -20,7 +19,7 @@ public final class ForwardedEarnings {
     private final EarningStore store;
     private final CardPositions positions;
     private final LedgerRefunds ledger;
-    private final ForgottenIssues forgotten;
+    private final ForgottenSales forgotten;
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
 
@@ -28,7 +27,7 @@ public final class ForwardedEarnings {
             EarningStore store,
             CardPositions positions,
             LedgerRefunds ledger,
-            ForgottenIssues forgotten,
+            ForgottenSales forgotten,
             AssetOrders orders,
             IssuerAccounts issuers) {
         this.store = store;
@@ -48,7 +47,7 @@ public final class ForwardedEarnings {
         Account issuer = issuers.of(sale.asset());
         ledger.requireRead(sale.network(), issuer.key());
         // The writer would not recognise an issue to the former account.
-        if (forgotten.exists(sale)) {
+        if (forgotten.haveGivenPoints(sale)) {
             return false;
         }
         List<AssetOperation> operations = ForwardedIssue.of(Earnings.issue(sale), present);

@@ -8,8 +8,8 @@ import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Reversal;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
-import dev.rensa.wallet.asset.EmptyReversal;
 import dev.rensa.wallet.asset.LotSums;
+import dev.rensa.wallet.asset.NamedSale;
 import dev.rensa.wallet.shop.sale.SaleRefund.Effect;
 import dev.rensa.wallet.shop.sale.SaleRefund.Origin;
 import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
@@ -66,15 +66,9 @@ record FoundRefund(
     Optional<RefundMemo> memo(Sale sale, Set<TransactionId> ids) {
         return operations.stream()
                 .filter(each -> each.asset().equals(sale.terms().asset()))
-                .filter(each -> undoneBy(each).filter(ids::contains).isPresent())
+                .filter(each -> NamedSale.in(each).filter(ids::contains).isPresent())
                 .findFirst()
                 .flatMap(first -> RefundMemo.in(first, sale));
-    }
-
-    static Optional<TransactionId> undoneBy(AssetOperation operation) {
-        return operation instanceof Reversal it
-                ? Optional.of(it.sale())
-                : EmptyReversal.in(operation).map(EmptyReversal::sale);
     }
 
     /** A revocation settles the debt first. A memo cannot make the card owe more than the sale has given. */

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale;
 
+import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.asset.ReversalsView.ReversalView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -14,22 +15,25 @@ import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.LotSums;
+import dev.rensa.wallet.asset.NamedSale;
 import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.payment.RefundPreparer;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.sale.RefundStore.Addition;
 import dev.rensa.wallet.shop.sale.RefundStore.Holding;
 import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferStore;
-import dev.rensa.wallet.transfer.tracking.ReadBlocks;
 import dev.rensa.wallet.transfer.writer.RefundLimit;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -50,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class LedgerRefunds {
 
+    private final RecoveryPhase phase;
     private final SaleStore sales;
     private final RefundStore store;
     private final TransferStore transfers;
@@ -67,7 +72,9 @@ public final class LedgerRefunds {
             RefundPreparer preparer,
             AccountViews accounts,
             Assets assets,
-            Nodes nodes) {
+            Nodes nodes,
+            RecoveryPhase phase) {
+        this.phase = phase;
         this.sales = sales;
         this.store = store;
         this.transfers = transfers;
@@ -102,14 +109,13 @@ public final class LedgerRefunds {
             if (known.awaited().isPresent()
                     || sale.refunds().stream().anyMatch(each -> each.step().isPending())) {
                 // That transfer may come from a backup, and be this very transaction or one that it undoes.
-                throw TransferRefusedException.reconciling();
+                throw new TransferRefusedException(WalletProblem.BUSY, "a transfer of this sale is open: try again");
             }
             Holding holding = Holding.of(terms);
             FoundRefund found = read(sale, own, asset, missing);
-            if (missing.height() > followed
-                    && found.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
+            if (found.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
                 // These sums may include an earlier empty reversal. Nodes do not list those, so only blocks show them.
-                throw TransferRefusedException.reconciling();
+                phase.requireNow(missing.height() <= followed);
             }
             List<PublicKey> accounts = accountsOf(holding);
             Map<String, List<SaleRefund>> bySale = new HashMap<>();
@@ -213,7 +219,7 @@ public final class LedgerRefunds {
         Set<TransactionId> ids = own.ids();
         List<AssetOperation> undoing = own.withoutOtherSales(operations, sale, accountsOf(Holding.of(terms))).stream()
                 .filter(each -> each.asset().equals(terms.asset()))
-                .filter(each -> FoundRefund.undoneBy(each).filter(ids::contains).isPresent())
+                .filter(each -> NamedSale.in(each).filter(ids::contains).isPresent())
                 .toList();
         long refunded = LotSums.of(SaleTransfers.only(Refund.class, undoing)).total();
         long revoked = LotSums.of(SaleTransfers.only(Revoke.class, undoing)).total();
@@ -333,6 +339,10 @@ public final class LedgerRefunds {
 
     /** Refuses while the issuer has transactions that the wallet has not read. */
     void requireRead(BlockHash network, PublicKey issuer) {
-        ReadBlocks.require(reconciliation, network, issuer, accounts.get(issuer));
+        AccountView view = accounts.get(issuer);
+        phase.require(() -> !reconciliation.isBehind(network, issuer, view)
+                // A plan from a stale node is harmless only with the issuer's next nonce.
+                && (phase.allows(RecoveryNeed.PAST)
+                        || transfers.open(network, issuer).isEmpty()));
     }
 }

@@ -30,8 +30,12 @@ public interface RefundStore {
     /** A transaction that a refund or a revocation names, and the account whose lots that has changed. */
     record Named(Holding holding, TransactionId sale, TransactionId reversal) {}
 
-    /** Where a recovery moves the points of an account. */
-    record Successor(PublicKey account, boolean isMoving) {}
+    /**
+     * Where a recovery moves the points of an account.
+     *
+     * @param isOutdated whether the account has been unfrozen since. Only earlier refunds have followed that recovery
+     */
+    record Successor(PublicKey account, boolean isMoving, boolean isOutdated) {}
 
     /** The refunds of a holding by the ids of their sales. Both are oldest first. */
     Map<String, List<SaleRefund>> refunds(Holding holding);
@@ -59,7 +63,7 @@ public interface RefundStore {
     /** Pauses the looks until a time, unless it was made due again. */
     void postpone(Holding holding, long wakes, long untilMillis);
 
-    /** Empty without a recovery, and if recoveries name different accounts. */
+    /** Empty without a recovery, and if recoveries name different accounts. Outdated ones count only without others. */
     Optional<Successor> successor(Holding holding);
 
     /** Passes the refunds of a holding, and so its debts, to another account. */

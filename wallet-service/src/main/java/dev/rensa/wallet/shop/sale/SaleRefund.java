@@ -119,6 +119,12 @@ public record SaleRefund(
         }
     }
 
+    /** Whether a transfer carries out a refund that is stored with its sale. */
+    public static boolean isOfTill(Transfer transfer) {
+        String key = transfer.request().idempotencyKey();
+        return key != null && key.startsWith(KEY);
+    }
+
     /** The change of the sale's debt. */
     public long owed() {
         return effect.owed();

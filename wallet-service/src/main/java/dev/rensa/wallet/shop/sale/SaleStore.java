@@ -3,7 +3,6 @@ package dev.rensa.wallet.shop.sale;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -78,18 +77,11 @@ public interface SaleStore {
     /** The last sales of a wallet's cards, newest first. */
     List<Sale> latest(BlockHash network, WalletId wallet, int limit);
 
-    /** Whether the database has had a sale all the time, or has it from the ledger. */
-    enum Presence {
-        KEPT,
-        /** Its refunds are not read yet, or its earned points may still return. */
-        RETURNING,
-        RETURNED
-    }
+    /** Whether the database had lost a sale, and has it from the ledger. */
+    boolean hasReturned(String id);
 
-    Presence presence(String id);
-
-    /** Whether an unknown transaction is still to be examined for its sale. */
-    boolean mayReturn(TransactionId unknown);
+    /** Whether it is such a sale, and its refunds are not read yet. */
+    boolean isReturning(String id);
 
     /** Gives earned points to a sale that has returned without any. Only then it runs more, in the same transaction. */
     void addEarned(String id, long units, Runnable more);

@@ -10,6 +10,7 @@ import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.asset.LotSums;
+import dev.rensa.wallet.asset.NamedSale;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Counterparties;
@@ -64,7 +65,9 @@ record SaleTransfers(List<Transfer> spendings, @Nullable Transfer earning) {
 
     /** Those of its ids that other sales have too. */
     Set<TransactionId> sharedIds() {
-        return earning != null && earning.isSharedEarning() ? new SaleTransfers(List.of(), earning).ids() : Set.of();
+        return earning != null && EarningKeys.isShared(earning)
+                ? new SaleTransfers(List.of(), earning).ids()
+                : Set.of();
     }
 
     /**
@@ -82,8 +85,7 @@ record SaleTransfers(List<Transfer> spendings, @Nullable Transfer earning) {
         Predicate<AssetOperation> isOwn = each -> RefundMemo.in(each, sale).isPresent()
                 || (holders.contains(OperationList.counterparty(each, PublicKey.ZERO)) && !isUndoOfAnyLine(each));
         return operations.stream()
-                .filter(each ->
-                        FoundRefund.undoneBy(each).filter(shared::contains).isEmpty() || isOwn.test(each))
+                .filter(each -> NamedSale.in(each).filter(shared::contains).isEmpty() || isOwn.test(each))
                 .toList();
     }
 

@@ -10,15 +10,11 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
-import dev.rensa.protocol.transaction.AssetTransaction;
-import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.PlanningInput;
-import dev.rensa.wallet.shop.card.CardCode;
-import dev.rensa.wallet.shop.card.Cards;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Node;
@@ -27,8 +23,12 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.shop.card.CardCode;
+import dev.rensa.wallet.shop.card.Cards;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -37,12 +37,10 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts and finds sales. Thread-safe. */
@@ -58,6 +56,8 @@ public final class Sales {
     /** How long after its day a repetition still counts as the same purchase, whose answer was lost. */
     private static final Duration AFTER_MIDNIGHT = Duration.ofHours(1);
 
+    private final RecoveryPhase phase;
+    private final ForgottenSales forgotten;
     private final SaleStore store;
     private final Cards cards;
     private final AssetOrders orders;
@@ -74,7 +74,11 @@ public final class Sales {
             Earnings earnings,
             Assets assets,
             Nodes nodes,
-            Clock clock) {
+            Clock clock,
+            ForgottenSales forgotten,
+            RecoveryPhase phase) {
+        this.phase = phase;
+        this.forgotten = forgotten;
         this.store = store;
         this.cards = cards;
         this.orders = orders;
@@ -93,6 +97,7 @@ public final class Sales {
     /** Accepts a sale. A repetition is answered before anything else is checked, because that may have changed since. */
     public Charged charge(Charge charge) {
         BlockHash network = nodes.requireNetwork().hash();
+        phase.require(RecoveryNeed.SALE);
         String id = Sale.id(network, charge.seller().shop(), charge.order());
         return locks.holding(
                 id,
@@ -102,22 +107,23 @@ public final class Sales {
                     } catch (TransferRefusedException | ProblemException e) {
                         // Another replica may have accepted the same request meanwhile, which took the points or the
                         // limit.
-                        return earlier(id, charge).orElseThrow(() -> e);
+                        return earlier(id, charge).orElseThrow(() -> isUsedKey(e) ? orderTaken(charge.order()) : e);
                     }
                 }));
     }
 
+    /** The ledger has another sale with this order number, which could not return. */
+    private static boolean isUsedKey(RuntimeException refusal) {
+        return refusal instanceof TransferRefusedException it && it.problem() == WalletProblem.IDEMPOTENCY_KEY_REUSED;
+    }
+
     private Optional<Charged> earlier(String id, Charge charge) {
         return store.find(id).map(first -> {
-            SaleStore.Presence presence = store.presence(id);
-            if (presence == SaleStore.Presence.RETURNING) {
-                throw TransferRefusedException.reconciling();
-            }
+            forgotten.requireWhole(first.terms());
             // Its refunds may have returned since the first read.
-            Sale sale =
-                    presence == SaleStore.Presence.KEPT ? first : store.find(id).orElseThrow();
+            Sale sale = store.find(id).orElseThrow();
             Sale.Terms terms = sale.terms();
-            boolean isReturned = presence == SaleStore.Presence.RETURNED;
+            boolean isReturned = store.hasReturned(id);
             boolean isOfCard = cards.belongsTo(charge.card(), terms.wallet());
             if (isReturned && !isOfCard) {
                 // The card may have been lost with the sale. A new order number would then charge the customer twice.
@@ -176,6 +182,7 @@ public final class Sales {
         });
         Seller seller = charge.seller();
         Account holder = cards.holder(charge.card(), seller.guesser());
+        phase.require(() -> forgotten.areExamined(network, holder.key()));
         // A cancellation needs this answer, also when no node can be asked.
         var _ = orders.couldRefund(charge.asset().id());
         // The lots come with the day. A sale that earns has other calls to make first, and its lots would age
@@ -248,22 +255,6 @@ public final class Sales {
             this.terms = terms;
             this.dueAtMillis = dueAtMillis;
             this.limits = limits;
-        }
-
-        /**
-         * A forgotten sale whose deadline has passed must return from the ledger first. This request would otherwise
-         * report it as a new sale, although it may be undone or of an earlier day.
-         */
-        @Override
-        public void checkForgotten(Supplier<Collection<Transaction>> paid) {
-            long now = nodes.ledger().map(StatusView.LedgerView::timeMillis).orElseGet(clock::millis);
-            for (Transaction each : paid.get()) {
-                if (each instanceof AssetTransaction it
-                        && it.body().validUntilMillis() < now
-                        && store.mayReturn(it.id())) {
-                    throw TransferRefusedException.reconciling();
-                }
-            }
         }
 
         @Override
@@ -357,7 +348,8 @@ public final class Sales {
      * @throws ProblemException if there is none
      */
     public Sale find(Seller seller, String order) {
-        Sale sale = store.find(Sale.id(nodes.requireNetwork().hash(), seller.shop(), order))
+        Sale sale = forgotten
+                .find(nodes.requireNetwork().hash(), seller.shop(), order)
                 .orElseThrow(() -> new ProblemException(
                         WalletProblem.UNKNOWN_ORDER,
                         "this shop has no sale with the order number " + order
@@ -376,6 +368,6 @@ public final class Sales {
         return terms.till().isEmpty()
                 && asking.assets().stream()
                         .anyMatch(each -> each.definition().id().equals(terms.asset()))
-                && store.presence(terms.id()) != SaleStore.Presence.KEPT;
+                && store.hasReturned(terms.id());
     }
 }

@@ -2,7 +2,6 @@ package dev.rensa.wallet.shop.sale;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.asset.LinePacker;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.key.Account;
@@ -13,6 +12,8 @@ import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.IssuerAccounts;
 import dev.rensa.wallet.payment.LaterOrders;
 import dev.rensa.wallet.shop.sale.RefundStore.Holding;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ final class SharedEarnings {
 
     private static final Logger LOG = Logger.getLogger(SharedEarnings.class);
 
+    private final RecoveryPhase phase;
     private final EarningStore store;
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
@@ -51,7 +53,14 @@ final class SharedEarnings {
     private final AtomicReference<@Nullable CompletableFuture<Boolean>> running = new AtomicReference<>();
 
     SharedEarnings(
-            EarningStore store, AssetOrders orders, IssuerAccounts issuers, Assets assets, Nodes nodes, Clock clock) {
+            EarningStore store,
+            AssetOrders orders,
+            IssuerAccounts issuers,
+            Assets assets,
+            Nodes nodes,
+            Clock clock,
+            RecoveryPhase phase) {
+        this.phase = phase;
         this.store = store;
         this.orders = orders;
         this.issuers = issuers;
@@ -101,7 +110,7 @@ final class SharedEarnings {
     private void pass() {
         long oldest = clock.millis() - Earnings.NEW_FOR_MILLIS;
         expected.values().removeIf(each -> each.atMillis() < oldest);
-        if (expected.size() < 2) {
+        if (expected.size() < 2 || !phase.allows(RecoveryNeed.EVERYTHING)) {
             return;
         }
         if (!store.mayShare()) {

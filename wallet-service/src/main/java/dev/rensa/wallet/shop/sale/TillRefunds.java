@@ -13,6 +13,8 @@ import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.sale.RefundStore.Holding;
 import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.Transition;
@@ -39,6 +41,8 @@ public final class TillRefunds {
 
     private static final Logger LOG = Logger.getLogger(TillRefunds.class);
 
+    private final RecoveryPhase phase;
+    private final ForgottenSales forgotten;
     private final SaleStore store;
     private final RefundStore refunds;
     private final LedgerRefunds ledger;
@@ -57,7 +61,11 @@ public final class TillRefunds {
             SpendingRules rules,
             Assets assets,
             Nodes nodes,
-            Clock clock) {
+            Clock clock,
+            ForgottenSales forgotten,
+            RecoveryPhase phase) {
+        this.phase = phase;
+        this.forgotten = forgotten;
         this.store = store;
         this.refunds = refunds;
         this.ledger = ledger;
@@ -99,6 +107,18 @@ public final class TillRefunds {
      * @param key identifies the request; null only if a repetition finds nothing left to undo
      */
     public Refunded refund(Seller seller, String saleId, Part part, @Nullable String key) {
+        Supplier<Refunded> request = () -> refundAlone(seller, saleId, part, key);
+        // Each must see whether another one has taken the issuer's next nonce.
+        return phase.await(() -> phase.allows(RecoveryNeed.UNDO)) && !phase.allows(RecoveryNeed.PAST)
+                ? inTurn(request)
+                : request.get();
+    }
+
+    private synchronized Refunded inTurn(Supplier<Refunded> request) {
+        return request.get();
+    }
+
+    private Refunded refundAlone(Seller seller, String saleId, Part part, @Nullable String key) {
         return locked(Holding.of(store.find(saleId).orElseThrow().terms()), () -> {
             try {
                 return accept(seller, saleId, part, key);
@@ -179,7 +199,9 @@ public final class TillRefunds {
         Sale known = store.find(saleId).orElseThrow();
         return earlier(known, part, key).orElseGet(() -> {
             requireSettled(known, part);
-            RefundOrders.Turn turn = orders.turn(known, Holding.of(known.terms()), true);
+            forgotten.requireWhole(known.terms());
+            phase.requireNow(phase.allows(RecoveryNeed.UNDO));
+            RefundOrders.Turn turn = orders.turn(store.find(saleId).orElseThrow(), Holding.of(known.terms()), true);
             return earlier(turn.sale(), part, key).orElseGet(() -> begin(seller, turn, part, key));
         });
     }
@@ -187,12 +209,10 @@ public final class TillRefunds {
     private Refunded begin(Seller seller, RefundOrders.Turn turn, Part part, @Nullable String key) {
         Sale sale = turn.sale();
         requireSettled(sale, part);
-        if (store.presence(sale.terms().id()) == SaleStore.Presence.RETURNING) {
-            throw TransferRefusedException.reconciling();
-        }
+
         AssetDefinition asset = assets.definition(sale.terms().asset());
-        Optional<Part> forgotten = forgottenRest(sale, part, key);
-        Rest asked = asked(sale, forgotten.orElse(part), asset);
+        Optional<Part> rest = forgottenRest(sale, part, key);
+        Rest asked = asked(sale, rest.orElse(part), asset);
         long toTake = asset.is(AssetFlag.CONTROLLABLE) ? asked.earned() : 0;
         // The customer has paid an abandoned sale in another way, so its points must return. The wallet's other
         // requests only complete a refund that the policy has allowed.
@@ -203,7 +223,7 @@ public final class TillRefunds {
                 new DailyLimits(store, seller, asset, turn.today()).ofRefund(sale.terms(), asked.spent(), toTake);
         String id = key == null ? SaleRefund.unusedId(sale) : SaleRefund.id(sale, key);
         boolean repeated = true;
-        if (forgotten.isPresent()) {
+        if (rest.isPresent()) {
             orders.resume(turn, id, asked, seller.actor(), limits);
         } else {
             repeated = orders.begin(turn, id, part.text(), asked, seller.actor(), limits);
@@ -306,7 +326,9 @@ public final class TillRefunds {
     }
 
     private Optional<TransferId> advance(Holding holding) {
-        return attempt(holding, () -> orders.advance(holding));
+        return phase.allows(RecoveryNeed.EVERYTHING)
+                ? attempt(holding, () -> orders.advance(holding))
+                : Optional.empty();
     }
 
     /** Records what others have undone, continues refunds that no request waits for, and settles debts. */

@@ -2,8 +2,8 @@ package dev.rensa.wallet.shop.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.asset.OperationList;
+import dev.rensa.wallet.shop.sale.EarningKeys;
 import dev.rensa.wallet.shop.sale.Sale;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Lets sales be counted again whose transfers change after they had ended. Runs in the caller's transaction. */
-public final class ChangedSales {
+final class ChangedSales {
 
     static final String UPDATE = "UPDATE sale SET changes = changes + 1 WHERE ";
 
@@ -22,8 +22,7 @@ public final class ChangedSales {
      *
      * @param decoder reads the operations of shared earnings, whose memos name their sales
      */
-    public static void ofTransfers(
-            Sql sql, String condition, List<?> parameters, Function<String, OperationList> decoder)
+    static void ofTransfers(Sql sql, String condition, List<?> parameters, Function<String, OperationList> decoder)
             throws SQLException {
         List<String> sales = new ArrayList<>();
         List<String> others = new ArrayList<>();
@@ -54,12 +53,12 @@ public final class ChangedSales {
     }
 
     /** A backup that a replica of release 0.4 has written of this schema has counted sales, but not their sums. */
-    public static void ofBackup(Sql sql) throws SQLException {
+    static void ofBackup(Sql sql) throws SQLException {
         sql.update("UPDATE sale SET counted = NULL, counted_hour = NULL, changes = changes + 1"
                 + " WHERE counted IS NOT NULL AND NOT EXISTS (SELECT 1 FROM till_hour)");
     }
 
-    public static void ofNetwork(Sql sql, BlockHash network) throws SQLException {
+    static void ofNetwork(Sql sql, BlockHash network) throws SQLException {
         sql.update(UPDATE + "network = ?", network.toHex());
     }
 }

@@ -8,7 +8,7 @@ import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.asset.EarningKeys;
+import dev.rensa.wallet.shop.sale.EarningKeys;
 import dev.rensa.wallet.shop.sale.ForwardedIssue;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.transfer.Transfer;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the shared and forwarded earnings that the database had forgotten. Writes join the caller's transaction. */
-public final class FoundEarningRows {
+final class FoundEarningRows {
 
     private FoundEarningRows() {}
 
@@ -33,7 +33,7 @@ public final class FoundEarningRows {
                         && ForwardedIssue.promisedIn(it.operations()).isPresent());
     }
 
-    public static void ofUnknown(Sql sql, BlockHash network, List<Transaction> unknown) throws SQLException {
+    static void ofUnknown(Sql sql, BlockHash network, List<Transaction> unknown) throws SQLException {
         for (Transaction transaction : unknown) {
             Map<String, Issue> lines = lines(network, transaction);
             if (needsRows(transaction, lines.size())) {
@@ -43,9 +43,9 @@ public final class FoundEarningRows {
     }
 
     /** Notes the transfer that has taken an unknown transaction. */
-    public static void ofRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {
+    static void ofRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {
         Map<String, Issue> lines = lines(transfer.network(), found);
-        if (transfer.isSharedEarning()
+        if (EarningKeys.isShared(transfer)
                 || EarningKeys.isForwarded(transfer.request().idempotencyKey())) {
             write(sql, found, lines, transfer.id().value());
         } else if (needsRows(found, lines.size())) {
@@ -79,7 +79,7 @@ public final class FoundEarningRows {
     }
 
     /** The earnings that would pay one of these lines again. */
-    public static Set<TransferId> repeating(Database database, List<Transfer> earnings) {
+    static Set<TransferId> repeating(Database database, List<Transfer> earnings) {
         Set<TransferId> repeating = new HashSet<>();
         if (database.number("SELECT 1 FROM found_earning LIMIT 1") == 0) {
             return repeating;

@@ -4,10 +4,10 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.shop.card.Card;
-import dev.rensa.wallet.shop.card.CardStore;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.shop.card.Card;
+import dev.rensa.wallet.shop.card.CardStore;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -96,6 +96,16 @@ public final class JdbcCardStore implements CardStore {
     public boolean isOpenToEnrollers(WalletId wallet) {
         String open = "SELECT 1 FROM wallet WHERE id = ? AND (enrolled_by IS NOT NULL OR open_to_enrollers = 1)";
         return database.number(open, wallet.value()) == 1;
+    }
+
+    @Override
+    public void markReturned(WalletId wallet) {
+        database.update("UPDATE wallet SET returned = 1 WHERE id = ?", wallet.value());
+    }
+
+    @Override
+    public boolean hasReturned(WalletId wallet) {
+        return database.number("SELECT returned FROM wallet WHERE id = ?", wallet.value()) == 1;
     }
 
     private static Card read(ResultSet row) throws SQLException {

@@ -8,16 +8,15 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.sale.EarningStore;
 import dev.rensa.wallet.shop.sale.Sale;
+import dev.rensa.wallet.store.SharingSwitch;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import jakarta.inject.Singleton;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The column {@code sale.earn_transfer}, and the table {@code found_earning}. */
@@ -72,7 +71,7 @@ public final class JdbcEarningStore implements EarningStore {
         return new Companion() {
             // Refuses early, because a refusal in the commit makes the writer reload its state.
             @Override
-            public void checkForgotten(Supplier<Collection<Transaction>> paid) {
+            public void check() {
                 String ordered = "SELECT id FROM sale WHERE earn_transfer IS NOT NULL AND id IN ";
                 requireUnordered(
                         database.textsAmong(ordered, List.of(), saleIds).isEmpty());
@@ -126,5 +125,10 @@ public final class JdbcEarningStore implements EarningStore {
         if (FoundEarningRows.needsRows(unknown, sales.size())) {
             database.write(sql -> FoundEarningRows.delete(sql, unknown, sales));
         }
+    }
+
+    @Override
+    public Set<TransferId> withFoundLines(List<Transfer> earnings) {
+        return FoundEarningRows.repeating(database, earnings);
     }
 }

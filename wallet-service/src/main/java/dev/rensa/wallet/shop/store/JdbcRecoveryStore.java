@@ -8,6 +8,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.shop.recovery.Recovery;
 import dev.rensa.wallet.shop.recovery.RecoveryStore;
+import dev.rensa.wallet.store.DueRows;
 import dev.rensa.wallet.transfer.Transfer;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;

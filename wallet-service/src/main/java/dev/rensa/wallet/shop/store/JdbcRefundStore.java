@@ -11,6 +11,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.sale.RefundStore;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleRefund;
+import dev.rensa.wallet.store.DueRows;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -156,11 +157,14 @@ public final class JdbcRefundStore implements RefundStore {
     @Override
     public Optional<Successor> successor(Holding holding) {
         List<Successor> found = database.query(
-                "SELECT recipient, COUNT(due_at) FROM recovery WHERE network = ? AND asset = ? AND holder = ?"
-                        + " AND reason_code IS NULL GROUP BY recipient",
-                row -> new Successor(PublicKey.fromHex(row.getString(1)), row.getLong(2) > 0),
+                "SELECT recipient, COUNT(due_at), COUNT(*) - COUNT(unfrozen) FROM recovery"
+                        + " WHERE network = ? AND asset = ? AND holder = ? AND reason_code IS NULL GROUP BY recipient",
+                row -> new Successor(PublicKey.fromHex(row.getString(1)), row.getLong(2) > 0, row.getLong(3) == 0),
                 key(holding));
-        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+        List<Successor> current =
+                found.stream().filter(each -> !each.isOutdated()).toList();
+        List<Successor> chosen = current.isEmpty() ? found : current;
+        return chosen.size() == 1 ? Optional.of(chosen.getFirst()) : Optional.empty();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rensa.service.database.Database;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.shop.sale.restore.ReturnStore;
+import dev.rensa.wallet.store.DueRows;
 import jakarta.inject.Singleton;
 import java.util.List;
 

@@ -1,7 +1,6 @@
 package dev.rensa.wallet.shop.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
 import dev.rensa.service.database.Sql;
@@ -10,6 +9,7 @@ import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleRefund;
 import dev.rensa.wallet.shop.sale.SaleStore;
 import dev.rensa.wallet.shop.sale.Seller;
+import dev.rensa.wallet.store.DueRows;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import jakarta.inject.Singleton;
@@ -152,19 +152,13 @@ public final class JdbcSaleStore implements SaleStore {
     }
 
     @Override
-    public Presence presence(String id) {
-        String unexamined = "SELECT MIN(u.due_at) FROM unknown_transaction AS u"
-                + " WHERE u.recipient = sale.holder AND u.network = sale.network AND sale.earned = 0";
-        return database.first(
-                        "SELECT COALESCE(reconcile_at, (" + unexamined + ")) FROM sale" + BY_ID + " AND returned = 1",
-                        row -> row.getObject(1) == null ? Presence.RETURNED : Presence.RETURNING,
-                        id)
-                .orElse(Presence.KEPT);
+    public boolean hasReturned(String id) {
+        return database.number("SELECT 1 FROM sale" + BY_ID + " AND returned = 1", id) == 1;
     }
 
     @Override
-    public boolean mayReturn(TransactionId unknown) {
-        return database.number("SELECT COUNT(due_at) FROM unknown_transaction WHERE id = ?", unknown.toHex()) > 0;
+    public boolean isReturning(String id) {
+        return database.number("SELECT returned FROM sale" + BY_ID + " AND reconcile_at IS NOT NULL", id) == 1;
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.wallet.asset.LotSums;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleRefund;
 import dev.rensa.wallet.shop.sale.SaleStep;
@@ -91,7 +92,10 @@ final class SaleRows {
     private static SaleStep unordered(ResultSet row, SaleStep spending, boolean isCancelled) throws SQLException {
         String code = row.getString("earn_code");
         if (code != null) {
-            boolean isPostponed = row.getObject("check_at") != null && !isCancelled && !spending.isFailed();
+            boolean isPostponed = row.getObject("check_at") != null
+                    && !isCancelled
+                    && !spending.isFailed()
+                    && !code.equals(WalletProblem.ORDER_PAID.code());
             return new SaleStep(
                     isPostponed ? SaleStep.State.PENDING : SaleStep.State.FAILED,
                     null,

@@ -4,30 +4,30 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.shop.sale.EarningKeys;
 import dev.rensa.wallet.shop.sale.Earnings;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.store.limit.SpentSums;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
-import dev.rensa.wallet.transfer.writer.TransferJournal;
+import dev.rensa.wallet.transfer.fate.Fate;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
 /** Marks a sale for a check when one of its transfers ends unpaid. A sale that succeeds costs no statement. */
-public final class UnpaidSaleSteps {
+final class UnpaidSaleSteps {
 
     private static final String DELETE_FOUND = "DELETE FROM found_earning WHERE sale_id = ? AND transfer_id = ?";
 
     private UnpaidSaleSteps() {}
 
     /** Runs in the transaction that stores a step of the transfer. */
-    public static void follow(Sql sql, Transfer transfer) throws SQLException {
-        if (!transfer.state().isOpen() && transfer.isSharedEarning()) {
+    static void follow(Sql sql, Transfer transfer) throws SQLException {
+        if (!transfer.state().isOpen() && EarningKeys.isShared(transfer)) {
             followLines(sql, transfer);
         }
         String key = transfer.request().idempotencyKey();
@@ -57,7 +57,7 @@ public final class UnpaidSaleSteps {
     private static void followLines(Sql sql, Transfer shared) throws SQLException {
         boolean isFinal = shared.state() == TransferState.FINAL;
         // After a restore, a forgotten transaction with some of these lines can use the nonce.
-        boolean isOwed = isFinal || Earnings.wasRefused(shared) || "nonce-used".equals(shared.reasonCode());
+        boolean isOwed = isFinal || Earnings.wasRefused(shared) || Fate.NONCE_USED.equals(shared.reasonCode());
         OperationList list = ((Order.Assets) shared.order()).operations();
         List<List<AssetOperation>> paid = list.partsIn(isFinal ? shared.paidOperations() : List.of());
         for (int line = 0; line < paid.size(); line++) {
@@ -99,7 +99,7 @@ public final class UnpaidSaleSteps {
                 .filter(each -> each.index() == line)
                 .map(each -> each.reason().code())
                 .findFirst()
-                .orElse(Objects.requireNonNullElse(shared.reasonCode(), TransferJournal.ENDED_BEFORE));
+                .orElse(Objects.requireNonNullElse(shared.reasonCode(), Fate.ENDED_BEFORE));
     }
 
     private static String saleIn(String key) {

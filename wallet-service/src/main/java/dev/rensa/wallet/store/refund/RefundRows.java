@@ -11,10 +11,9 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.MinedReversal;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
-import dev.rensa.wallet.shop.sale.SaleRefund;
+import dev.rensa.wallet.store.listener.StoreListener;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.ReconciliationStore.NotedSale;
@@ -75,17 +74,10 @@ public final class RefundRows {
                 key(network, asset, sale));
     }
 
-    /** Stores the reversals of new blocks, and makes the debts of their accounts due. */
+    /** Stores the reversals of new blocks. */
     public static void write(Sql sql, BlockHash network, Findings findings) throws SQLException {
         for (MinedReversal reversal : findings.reversals()) {
             insert(sql, network, reversal, reversal.sums().height(), true);
-        }
-        for (List<String> keys :
-                Sql.chunks(findings.credited().stream().map(PublicKey::toHex).toList())) {
-            sql.update(
-                    "UPDATE card_due SET due_at = 0, wakes = wakes + 1 WHERE account IN "
-                            + Sql.placeholders(keys.size()),
-                    keys);
         }
     }
 
@@ -101,23 +93,16 @@ public final class RefundRows {
     }
 
     /** Deletes the reversals in lost blocks that belong to no transfer. */
-    public static void forgetAbove(Sql sql, BlockHash network, long forkHeight) throws SQLException {
-        forget(sql, "network = ? AND height > ?", network.toHex(), forkHeight);
+    public static void forgetAbove(Sql sql, StoreListener listener, BlockHash network, long forkHeight)
+            throws SQLException {
+        forget(sql, listener, "network = ? AND height > ?", network.toHex(), forkHeight);
     }
 
-    /** A sale that shows a lost transaction keeps it as a failed refund. */
-    private static void forget(Sql sql, String condition, Object... parameters) throws SQLException {
+    private static void forget(Sql sql, StoreListener listener, String condition, Object... parameters)
+            throws SQLException {
         String delete = "DELETE FROM mined_refund WHERE " + condition + " RETURNING transaction_id";
         for (String id : sql.query(delete, row -> row.getString(1), parameters)) {
-            sql.update(
-                    "UPDATE sale SET changes = changes + 1"
-                            + " WHERE id IN (SELECT sale_id FROM sale_refund WHERE found_in = ?)",
-                    id);
-            sql.update(
-                    "UPDATE sale_refund SET refunded = 0, taken_back = 0, kept = 0, owed = 0, found_in = NULL,"
-                            + " failure_code = ?, failure = 'the ledger has lost its block' WHERE found_in = ?",
-                    LostTransfer.REASON,
-                    id);
+            listener.reversalLost(sql, TransactionId.fromHex(id));
         }
     }
 
@@ -125,23 +110,23 @@ public final class RefundRows {
      * Keeps the rows in step with a transfer. One that has lost its block counts as an open transfer again, and may be
      * mined with another transaction.
      */
-    public static void follow(Sql sql, Transfer transfer) throws SQLException {
+    public static void follow(Sql sql, StoreListener listener, Transfer transfer) throws SQLException {
         if (transfer.order() instanceof Order.Coins) {
             return;
         }
         Transaction current = transfer.transaction();
         FollowedBlock block = transfer.minedIn();
         if (current != null && block != null) {
-            String key = transfer.request().idempotencyKey();
-            boolean isOfTill = key != null && key.startsWith(SaleRefund.KEY);
+
             for (MinedReversal reversal : MinedReversal.in(current, block.height())) {
-                insert(sql, transfer.network(), reversal, OF_TRANSFER, !isOfTill);
+                insert(sql, transfer.network(), reversal, OF_TRANSFER, !listener.recordsReversalsOf(transfer));
             }
         } else {
             for (Transaction transaction : transfer.transactions()) {
                 for (MinedReversal reversal : MinedReversal.in(transaction, OF_TRANSFER)) {
                     forget(
                             sql,
+                            listener,
                             "network = ? AND asset = ? AND sale = ? AND transaction_id = ?",
                             key(transfer.network(), reversal.asset(), reversal.sale()),
                             transaction.id().toHex());

@@ -6,7 +6,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
-import dev.rensa.wallet.transfer.step.StepKind;
+import dev.rensa.wallet.transfer.fate.Finding;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import java.util.HashMap;
@@ -25,28 +25,21 @@ final class BlockApplier {
 
     /** Updates the transfers in a block, including those that had already ended. */
     static void mine(WriterState state, Block block) {
+        FollowedBlock position = new FollowedBlock(block.height(), block.hash());
         for (Transaction transaction : block.transactions()) {
             Optional<Transfer> transfer = state.open().find(transaction.id());
             if (transfer.isPresent()) {
                 // A cancellation ends its transfer once it has enough confirmations: see {@link StalledTransferCheck}.
                 if (transfer.get().state().isUnderWay() && transfer.get().isPaidBy(transaction)) {
-                    mined(state.journal(), transfer.get(), transaction, block.height(), block.hash());
+                    state.verdicts().mined(transfer.get(), transaction, position, "");
                 }
             } else {
                 state.journal()
                         .findEnded(transaction)
                         .filter(ended -> ended.isPaidBy(transaction))
-                        .ifPresent(ended -> revive(state, ended, transaction, block));
+                        .ifPresent(ended -> revive(state, ended, transaction, position));
             }
         }
-    }
-
-    /** Marks the transfer as mined in the block. */
-    static Transfer mined(
-            TransferJournal journal, Transfer transfer, Transaction transaction, long height, BlockHash block) {
-        endRival(journal, transfer, transaction.nonce());
-        return journal.step(
-                transfer, transfer.mined(transaction, height, block, journal.now()), StepKind.minedIn(height, block));
     }
 
     /**
@@ -64,7 +57,7 @@ final class BlockApplier {
         }
         for (Transfer lost : reopened) {
             if (state.leases().holds(lost.sender())) {
-                reopen(state.journal(), lost);
+                reopen(state, lost);
             } else {
                 // The replica that serves it may stop before it notices the loss.
                 state.unchecked().addSender(lost.sender());
@@ -78,19 +71,16 @@ final class BlockApplier {
      *
      * @return the transfer if this call has opened it
      */
-    static Optional<Transfer> reopen(TransferJournal journal, Transfer lost) {
+    static Optional<Transfer> reopen(WriterState state, Transfer lost) {
+        TransferJournal journal = state.journal();
         long nonce = Objects.requireNonNull(lost.nonce(), "a final transfer has a nonce");
         Optional<Transfer> holder = journal.open().queue(lost.sender()).holderOf(nonce);
         if (holder.isEmpty()) {
             return Optional.of(undoMining(journal, lost));
         }
         if (!holder.get().id().equals(lost.id())) {
-            journal.end(
-                    lost,
-                    TransferState.REPLACED,
-                    "nonce-used",
-                    "the chain lost its block, and transfer " + holder.get().id() + " has its nonce " + nonce
-                            + ": request this transfer again when that one is final");
+            state.verdicts()
+                    .conclude(lost, new Finding.NonceOfOther(holder.get().id()));
         }
         return Optional.empty();
     }
@@ -139,7 +129,7 @@ final class BlockApplier {
      * Reopens an ended transfer whose transaction was mined, for example when a chain returns after a reset. Another
      * transfer that got its nonce meanwhile can never be mined.
      */
-    private static void revive(WriterState state, Transfer ended, Transaction transaction, Block block) {
+    private static void revive(WriterState state, Transfer ended, Transaction transaction, FollowedBlock block) {
         state.loader().claim(List.of(ended.sender()));
         if (!state.leases().holds(ended.sender())) {
             return;
@@ -147,30 +137,11 @@ final class BlockApplier {
         LOG.warnf(
                 "transfer %s was marked as %s, but it was mined at height %s",
                 ended.id(), ended.state().code(), block.height());
-        endRival(state.journal(), ended, transaction.nonce());
-        state.journal()
-                .step(
+        state.verdicts()
+                .mined(
                         ended,
-                        ended.mined(
-                                transaction,
-                                block.height(),
-                                block.hash(),
-                                state.journal().now()),
-                        StepKind.minedIn(block.height(), block.hash()) + " although it had ended as "
-                                + ended.state().code());
-    }
-
-    /** Other transfers with the nonce of a mined transfer can never be mined. */
-    private static void endRival(TransferJournal journal, Transfer mined, long nonce) {
-        journal.open()
-                .queue(mined.sender())
-                .holderOf(nonce)
-                .filter(holder -> !holder.id().equals(mined.id()))
-                .ifPresent(rival -> journal.end(
-                        rival,
-                        TransferState.REPLACED,
-                        "nonce-used",
-                        "transfer " + mined.id() + " was mined with its nonce " + nonce
-                                + ": request this transfer again"));
+                        transaction,
+                        block,
+                        " although it had ended as " + ended.state().code());
     }
 }

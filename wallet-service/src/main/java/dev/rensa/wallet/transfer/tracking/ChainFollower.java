@@ -16,6 +16,7 @@ import dev.rensa.wallet.received.IncomeReader;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.FailureLog;
@@ -66,7 +67,8 @@ final class ChainFollower {
 
     private final ChainResetDetector resetDetector = new ChainResetDetector();
     private final BooleanSupplier isProtected;
-    private final Predicate<CanonicalChain> isSubstitute;
+    private final Predicate<CanonicalChain> isTrusted;
+    private final ReconciliationStore reconciliation;
     private final boolean isDevelopment;
     private long missingBlocks;
 
@@ -106,7 +108,8 @@ final class ChainFollower {
         this.writer = writer;
         this.received = received;
         this.recent = nodes.trackedBlocks();
-        this.isSubstitute = nodes::isSubstitute;
+        this.isTrusted = nodes::trusts;
+        this.reconciliation = reconciliation;
         this.isProtected = () -> guard.protects(network);
         this.isDevelopment = network.development();
         this.isQuorum = network.isQuorum();
@@ -128,6 +131,10 @@ final class ChainFollower {
     /** The followed blocks above the best node's tip in the last round. */
     long missingBlocks() {
         return missingBlocks;
+    }
+
+    boolean hasLostTransfers() {
+        return recorded.hasLostTransfers();
     }
 
     boolean stopsAtGap() {
@@ -400,9 +407,10 @@ final class ChainFollower {
             stopsAtGap = true;
             return fork == height();
         }
-        if (writer.call(network, state -> state.recognition().catchUp().isInDoubt()) && isSubstitute.test(chain)) {
-            gaps.log("waiting for the first node before skipping blocks above " + fork
-                    + ". If it is gone, list another own node first in rensa.wallet.nodes: " + why.getMessage());
+        if (!isTrusted.test(chain)
+                && !writer.call(network, state -> state.phase().allows(RecoveryNeed.PAST))) {
+            gaps.log("waiting for an own node before skipping blocks above " + fork
+                    + ". Name all own nodes in rensa.wallet.own-nodes: " + why.getMessage());
             stopsAtGap = true;
             return false;
         }
@@ -414,6 +422,8 @@ final class ChainFollower {
         LOG.warnf("skipping blocks %s to %s; payments in them are not known yet: %s", fork + 1, last, why.getMessage());
         if (writer.call(network, state -> state.leases().holdsChain())) {
             requestHistorySearch();
+            // A release covers only the blocks that were missing then.
+            reconciliation.setReleased(network, null);
         }
         writer.run(network, state -> state.open().all().forEach(state.unchecked()::addUnwatched));
         List<FollowedBlock> passed = new ArrayList<>();

@@ -3,8 +3,9 @@ package dev.rensa.wallet.transfer.tracking;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.fate.Finding;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
+import dev.rensa.wallet.transfer.writer.WriterState;
 import java.util.NavigableMap;
 import org.jboss.logging.Logger;
 
@@ -95,14 +96,11 @@ final class ChainResetDetector {
     }
 
     /** Ends all open transfers without committing. Runs on the writer thread. */
-    static void end(TransferJournal journal) {
+    static void end(WriterState state) {
+        TransferJournal journal = state.journal();
         LOG.warnf("the network %s was reset: all known blocks are gone, and open transfers fail", journal.network());
         for (Transfer transfer : journal.open().all()) {
-            journal.end(
-                    transfer,
-                    TransferState.FAILED,
-                    Transfer.NETWORK_RESET,
-                    "the network was reset, and its former chain is gone");
+            state.verdicts().conclude(transfer, new Finding.NetworkReset());
         }
         journal.open().resetQueues();
     }

@@ -10,12 +10,11 @@ import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.fate.Finding;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import java.math.BigInteger;
@@ -47,6 +46,7 @@ final class FollowedChain {
     private final int confirmations;
     private final NavigableMap<Long, BlockHash> followed = new ConcurrentSkipListMap<>();
     private BigInteger bestWork = BigInteger.ZERO;
+    private boolean hasLostTransfers;
 
     /**
      * The replica id under which this process stored the followed blocks; null if another process may have stored them.
@@ -90,7 +90,7 @@ final class FollowedChain {
             if (takesOver(state)) {
                 return false;
             }
-            ChainResetDetector.end(state.journal());
+            ChainResetDetector.end(state);
             write(
                     state,
                     TransferStore.CHAIN_RESET,
@@ -122,8 +122,7 @@ final class FollowedChain {
             state.loader().claim(missing.stream().map(Transfer::sender).toList());
             for (Transfer transfer : missing) {
                 if (state.leases().holds(transfer.sender())) {
-                    String why = "the wallet had adopted another ledger before this one was restored";
-                    state.journal().end(transfer, TransferState.REPLACED, LostTransfer.REASON, why);
+                    state.verdicts().conclude(transfer, new Finding.MissingAfterReturn());
                 }
             }
             state.journal().commit();
@@ -207,11 +206,8 @@ final class FollowedChain {
                 .filter(each -> !each.sender().equals(DevelopmentGenesis.faucet()))
                 .toList();
         if (!unexpected.isEmpty()) {
-            Block first = blocks.stream()
-                    .filter(block -> block.transactions().contains(unexpected.getFirst()))
-                    .findFirst()
-                    .orElseThrow();
-            divergences.add(Divergence.ahead(network, first, unexpected, now));
+
+            divergences.add(Divergence.ahead(network, blocks, unexpected, now));
         }
         return Findings.of(blocks, unknown, divergences);
     }
@@ -227,12 +223,26 @@ final class FollowedChain {
 
     private void disconnect(WriterState state, long fork) {
         LOG.infof("the chain was reorganised above height %s; the previous tip was at %s", fork, followed.lastKey());
-        BlockApplier.undo(
-                state,
-                fork,
-                store.finalAbove(network, fork).stream()
-                        .filter(this::wasFollowed)
-                        .toList());
+        List<Transfer> lost = lostAbove(fork);
+        if (state.leases().holdsChain() && writer.isShared() && !lost.isEmpty()) {
+            // The commit that drops the blocks must reopen all their transfers, because no later start would look for
+            // them.
+            state.leases().evictHolders(lost.stream().map(Transfer::sender).toList());
+            lost = lostAbove(fork);
+        }
+        hasLostTransfers |= !lost.isEmpty();
+        BlockApplier.undo(state, fork, lost);
+    }
+
+    private List<Transfer> lostAbove(long fork) {
+        return store.finalAbove(network, fork).stream()
+                .filter(this::wasFollowed)
+                .toList();
+    }
+
+    /** Whether this process has ever dropped blocks with final transfers. */
+    boolean hasLostTransfers() {
+        return hasLostTransfers;
     }
 
     /**
@@ -288,7 +298,7 @@ final class FollowedChain {
                             findings);
             findings.divergences().forEach(each -> LOG.warn(each.detail()));
             if (!findings.unknown().isEmpty()) {
-                state.recognition().refresh();
+                state.recognition().reload();
             }
         } else {
             writtenAs = null;

@@ -140,8 +140,7 @@ final class LostTransferCheck {
                 return false;
             }
             // Blocks that were read already may contain it again.
-            lost.forEach(
-                    transfer -> BlockApplier.reopen(state.journal(), transfer).ifPresent(state.unchecked()::add));
+            lost.forEach(transfer -> BlockApplier.reopen(state, transfer).ifPresent(state.unchecked()::add));
             state.journal().commit();
         }
         state.unchecked().removeSender(sender);

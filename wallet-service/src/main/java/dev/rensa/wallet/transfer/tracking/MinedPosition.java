@@ -5,6 +5,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
 import java.util.HashSet;
 import java.util.Optional;
@@ -13,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The position of a transfer's transaction on the canonical chain. */
 record MinedPosition(Transaction transaction, Node.BlockPosition position) {
+
+    FollowedBlock block() {
+        return new FollowedBlock(position.height(), position.hash());
+    }
 
     /**
      * Looks up each paying transaction, and skips those that only consume the nonce.

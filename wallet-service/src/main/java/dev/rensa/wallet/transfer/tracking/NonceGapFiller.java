@@ -186,7 +186,7 @@ final class NonceGapFiller {
      * Uses up the nonces of expired transfers with fillers that have their marks, and commits. The chain then shows that
      * these requests have ended. A database that has gone back would otherwise give a repeated one a new deadline.
      */
-    static List<Transfer> recordEnds(WriterState state, List<Transfer> expired, Amount fee) {
+    static void recordEnds(WriterState state, List<Transfer> expired, Amount fee) {
         List<Transition> fillers = new ArrayList<>();
         for (Transfer ended : expired) {
             fillers.add(new Transition(
@@ -195,7 +195,7 @@ final class NonceGapFiller {
                     "uses up the nonce of the expired transfer " + ended.id(),
                     null));
         }
-        return state.sequencer().commitRequested(fillers);
+        state.sequencer().commitRequested(fillers);
     }
 
     /**

@@ -10,11 +10,9 @@ import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
-import dev.rensa.wallet.transfer.step.StepKind;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.WriterState;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -87,22 +85,5 @@ final class OverdueTransfers {
     /** A payment that a restored chain has lost was reported as paid, so it must be paid again at any age. */
     private boolean wasMined(Transfer transfer) {
         return store.history(transfer.id()).stream().anyMatch(step -> step.state() == TransferState.MINED);
-    }
-
-    /** Whether it is being cancelled because its time is over, and not because a client asked for that. */
-    boolean isExpiring(Transfer transfer, long now) {
-        return transfer.isBeingCancelled()
-                && transfer.isOverdue(now)
-                && store.history(transfer.id()).stream()
-                        .noneMatch(step -> StepKind.CANCELLED_BY_CLIENT.matches(step.cause()));
-    }
-
-    /** Ends a transfer whose nonce is used by another transaction. Does not commit. */
-    static void end(WriterState state, Transfer transfer, Order.Coins order) {
-        Instant deadline = Instant.ofEpochMilli(order.expiresAtMillis());
-        state.journal()
-                .endOverdue(
-                        transfer,
-                        "it was not paid by " + deadline + ", and its nonce " + transfer.nonce() + " is used up");
     }
 }

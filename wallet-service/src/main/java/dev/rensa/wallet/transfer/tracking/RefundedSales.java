@@ -47,8 +47,9 @@ final class RefundedSales {
     private Optional<Missing> missing(BlockHash network, Refund refund, CanonicalChain chain) {
         TransactionId id = refund.sale();
         Optional<NotedSale> noted = reconciliation.notedSale(network, refund.asset(), id);
-        Optional<Transfer> own =
-                noted.flatMap(sale -> openOrFinal(network, sale, id)).or(() -> store.findEnded(network, id));
+        Optional<Transfer> own = noted.flatMap(sale -> openOrFinal(network, sale, id))
+                .or(() -> store.findByFormer(network, id))
+                .or(() -> store.findEnded(network, id));
         if (own.isPresent()) {
             return own.filter(sale -> sale.minedIn() == null)
                     .map(sale -> new Missing(

@@ -19,6 +19,7 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -75,8 +76,8 @@ final class Repayments {
     private final FailureLog waiting = new FailureLog(Repayments.class);
     private boolean isComplete;
 
-    /** Whether this round's figures are not the own node's. Such figures give up no transfer. */
-    private boolean isSubstitute;
+    /** Whether this round's figures are an own node's. Other figures give up no transfer. */
+    private boolean isTrusted;
 
     Repayments(
             TransferStore store, RefundedSales sales, TransferWriter writer, Assets assets, Nodes nodes, Clock clock) {
@@ -97,10 +98,9 @@ final class Repayments {
     void refresh(BlockHash network, CanonicalChain chain, ProgressMonitor monitor) {
         List<LostTransfer> lost = store.lost(network);
         order = new ReplayOrder(lost);
-        isSubstitute = nodes.isSubstitute(chain);
-        if (isSubstitute && !lost.isEmpty()) {
-            waiting.log("giving up a lost payment needs the first node. If it is gone, list another own node first in"
-                    + " rensa.wallet.nodes");
+        isTrusted = nodes.trusts(chain);
+        if (!isTrusted && !lost.isEmpty()) {
+            waiting.log("giving up a lost payment needs an own node. Name all of them in rensa.wallet.own-nodes");
         }
         missingSales.clear();
         for (LostTransfer each : lost) {
@@ -130,9 +130,9 @@ final class Repayments {
     Set<TransferId> renew(WriterState state, AccountQueue queue, AccountView view, ChainFollower follower) {
         long provenMillis =
                 follower.reachedTip().map(StatusView::tipTimestampMillis).orElse(0L);
-        long ledgerMillis = isSubstitute
-                ? Math.clamp(follower.ledgerMillis(), provenMillis, Math.max(provenMillis, clock.millis()))
-                : follower.ledgerMillis();
+        long ledgerMillis = isTrusted
+                ? follower.ledgerMillis()
+                : Math.clamp(follower.ledgerMillis(), provenMillis, Math.max(provenMillis, clock.millis()));
         Set<TransferId> deferred = new HashSet<>();
         int signed = 0;
         for (Transfer transfer : order.ids().isEmpty() ? List.<Transfer>of() : queue.underWay()) {
@@ -144,7 +144,7 @@ final class Repayments {
                 deferred.add(transfer.id());
                 continue;
             }
-            Optional<String> obstacle = obstacle(transfer, view, isSubstitute ? provenMillis : ledgerMillis);
+            Optional<String> obstacle = obstacle(transfer, view, isTrusted ? ledgerMillis : provenMillis);
             if (obstacle.isPresent()) {
                 giveUp(state, transfer, obstacle.get());
                 signed++;
@@ -159,8 +159,28 @@ final class Repayments {
                 signed++;
             }
         }
+        for (Transfer transfer : queue.underWay()) {
+            if (!state.phase().allows(RecoveryNeed.LEDGER) && mayOvertake(transfer)) {
+                deferred.add(transfer.id());
+            } else if (!deferred.contains(transfer.id())
+                    && Objects.requireNonNull(transfer.nonce()) >= view.pendingNextNonce()) {
+                followRenewedSales(state, transfer);
+            }
+        }
         state.journal().commit();
         return deferred;
+    }
+
+    /** A transfer that was never final could spend what a lost one needs. */
+    private boolean mayOvertake(Transfer transfer) {
+        return !isListed(transfer) && !transfer.isGapFiller() && !transfer.isBeingCancelled();
+    }
+
+    private static void followRenewedSales(WriterState state, Transfer transfer) {
+        Order offered = transfer.offeredOrder();
+        if (!state.renewedSales().rename(offered).equals(offered)) {
+            sign(state, transfer, offered, "the sale that it undoes was signed again");
+        }
     }
 
     private boolean waits(Transfer transfer, long ledgerMillis) {
@@ -206,14 +226,14 @@ final class Repayments {
     private boolean hasWaitedEnough(Transfer transfer) {
         long now = clock.millis();
         return isComplete
-                && !isSubstitute
+                && isTrusted
                 && order.isFirst(transfer)
                 && now - sinceMillis.getOrDefault(transfer.id(), now) >= PATIENCE.toMillis();
     }
 
     /** Cancels the first lost transfer of an account if the ledger will not accept its operations any more. */
     void review(BlockHash network, PublicKey sender) {
-        if (order.ids().isEmpty() || nodes.usesSubstitute()) {
+        if (order.ids().isEmpty() || !nodes.trustsBest()) {
             return;
         }
         Transfer seen = writer.call(
@@ -229,7 +249,7 @@ final class Repayments {
         PlanningState now = assets.planningState(sender, it.operations().requested(), true);
         new OperationPlanner(now, new OpenOperations())
                 .refusal(seen.paidOperations())
-                .filter(_ -> !nodes.usesSubstitute())
+                .filter(_ -> nodes.trustsBest())
                 .filter(_ -> now.nextNonce() <= Objects.requireNonNull(seen.nonce()))
                 .ifPresent(refusal -> writer.run(network, state -> {
                     Transfer current = state.open().current(seen.id());
@@ -244,7 +264,7 @@ final class Repayments {
 
     /** One refused customer must not take the points of the others. False if nothing of the transfer can be paid. */
     private static boolean payOtherLines(WriterState state, Transfer transfer, PlanningState now) {
-        if (!transfer.isSharedEarning()) {
+        if (!transfer.isBundle()) {
             return false;
         }
         Order.Assets offered = (Order.Assets) transfer.offeredOrder();

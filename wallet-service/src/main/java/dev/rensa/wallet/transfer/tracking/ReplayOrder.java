@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +69,11 @@ final class ReplayOrder {
 
     Set<TransferId> ids() {
         return ranks.keySet();
+    }
+
+    /** The accounts from which a lost transfer takes something. */
+    Set<PublicKey> debtors() {
+        return firstControl.keySet().stream().map(StandingKey::account).collect(Collectors.toSet());
     }
 
     boolean mustWait(Transfer transfer) {

@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer.tracking;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.FollowUpCommands;
@@ -22,11 +23,13 @@ import java.util.concurrent.CompletionStage;
  */
 public final class Restoration {
 
+    private final ReconciliationStore store;
     private final TransferWriter writer;
     private final Tracker tracker;
     private final FollowUpCommands followUps;
 
-    Restoration(TransferWriter writer, Tracker tracker, FollowUpCommands followUps) {
+    Restoration(TransferWriter writer, Tracker tracker, FollowUpCommands followUps, ReconciliationStore store) {
+        this.store = store;
         this.followUps = followUps;
         this.writer = writer;
         this.tracker = tracker;
@@ -95,7 +98,7 @@ public final class Restoration {
                     held.stream().filter(each -> quiet.contains(each.sender())).toList();
             state.recognition().refresh();
             List<Transfer> released = new ArrayList<>();
-            for (Transfer transfer : state.recognition().adopt(checked)) {
+            for (Transfer transfer : state.verdicts().signable(checked)) {
                 released.add(state.journal()
                         .step(
                                 transfer,
@@ -105,9 +108,18 @@ public final class Restoration {
             }
             state.journal().commit();
             followUps.later(network, released);
-            return new Released(released.size(), (int)
+            return new Released(released.size() + releaseAccounts(state, network), (int)
                     state.open().all().stream().filter(Transfer::isHeld).count());
         });
+    }
+
+    /** Lets the accounts pay whose earlier transactions are missing. Returns the number of transfers that waited for that. */
+    private int releaseAccounts(WriterState state, BlockHash network) {
+        int waiting = store.waitingFor(network, Transfer.UNEXPLAINED_NONCES);
+        if (waiting > 0 || state.open().hasUnexplainedNonces()) {
+            store.setReleased(network, state.journal().now());
+        }
+        return waiting;
     }
 
     private static boolean isExplained(WriterState state, PublicKey sender, AccountView view) {

@@ -13,6 +13,7 @@ import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
+import dev.rensa.wallet.transfer.writer.WriterState;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,7 +56,7 @@ final class TakeoverCheck {
                 continue;
             }
             writer.run(network.hash(), state -> {
-                apply(state.journal(), transfer, place, follower);
+                apply(state, transfer, place, follower);
                 state.unchecked().remove(transfer);
                 state.journal().commit();
             });
@@ -77,8 +78,8 @@ final class TakeoverCheck {
         }
     }
 
-    private static void apply(
-            TransferJournal journal, Transfer seen, Optional<MinedPosition> place, ChainFollower follower) {
+    private static void apply(WriterState state, Transfer seen, Optional<MinedPosition> place, ChainFollower follower) {
+        TransferJournal journal = state.journal();
         Transfer current = journal.open().current(seen.id());
         if (current == null || current.version() != seen.version()) {
             return;
@@ -88,9 +89,8 @@ final class TakeoverCheck {
             current = BlockApplier.undoMining(journal, current);
         }
         if (current.state().isUnderWay() && place.isPresent()) {
-            Node.BlockPosition position = place.get().position();
-            current =
-                    BlockApplier.mined(journal, current, place.get().transaction(), position.height(), position.hash());
+            current = state.verdicts()
+                    .mined(current, place.get().transaction(), place.get().block(), "");
         }
         if (current.state() == TransferState.MINED) {
             BlockApplier.settle(journal, current, follower.height(), follower.confirmations());

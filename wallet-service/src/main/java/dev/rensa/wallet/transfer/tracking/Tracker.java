@@ -7,6 +7,7 @@ import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -14,6 +15,11 @@ import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.Reconciliation;
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.RecoveryWait;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.ExclusiveWork;
@@ -21,11 +27,14 @@ import dev.rensa.wallet.transfer.writer.FailureLog;
 import dev.rensa.wallet.transfer.writer.Outbox;
 import dev.rensa.wallet.transfer.writer.ProgressMonitor;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
+import dev.rensa.wallet.transfer.writer.WriterState;
 import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,8 +45,13 @@ import org.jspecify.annotations.Nullable;
 /** Keeps open transfers in step with the chain, round by round. Thread-safe. */
 public final class Tracker {
 
+    /** Longer than the wallet needs to confirm that the ledger went back. */
+    private static final Duration LONG_RECOVERY = Duration.ofMinutes(2);
+
     private static final Logger LOG = Logger.getLogger(Tracker.class);
 
+    private final RecoveryCheck recovery;
+    private final RecoveryPhase phase;
     private final Nodes nodes;
     private final TransferStore store;
     private final ReconciliationStore reconciliationStore;
@@ -48,6 +62,7 @@ public final class Tracker {
     private final Outbox outbox;
     private final ProgressMonitor monitor;
     private final LedgerGuard guard;
+    private final StuckTransfers stuck = new StuckTransfers();
     private final AtomicReference<Optional<TrackingProblem>> logged = new AtomicReference<>(Optional.empty());
 
     private final FailureLog searchFailures = new FailureLog(HistorySearch.class);
@@ -59,8 +74,12 @@ public final class Tracker {
     private @Nullable Session session;
 
     private long checkedAtMillis;
+
+    /** The last round without a node, or during a standstill. */
+    private volatile long outageAtMillis;
+
     private volatile long height = -1;
-    private volatile boolean lacksHistory;
+    private volatile @Nullable TrackingProblem found;
     private volatile Reconciliation reconciliation = Reconciliation.NONE;
 
     /** Creates a tracker; {@link #round()} drives it. */
@@ -72,7 +91,11 @@ public final class Tracker {
             TransferWriter writer,
             Clock clock,
             Settings settings,
-            Outbox outbox) {
+            Outbox outbox,
+            RecoveryPhase phase,
+            RecoveryCheck recovery) {
+        this.recovery = recovery;
+        this.phase = phase;
         this.nodes = nodes;
         this.store = store;
         this.reconciliationStore = reconciliationStore;
@@ -92,13 +115,17 @@ public final class Tracker {
      * @param confirmations blocks from the one that holds a transfer to the tip, both included, that make it final
      * @param resubmitInterval time between checks of stalled transfers
      * @param lease how long a process may be silent before another one that shares its database takes its accounts
+     * @param patience how long a request waits for the recovery phase
      */
-    public record Settings(int confirmations, Duration resubmitInterval, Duration lease) {}
+    public record Settings(int confirmations, Duration resubmitInterval, Duration lease, Duration patience) {}
 
     /** Follows the chain and periodically checks stalled transfers. Does nothing without a usable node. */
     public void round() {
         monitor.report();
         try {
+            if (nodes.usable().isEmpty() || NodeHealth.isStandstillConfirmed(nodes.health())) {
+                outageAtMillis = clock.millis();
+            }
             guarded(this::track);
             noteDispute();
             Optional<TrackingProblem> problem = problem();
@@ -134,7 +161,16 @@ public final class Tracker {
         if (nodes.refusesGenesis()) {
             return Optional.of(TrackingProblem.OTHER_NETWORK);
         }
-        return lacksHistory ? Optional.of(TrackingProblem.HISTORY_MISSING) : Optional.empty();
+        Optional<TrackingProblem> known = Optional.ofNullable(found);
+        boolean hasCause =
+                known.filter(it -> it != TrackingProblem.TRANSFER_STUCK).isPresent();
+        return !hasCause && isRecoveringTooLong() ? Optional.of(TrackingProblem.RECOVERY_STUCK) : known;
+    }
+
+    /** It needs no round, because those may be what fails. A standstill and missing nodes have their own reports. */
+    private boolean isRecoveringTooLong() {
+        return !phase.allows(RecoveryNeed.EVERYTHING)
+                && clock.millis() - Math.max(phase.state().sinceMillis(), outageAtMillis) >= LONG_RECOVERY.toMillis();
     }
 
     /**
@@ -188,11 +224,14 @@ public final class Tracker {
 
     /**
      * Connects the blocks up to a height that the best node has announced, without the rest of a round. Some checks
-     * count rounds as seconds, so rounds must not become more frequent.
+     * count rounds as seconds, so rounds must not become more frequent. Only the block that ends a recovery gets a
+     * whole round.
      */
     public void advance(long announced) {
         guarded((network, chain) -> {
-            if (session != null && session.follower().network().equals(network.hash())) {
+            if (phase.state().waits().equals(Set.of(RecoveryWait.NEW_BLOCK))) {
+                track(network, chain);
+            } else if (session != null && session.follower().network().equals(network.hash())) {
                 session.follower().extend(chain, announced);
                 height = session.follower().height();
             }
@@ -223,7 +262,9 @@ public final class Tracker {
     private void guarded(BiConsumer<Network, CanonicalChain> work) {
         rounds.lock();
         try {
-            nodes.network().ifPresent(network -> nodes.chain().ifPresent(chain -> work.accept(network, chain)));
+            nodes.network()
+                    .ifPresent(network ->
+                            nodes.chain().ifPresentOrElse(chain -> work.accept(network, chain), recovery::withoutNode));
         } catch (NodeUnavailableException e) {
             LOG.debugf("a round of tracking ended early: %s", e.getMessage());
         } catch (DatabaseException
@@ -245,32 +286,59 @@ public final class Tracker {
         }
         Session parts = sessionOf(network);
         ChainFollower current = parts.follower();
-        boolean isSubstitute = nodes.isSubstitute(chain);
-        if (isSubstitute) {
-            writer.run(network.hash(), state -> state.recognition().catchUp().noteSubstitute());
-        }
+        RecoveryPhase.State before = phase.state();
         boolean onChain = current.follow(chain, nodes.allAnswer());
         noteServed(network);
         height = current.height();
+        boolean areAllReopened = onChain && new LostTransferCheck(store, writer, monitor).compare(chain, current);
+        parts.repayments().setComplete(areAllReopened);
         if (onChain) {
-            current.reachedTip()
-                    .ifPresent(tip -> writer.run(network.hash(), state -> {
-                        state.recognition().catchUp().reach(tip, isSubstitute);
-                        state.recognition().refresh();
-                    }));
-            checkTransfers(network, chain, parts);
-            height = current.height();
+            new TakeoverCheck(writer, monitor).compare(network, chain, current);
         }
-        lacksHistory = current.stopsAtGap() || parts.stalled().lacksHistory();
-        long missing = current.missingBlocks();
-        reconciliation = writer.call(network.hash(), state -> {
-            state.open().setLedgerTime(current.ledgerMillis());
-            state.recognition().refresh();
-            return new Reconciliation(
-                    state.open().heldCount(), missing, state.recognition().lastDivergence());
-        });
+        recovery.update(
+                before,
+                new RecoveryCheck.Round(
+                        network, chain, current, onChain && current.missingBlocks() == 0, areAllReopened),
+                () -> writer.run(network.hash(), state -> state.recognition().refresh()));
+        try {
+            if (onChain) {
+                checkTransfers(
+                        network,
+                        chain,
+                        parts,
+                        !before.waits().equals(phase.state().waits()));
+                height = current.height();
+            }
+        } finally {
+            writer.run(network.hash(), state -> report(state, network, parts));
+        }
         if (onChain) {
             searchHistory(parts, chain);
+        }
+    }
+
+    /** Runs on the writer thread while the tracker waits. A standstill has its own report. */
+    private void report(WriterState state, Network network, Session parts) {
+        ChainFollower follower = parts.follower();
+        state.open().setLedgerTime(follower.ledgerMillis());
+        List<Transfer> heads = NodeHealth.isStandstillConfirmed(nodes.health())
+                ? List.of()
+                : state.open().heads();
+        List<TransferId> stuckIds = stuck.among(heads, network, clock.millis());
+        reconciliation = new Reconciliation(
+                state.open().heldCount(),
+                follower.missingBlocks(),
+                state.recognition().lastDivergence(),
+                stuckIds);
+
+        if (follower.stopsAtGap() || parts.stalled().lacksHistory()) {
+            found = TrackingProblem.HISTORY_MISSING;
+        } else if (state.open().hasUnexplainedNonces()) {
+            found = TrackingProblem.UNEXPLAINED_NONCES;
+        } else if (recovery.hasStuckSales()) {
+            found = TrackingProblem.RECOVERY_STUCK;
+        } else {
+            found = stuckIds.isEmpty() ? null : TrackingProblem.TRANSFER_STUCK;
         }
     }
 
@@ -281,13 +349,13 @@ public final class Tracker {
         }
     }
 
-    private void checkTransfers(Network network, CanonicalChain chain, Session parts) {
+    private void checkTransfers(Network network, CanonicalChain chain, Session parts, boolean hasPhaseChanged) {
         ChainFollower current = parts.follower();
         StalledTransferCheck stalled = parts.stalled();
-        parts.repayments().setComplete(new LostTransferCheck(store, writer, monitor).compare(chain, current));
-        new TakeoverCheck(writer, monitor).compare(network, chain, current);
+
         long now = clock.millis();
-        if (now - checkedAtMillis >= settings.resubmitInterval().toMillis()) {
+        boolean isUrgent = hasPhaseChanged || phase.state().waits().contains(RecoveryWait.REPAYMENTS);
+        if (isUrgent || now - checkedAtMillis >= settings.resubmitInterval().toMillis()) {
             checkedAtMillis = now;
             stalled.checkAll(network, chain, current);
         } else {
@@ -326,12 +394,13 @@ public final class Tracker {
             Repayments repayments =
                     new Repayments(store, new RefundedSales(store, reconciliationStore), writer, assets, nodes, clock);
             OverdueTransfers overdue = new OverdueTransfers(store, network.minimumFee());
-            UnpaidEvidence evidence =
-                    new UnpaidEvidence(network, nodes, new NonceLookup(monitor), reconciliationStore, follower);
+            NonceSearch search = new NonceSearch(network.hash(), reconciliationStore, clock, monitor);
+            ChainEvidence evidence = new ChainEvidence(network, nodes, search, reconciliationStore, follower);
+            AccountHistory history = new AccountHistory(network, nodes, reconciliationStore, search, writer);
             session = new Session(
                     follower,
                     new StalledTransferCheck(
-                            writer, assets, overdue, repayments, evidence, outbox, confirmations, monitor),
+                            writer, assets, overdue, repayments, evidence, outbox, monitor, history, search, phase),
                     repayments,
                     new HistorySearch(network, store, received, assets, writer, confirmations, monitor));
         }

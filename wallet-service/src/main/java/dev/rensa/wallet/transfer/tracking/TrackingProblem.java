@@ -16,9 +16,21 @@ public enum TrackingProblem {
                     + " rensa.wallet.network-hash to its hash, and restart the wallet."),
     HISTORY_MISSING(
             "The wallet cannot tell whether some transfers were paid, because it cannot get the blocks that it missed.",
-            "Start the first node of rensa.wallet.nodes if it is down, or list another own node first. If that node"
-                    + " lacks the blocks, add a node with all blocks. The node's command `import FOLDER` makes one from"
-                    + " the ledger's backup. Do not pay these transfers again.");
+            "Start an own node, and name all own nodes in rensa.wallet.own-nodes. If they lack the blocks, add a node"
+                    + " with all blocks. The node's command `import FOLDER` makes one from the ledger's backup. Do not"
+                    + " pay these transfers again."),
+    UNEXPLAINED_NONCES(
+            "An account does not pay, because it has earlier transactions that the wallet has not found.",
+            "If the nodes have deleted their blocks, add a node with all blocks. If no client"
+                    + " will repeat a request that this database lacks, call POST /restore/release instead."),
+    RECOVERY_STUCK(
+            "The wallet has been recovering for too long, so payments or sales wait.",
+            "Read `recovery` in GET /status. Unlock the vault, and start every listed node or remove it from the"
+                    + " settings. On an idle network, any payment brings the new block."),
+    TRANSFER_STUCK(
+            "A transfer holds up all later payments of its account.",
+            "Read the `reason` of the `stuckTransfers` in GET /status. Remove that cause, or cancel the transfer. An"
+                    + " expired one needs an own node: start one, and name all of them in rensa.wallet.own-nodes.");
 
     private final String detail;
     private final String step;

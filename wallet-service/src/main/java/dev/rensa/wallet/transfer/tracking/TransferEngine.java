@@ -6,6 +6,8 @@ import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.FollowUpCommands;
 import dev.rensa.wallet.transfer.writer.Outbox;
@@ -33,6 +35,7 @@ public final class TransferEngine implements AutoCloseable {
     private final TransactionBroadcaster broadcaster;
     private final OutcomeCounts outcomeCounts;
     private final Tracker tracker;
+    private final RecoveryPhase phase;
     private final TransferReplacements replacements;
     private final Payouts payouts;
     private final Restoration restoration;
@@ -46,10 +49,12 @@ public final class TransferEngine implements AutoCloseable {
             LeaseStore leaseStore,
             Wallets wallets,
             Nodes nodes,
+            RequestMatcher matcher,
             Tracker.Settings settings,
             SecureRandom random,
             Clock clock) {
         Outbox outbox = new Outbox();
+        this.phase = new RecoveryPhase(leaseStore, settings.patience(), clock);
         this.writer = new TransferWriter(
                 store,
                 reconciliation,
@@ -59,14 +64,25 @@ public final class TransferEngine implements AutoCloseable {
                 random,
                 clock,
                 outbox,
-                nodes::usesSubstitute);
+                matcher,
+                phase);
         this.outcomeCounts = new OutcomeCounts(writer);
         FollowUpCommands followUps = new FollowUpCommands(writer, outbox);
         this.payouts = new Payouts(writer, payoutStore, followUps);
         this.replacements = new TransferReplacements(writer, outbox);
         this.broadcaster = new TransactionBroadcaster(nodes, outbox, new SubmissionResults(writer));
-        this.tracker = new Tracker(nodes, store, reconciliation, received, writer, clock, settings, outbox);
-        this.restoration = new Restoration(writer, tracker, followUps);
+        this.tracker = new Tracker(
+                nodes,
+                store,
+                reconciliation,
+                received,
+                writer,
+                clock,
+                settings,
+                outbox,
+                phase,
+                new RecoveryCheck(phase, nodes, store, reconciliation, matcher));
+        this.restoration = new Restoration(writer, tracker, followUps, reconciliation);
     }
 
     @Produces
@@ -103,6 +119,12 @@ public final class TransferEngine implements AutoCloseable {
     @Singleton
     public Tracker tracker() {
         return tracker;
+    }
+
+    @Produces
+    @Singleton
+    public RecoveryPhase phase() {
+        return phase;
     }
 
     public TransactionBroadcaster broadcaster() {

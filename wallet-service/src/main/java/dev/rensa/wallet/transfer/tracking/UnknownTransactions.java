@@ -5,11 +5,20 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.transfer.Counterparties;
-import dev.rensa.wallet.transfer.Divergence;
 import java.util.List;
 
 /** The unknown transactions as a list of work: each is searched once for a sale. Safe for threads and replicas. */
 public interface UnknownTransactions {
+
+    /** Whether the database has any. Concurrent calls share a query. */
+    boolean exist(BlockHash network);
+
+    long unexamined(BlockHash network);
+
+    List<Transaction> listUnexamined(BlockHash network);
+
+    /** Whether one that is not examined yet has this sender or counterparty. */
+    boolean hasUnexamined(BlockHash network, PublicKey account);
 
     /** Returns transactions that are not examined yet, and hides them from other calls until a time. */
     List<Transaction> claimDue(BlockHash network, long nowMillis, long untilMillis);
@@ -22,7 +31,4 @@ public interface UnknownTransactions {
 
     /** The transactions of any sender with this counterparty. */
     List<Transaction> with(BlockHash network, PublicKey counterparty);
-
-    /** Adds transactions of blocks that were read before their sender was an account here. */
-    void add(List<Transaction> transactions, Divergence divergence);
 }

@@ -77,6 +77,15 @@ public final class AccountLeases {
         return claimed;
     }
 
+    /** Frees these accounts by ending the leases of their replicas. Those replicas then load everything again. */
+    public void evictHolders(Collection<PublicKey> senders) {
+        List<PublicKey> foreign =
+                senders.stream().distinct().filter(sender -> !holds(sender)).toList();
+        if (isShared() && !foreign.isEmpty()) {
+            leaseStore.evict(network, replica, foreign);
+        }
+    }
+
     void release(Collection<PublicKey> senders) {
         if (!senders.isEmpty()) {
             leaseStore.release(network, replica, senders);

@@ -6,7 +6,6 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -25,8 +24,8 @@ public final class AccountQueue {
     /** Maximum number of gaps to fill at a time. */
     private static final int MAX_GAPS = 100;
 
-    /** REQUESTED, in order. */
-    private final Map<TransferId, Transfer> waiting = new LinkedHashMap<>();
+    /** REQUESTED, in the order of their acceptance. */
+    private final Map<TransferId, Transfer> waiting = new TreeMap<>();
 
     /** RESERVED to MINED. */
     private final NavigableMap<Long, Transfer> byNonce = new TreeMap<>();
@@ -178,16 +177,33 @@ public final class AccountQueue {
         return true;
     }
 
-    /** Whether a view has far more used nonces than the wallet knows. */
-    public boolean isFarBehind(AccountView view) {
-        return view.nextNonce() - nextNonce > NonceMismatch.MAX_UNCONFIRMED;
+    long explainedBelow() {
+        return explainedBelow;
+    }
+
+    /** The oldest request, if it waits for the wallet's past. Later ones must not overtake it. */
+    Optional<Transfer> firstHeld() {
+        return waiting.values().stream()
+                .filter(each -> !each.isHeld() && !each.isGapFiller())
+                .findFirst()
+                .filter(each -> each.reasonCode() != null);
+    }
+
+    /** The transfer that all others of this account wait for. */
+    Optional<Transfer> head() {
+        return byNonce.values().stream()
+                .filter(each -> each.state() != TransferState.MINED)
+                .findFirst()
+                .or(() -> waiting.values().stream().findFirst());
     }
 
     /** The number of transfers that get no nonce because an unknown transaction may pay them. */
     int heldCount() {
         return mismatch != null
                 ? waiting.size()
-                : (int) waiting.values().stream().filter(Transfer::isHeld).count();
+                : (int) waiting.values().stream()
+                        .filter(each -> each.reasonCode() != null)
+                        .count();
     }
 
     /** Mon reserved by transfers that are unpaid at {@code chainNextNonce}, capped at 2⁶³ − 1. */
@@ -212,7 +228,7 @@ public final class AccountQueue {
 
     /** Whether it should not wait for the next check of all accounts. */
     boolean needsAttention() {
-        return mismatch != null || lots.needsAttention();
+        return mismatch != null || lots.needsAttention() || firstHeld().isPresent();
     }
 
     private MonSum reservation(long chainNextNonce) {
@@ -228,9 +244,10 @@ public final class AccountQueue {
         return reservation;
     }
 
-    /** The nonce that {@link #takeNonce} would return. */
-    long peekNonce() {
-        return freed.isEmpty() ? nextNonce : freed.first();
+    /** Whether a transfer that is in no block has a lower nonce than {@link #takeNonce} would return. */
+    boolean hasUnminedBeforeNext() {
+        return byNonce.headMap(freed.isEmpty() ? nextNonce : freed.first()).values().stream()
+                .anyMatch(each -> each.state() != TransferState.MINED);
     }
 
     /** The lowest nonce that is free. */

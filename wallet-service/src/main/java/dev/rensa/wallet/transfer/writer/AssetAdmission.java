@@ -16,45 +16,25 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Chooses the lots of new requests, and refuses those that the ledger would refuse. Owned by the writer thread. */
 final class AssetAdmission {
 
-    private final Recognition recognition;
     private final Function<Transfer, Optional<Problem>> excessRefund;
 
-    AssetAdmission(Recognition recognition, Function<Transfer, Optional<Problem>> excessRefund) {
+    AssetAdmission(Function<Transfer, Optional<Problem>> excessRefund) {
         this.excessRefund = excessRefund;
-        this.recognition = recognition;
     }
 
     /**
      * Plans all transfers of a request.
      *
-     * @param isBehind whether the account may have transactions that the wallet has not examined
+     * @param isPaid whether a forgotten transaction may pay a transfer, which then needs no lots
      * @throws TransferRefusedException if an operation cannot be carried out
      */
     List<Transfer> plan(
-            List<Transfer> requested, PlanningState planningState, OpenOperations open, BooleanSupplier isBehind) {
-        try {
-            return planUnpaid(requested, planningState, open, _ -> false);
-        } catch (TransferRefusedException first) {
-            // The lots may be gone because this very request was carried out before the database lost it. A refusal
-            // would wrongly tell the client that nothing was paid.
-            recognition.refresh();
-            Recognition.Matches matches = recognition.search(requested);
-            try {
-                return planUnpaid(requested, planningState, open, matches::mayBePaid);
-            } catch (TransferRefusedException second) {
-                throw isBehind.getAsBoolean() ? TransferRefusedException.reconciling() : second;
-            }
-        }
-    }
-
-    private List<Transfer> planUnpaid(
             List<Transfer> requested, PlanningState planningState, OpenOperations open, Predicate<Transfer> isPaid) {
         OperationPlanner planner = new OperationPlanner(planningState, open);
         List<Transfer> planned = new ArrayList<>(requested.size());

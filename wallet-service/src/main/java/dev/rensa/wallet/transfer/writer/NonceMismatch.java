@@ -1,10 +1,18 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
-import java.util.List;
-import org.jboss.logging.Logger;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,56 +21,118 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NonceMismatch {
 
-    /** The most nonces that are skipped without the own node. Each false one costs a transaction that fills its gap. */
-    public static final int MAX_UNCONFIRMED = 100;
-
     /** Rounds for which an earlier view is kept, so that a chain that grows fast cannot outrun the check. */
     private static final int VIEW_ROUNDS = 10;
 
     /** Rounds after which waiting transfers show the reason. Reading the latest block usually takes fewer. */
     private static final int SILENT_ROUNDS = 3;
 
-    private static final Logger LOG = Logger.getLogger(NonceMismatch.class);
+    private static final String DISAGREEMENT =
+            "the nodes and the wallet's database disagree about the transactions of this account. "
+                    + "The transfer waits until blocks have settled that, so that nothing is paid twice";
+
+    private static final String SEARCHING = "the wallet is searching older blocks for the transactions of this account";
+
+    private static final String UNEXPLAINED =
+            "this account has transactions that the wallet has not found, and one may have paid this request."
+                    + " Add a node with all blocks, or release the account with POST /restore/release";
+
+    /** A release does not stop a search that may still succeed. */
+    private enum Search {
+        NONE,
+        RUNNING,
+        FAILED
+    }
 
     private @Nullable AccountView earlier;
     private int rounds;
+    private Search search = Search.NONE;
 
-    /** Ends the mismatch if the stored blocks explain all nonces of a current view. Does not commit. */
-    public void check(WriterState state, PublicKey sender, AccountView view) {
+    /** A search in older blocks has found the transactions of lower nonces. */
+    private long foundBelow;
+
+    /**
+     * Ends the mismatch if the wallet has a transaction for each used nonce of a current view. Does not commit.
+     *
+     * @param isExcused whether the account may pay without its older transactions
+     * @return the lowest nonce whose transaction must be searched in older blocks
+     */
+    public OptionalLong check(
+            WriterState state,
+            PublicKey sender,
+            AccountView view,
+            ReconciliationStore store,
+            BooleanSupplier isExcused) {
         AccountQueue queue = state.open().queue(sender);
         Recognition recognition = state.recognition();
         AccountView covered =
                 recognition.covers(view) ? view : earlier != null && recognition.covers(earlier) ? earlier : null;
-        if (covered != null && queue.resolve(covered, view)) {
-            recognition.refresh();
-            return;
+        OptionalLong missing = OptionalLong.empty();
+        if (covered != null) {
+            missing = unexplained(state, sender, covered, store).stream()
+                    .filter(_ -> search == Search.RUNNING || !isExcused.getAsBoolean())
+                    .findFirst();
+            if (missing.isEmpty() && queue.resolve(covered, view)) {
+                recognition.refresh();
+                return missing;
+            }
+            if (missing.isEmpty()) {
+                search = Search.NONE;
+            } else if (search == Search.NONE) {
+                search = Search.RUNNING;
+            }
         }
         if (covered != null || rounds % VIEW_ROUNDS == 0) {
             earlier = view;
         }
-        hold(state, sender);
-    }
-
-    /** Keeps the mismatch for another round. Does not commit. */
-    public void hold(WriterState state, PublicKey sender) {
         if (++rounds >= SILENT_ROUNDS) {
-            explain(state.journal(), sender, state.open().queue(sender));
+            explain(state, sender);
         }
+        return missing;
     }
 
-    private static void explain(TransferJournal journal, PublicKey sender, AccountQueue queue) {
-        List<Transfer> silent = queue.waiting().stream()
-                .filter(each -> each.reasonCode() == null)
-                .toList();
-        String why = "the nodes and the wallet's database disagree about the transactions of this account. "
-                + "The transfer waits until blocks have settled that, so that nothing is paid twice";
-        for (Transfer transfer : silent) {
-            journal.step(transfer, transfer.waiting(Transfer.RECONCILING, why, journal.now()), "held: " + why);
+    /** Takes the result of the search for the nonce that {@link #check} has named. */
+    public void found(long nonce) {
+        foundBelow = nonce + 1;
+    }
+
+    /** The search cannot go on with the present nodes. Commits the reason of the waiting transfers. */
+    public void notFound(WriterState state, PublicKey sender) {
+        search = Search.FAILED;
+        explain(state, sender);
+        state.journal().commit();
+    }
+
+    boolean isUnexplained() {
+        return search == Search.FAILED;
+    }
+
+    /** The account paid its last final transfer when all lower nonces were explained. */
+    private OptionalLong unexplained(WriterState state, PublicKey sender, AccountView view, ReconciliationStore store) {
+        BlockHash network = state.journal().network();
+        AccountQueue queue = state.open().queue(sender);
+        long from = Math.max(store.nonceAfterFinal(network, sender), Math.max(foundBelow, queue.explainedBelow()));
+        LongPredicate hasNoTransfer = nonce -> queue.holderOf(nonce).isEmpty();
+        if (LongStream.range(from, view.nextNonce()).noneMatch(hasNoTransfer)) {
+            return OptionalLong.empty();
         }
-        if (!silent.isEmpty()) {
-            LOG.warnf(
-                    "holding %s transfers of %s because the nodes and the database disagree about its transactions",
-                    silent.size(), sender);
+        Stream<Transaction> cancellations = store.endedFrom(network, sender, from).stream()
+                .flatMap(ended -> ended.transactions().stream().filter(each -> !ended.isPaidBy(each)));
+        Set<Long> stored = Stream.concat(store.unknown(network, sender).stream(), cancellations)
+                .map(Transaction::nonce)
+                .collect(Collectors.toSet());
+        return LongStream.range(from, view.nextNonce())
+                .filter(hasNoTransfer.and(nonce -> !stored.contains(nonce)))
+                .findFirst();
+    }
+
+    private void explain(WriterState state, PublicKey sender) {
+        for (Transfer waiting : state.open().queue(sender).waiting()) {
+            if (isUnexplained() && !waiting.isHeld()) {
+                state.journal().hold(waiting, Transfer.UNEXPLAINED_NONCES, UNEXPLAINED);
+            } else {
+                state.journal().hold(waiting, search == Search.RUNNING ? SEARCHING : DISAGREEMENT);
+            }
         }
     }
 }

@@ -86,6 +86,21 @@ public final class OpenTransfers {
                 .toList();
     }
 
+    /** For each account that has one, the transfer that its others wait for. */
+    public List<Transfer> heads() {
+        return queues.values().stream()
+                .filter(queue -> !queue.isEmpty())
+                .flatMap(queue -> queue.head().stream())
+                .toList();
+    }
+
+    /** Whether an account waits because the wallet has not found some of its transactions. */
+    public boolean hasUnexplainedNonces() {
+        return queues.values().stream()
+                .anyMatch(queue ->
+                        queue.mismatch().filter(NonceMismatch::isUnexplained).isPresent());
+    }
+
     public int heldCount() {
         return queues.values().stream().mapToInt(AccountQueue::heldCount).sum();
     }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.fate.Fate;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -51,7 +52,7 @@ public final class OutcomeCounts {
     }
 
     private static Ending ending(Transfer ended) {
-        if (TransferReplacements.CANCELLED.equals(ended.reasonCode())) {
+        if (Fate.CANCELLED.equals(ended.reasonCode())) {
             return Ending.CANCELLED;
         }
         return switch (ended.state()) {

@@ -2,39 +2,37 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
-import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
-import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.asset.EarningKeys;
+import dev.rensa.wallet.asset.NamedSale;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
-import dev.rensa.wallet.node.CatchUp;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.TransferRefusedException;
-import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.fate.ForgottenMatch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,52 +41,55 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Recognition {
 
-    private static final Logger LOG = Logger.getLogger(Recognition.class);
-
     /**
      * Signatures that one search spends on cancellations, about a second. A cancellation shows nothing of its request, so
      * each must be tried for each transfer. The remaining transfers wait for the next search.
      */
     private static final int MAX_TRIALS = 5_000;
 
-    private final TransferJournal journal;
     private final BlockHash network;
     private final ReconciliationStore store;
     private final Signer signer;
-    private final CatchUp catchUp;
+    private final TransferStore transfers;
+    private final RequestMatcher matcher;
+    private final UsedKeys keys;
     private Set<PublicKey> senders = Set.of();
     private @Nullable DivergenceNotice last;
 
-    Recognition(TransferJournal journal, ReconciliationStore store, Signer signer, BooleanSupplier usesSubstitute) {
-        this.journal = journal;
-        this.network = journal.network();
+    Recognition(
+            BlockHash network,
+            ReconciliationStore store,
+            TransferStore transfers,
+            Signer signer,
+            RequestMatcher matcher) {
+        this.network = network;
         this.store = store;
+        this.transfers = transfers;
         this.signer = signer;
-        this.catchUp = new CatchUp(journal.now(), usesSubstitute, this::covers);
-        refresh();
+        this.matcher = matcher;
+        this.keys = new UsedKeys(network, store, signer, this::hasContent);
+        reload();
     }
 
-    public CatchUp catchUp() {
-        return catchUp;
-    }
-
-    /**
-     * The highest nonce that is safe while lost payments may be hidden. The first hidden payment has this nonce too, so
-     * the ledger then refuses the new one.
-     */
-    long nonceAfterProven(PublicKey sender) {
-        return store.unknown(network, sender).stream()
-                .mapToLong(each -> each.nonce() + 1)
-                .reduce(store.nonceAfterFinal(network, sender), Math::max);
-    }
-
-    /** Loads the unknown transactions that any replica has stored since the last call. */
+    /** Loads the unknown transactions that any replica has announced since the last call. */
     public void refresh() {
-        DivergenceNotice latest = store.lastDivergence(network).orElse(null);
-        if (!Objects.equals(latest, last)) {
-            senders = store.sendersOfUnknown(network);
-            last = latest;
+        if (!Objects.equals(store.lastDivergence(network).orElse(null), last)) {
+            reload();
         }
+    }
+
+    /** The same without an announcement. */
+    public void reload() {
+        last = store.lastDivergence(network).orElse(null);
+        List<Account> accounts = store.sendersOfUnknown(network);
+        senders = accounts.stream().map(Account::key).collect(Collectors.toSet());
+        keys.reload(accounts);
+    }
+
+    /** The mark of a new request. */
+    Hash markOf(TransferRequest request, TransferId id) {
+        String key = request.idempotencyKey();
+        return Marks.of(request.from().wallet(), key == null ? null : matcher.markedPart(key), id);
     }
 
     public @Nullable DivergenceNotice lastDivergence() {
@@ -108,62 +109,30 @@ public final class Recognition {
         return store.isBehind(network, sender, view);
     }
 
-    /**
-     * The unknown transactions from a sender to a recipient.
-     *
-     * @param isReconciled whether this replica knows already that all used nonces are explained
-     * @throws TransferRefusedException if the view has transactions that are not stored yet
-     */
-    List<Transaction> unknown(PublicKey sender, PublicKey recipient, AccountView view, boolean isReconciled) {
-        if (!isReconciled && view.pendingNextNonce() > store.nonceAfterFinal(network, sender)) {
-            if (isBehind(sender, view)) {
-                throw TransferRefusedException.reconciling();
-            }
-            refresh();
-        }
+    /** The unknown transactions from a sender to a recipient. */
+    List<Transaction> unknown(PublicKey sender, PublicKey recipient) {
         return senders.contains(sender) ? store.unknown(network, sender, Set.of(recipient)) : List.of();
     }
 
-    /**
-     * Whether unknown issues were signed with the key of a payout, but for other lines. A line that has moved has another
-     * mark, so it would be paid again. The first transfer is compared with all issues, because all recipients may differ.
-     */
-    boolean hasIssuedOtherLines(List<Transfer> payout) {
-        refresh();
-        if (bySenderOfUnknown(payout).isEmpty()) {
-            return false;
-        }
-        Transfer first = payout.getFirst();
-        List<AssetTransaction> issues = store.unknown(network, first.sender()).stream()
-                .flatMap(each -> each instanceof AssetTransaction it ? Stream.of(it) : Stream.empty())
-                .filter(each -> each.operations().stream()
-                        .anyMatch(line ->
-                                line instanceof Issue && ShopMark.in(line).isEmpty()))
-                .toList();
-        for (Transfer transfer : payout) {
-            Set<PublicKey> recipients = Set.copyOf(Counterparties.of(transfer));
-            if (issues.stream()
-                    .filter(each -> transfer.id().equals(first.id())
-                            || each.operations().stream()
-                                    .anyMatch(line -> line instanceof Issue it && recipients.contains(it.recipient())))
-                    .limit(MAX_TRIALS)
-                    .anyMatch(each -> !transfer.isPaidBy(each) && signer.isSignedFor(transfer, each))) {
-                return true;
-            }
-        }
-        return false;
+    /** Whether the key of a new request is known to have paid other content. */
+    boolean reusesKey(List<Transfer> request) {
+        return hasKeyToCompare(request.getFirst())
+                && keys.hasTrialsLeft()
+                && keys.compare(search(request).unmatched(request)) == ForgottenMatch.Other.KEY_USED;
+    }
+
+    /** A filler has the mark of the request that it ends. A request without a key has a mark of its own. */
+    private boolean hasKeyToCompare(Transfer transfer) {
+        return keys.hasUnknown(transfer.wallet())
+                && !transfer.isGapFiller()
+                && !Marks.of(transfer.wallet(), null, transfer.id())
+                        .equals(transfer.request().mark())
+                && !matcher.mayReuseKey(transfer);
     }
 
     /** Whether the unknown transactions up to the block of a view are stored. */
     public boolean covers(AccountView view) {
         return store.covers(network, view);
-    }
-
-    /** Whether the stored blocks reach a height. */
-    public boolean covers(long height) {
-        return store.followedUpTo(network, Long.MAX_VALUE)
-                .filter(tip -> tip.height() >= height)
-                .isPresent();
     }
 
     /**
@@ -254,8 +223,18 @@ public final class Recognition {
         }
     }
 
+    /** A new request names the present id of its sale. One from before a restore may name an id that was renewed since. */
+    private boolean hasContent(Transfer transfer, Transaction transaction) {
+        if (!transfer.isPaidBy(transaction)) {
+            return false;
+        }
+        boolean isNew = transfer.transactions().isEmpty() && !transfer.isHeld() && !matcher.mayReuseKey(transfer);
+        return !(isNew && transaction instanceof AssetTransaction it)
+                || NamedSale.allIn(transfer.paidOperations()).equals(NamedSale.allIn(it.operations()));
+    }
+
     private boolean pays(Transaction transaction, Transfer transfer) {
-        return transfer.isPaidBy(transaction)
+        return hasContent(transfer, transaction)
                 && (signer.isSignedFor(transfer, transaction) || paysUnmarked(transaction, transfer));
     }
 
@@ -280,101 +259,42 @@ public final class Recognition {
                         : transaction.nonce() == nonce);
     }
 
-    /**
-     * Gives transfers the unknown transactions that were signed for them, without committing.
-     *
-     * @return the transfers that no unknown transaction pays or ends
-     */
-    public List<Transfer> adopt(List<Transfer> transfers) {
-        Matches matches = search(transfers);
-        bySenderOfUnknown(matches.unmatched(transfers))
-                .forEach((sender, unpaid) -> searchEnds(sender, unpaid, matches));
-        for (Transfer transfer : transfers) {
-            Transaction found = matches.found().get(transfer.id());
-            if (found != null) {
-                adopt(transfer, found);
+    /** Compares accepted transfers with the unknown transactions. The result may leave out those without a match. */
+    Map<TransferId, ForgottenMatch> compare(List<Transfer> accepted) {
+        Matches matches = search(accepted);
+        bySenderOfUnknown(matches.unmatched(accepted)).forEach((sender, unpaid) -> searchEnds(sender, unpaid, matches));
+        Map<TransferId, ForgottenMatch> result = new HashMap<>();
+        matches.undecided().forEach(id -> result.put(id, ForgottenMatch.Other.UNDECIDED));
+        matches.found().forEach((id, found) -> result.put(id, new ForgottenMatch.Signed(found)));
+        List<Transfer> others = matches.unmatched(accepted);
+        compareKeys(others.stream().filter(this::hasKeyToCompare).toList(), result);
+        try {
+            matcher.repeating(others, !senders.isEmpty()).forEach(id -> result.put(id, ForgottenMatch.Other.REGROUPED));
+        } catch (VaultLockedException | VaultException e) {
+            others.forEach(each -> result.put(each.id(), ForgottenMatch.Other.UNDECIDED));
+        }
+        return result;
+    }
+
+    /** The lines of a payout share their result. Its earlier lines count too, because they may have left the queue. */
+    private void compareKeys(List<Transfer> unmatched, Map<TransferId, ForgottenMatch> result) {
+        keys.renewTrials();
+        Map<TransferId, TransferId> payouts = transfers.payoutsOf(unmatched.stream()
+                .filter(each -> each.request().idempotencyKey() == null)
+                .map(Transfer::id)
+                .toList());
+        Map<TransferId, List<Transfer>> requests = unmatched.stream()
+                .collect(Collectors.groupingBy(
+                        each -> payouts.getOrDefault(each.id(), each.id()), LinkedHashMap::new, Collectors.toList()));
+        requests.forEach((id, lines) -> {
+            ForgottenMatch match = keys.hasTrialsLeft() ? keys.compare(lines) : ForgottenMatch.Other.UNDECIDED;
+            if (match == ForgottenMatch.Other.NONE && payouts.containsValue(id)) {
+                match = keys.compare(transfers.firstUnrecognised(id, UsedKeys.MAX_LINES));
             }
-        }
-        return matches.unmatched(transfers);
-    }
-
-    private void adopt(Transfer transfer, Transaction found) {
-        Optional<Transfer> rival = journal.open()
-                .queue(transfer.sender())
-                .holderOf(found.nonce())
-                .filter(holder -> !holder.id().equals(transfer.id()));
-        if (rival.isEmpty()) {
-            LOG.warnf(
-                    "transfer %s is not paid again: it was signed as transaction %s, which the database did not know",
-                    transfer.id(), found.id());
-            journal.adopt(transfer, found);
-        } else if (transfer.state() != TransferState.REQUESTED) {
-            // It gives up its own nonce, because the rival may be waiting for that one.
-            journal.step(
-                    transfer,
-                    transfer.released(journal.now()),
-                    "its transaction " + found.id() + " has the nonce of transfer "
-                            + rival.get().id());
-        }
-    }
-
-    /**
-     * Ends the earnings that a forgotten transaction has paid together with other lines, or of which it has paid a
-     * part. Their sales then look for their points one by one.
-     *
-     * @param unmatched the result of {@link #adopt(List)}
-     * @return the transfers that may get a nonce
-     */
-    List<Transfer> endRegrouped(List<Transfer> unmatched) {
-        List<Transfer> earnings = unmatched.stream()
-                .filter(each -> each.isSharedEarning()
-                        || EarningKeys.isSingle(each.request().idempotencyKey()))
-                .toList();
-        if (earnings.isEmpty()) {
-            return unmatched;
-        }
-        Set<TransferId> stopped = new HashSet<>(store.withFoundEarnings(earnings));
-        for (Transfer earning : earnings) {
-            try {
-                if (stopped.contains(earning.id()) || hasUnknownLine(earning)) {
-                    stopped.add(earning.id());
-                    // Its sales must name it before it ends, or they would not notice that end.
-                    journal.commit();
-                    journal.end(
-                            earning,
-                            TransferState.FAILED,
-                            TransferJournal.ENDED_BEFORE,
-                            "some of these points were given before the wallet's database went back");
-                }
-            } catch (VaultLockedException | VaultException e) {
-                stopped.add(earning.id());
+            for (Transfer line : lines) {
+                result.put(line.id(), match);
             }
-        }
-        return unmatched.stream().filter(each -> !stopped.contains(each.id())).toList();
-    }
-
-    /** Searches the unknown transactions with one issue, which are stored under its recipient. */
-    private boolean hasUnknownLine(Transfer earning) {
-        if (bySenderOfUnknown(List.of(earning)).isEmpty()) {
-            return false;
-        }
-        return store.unknown(network, earning.sender(), Set.copyOf(Counterparties.of(earning))).stream()
-                .anyMatch(each -> each instanceof AssetTransaction it
-                        && it.operations().stream().anyMatch(line -> hasLine(earning, line))
-                        && (earning.isSharedEarning() || signer.isSharedEarning(earning, it)));
-    }
-
-    /** The tags of tills are not compared, because a sale can return without its till. */
-    private static boolean hasLine(Transfer earning, AssetOperation line) {
-        Optional<PublicKey> shop = ShopMark.in(line).map(ShopMark::shop);
-        return line instanceof Issue paid
-                && earning.paidOperations().stream()
-                        .anyMatch(each -> each instanceof Issue own
-                                && own.recipient().equals(paid.recipient())
-                                && own.asset().equals(paid.asset())
-                                && own.amount() == paid.amount()
-                                && ShopMark.plainMemo(own).equals(ShopMark.plainMemo(paid))
-                                && (shop.isEmpty()
-                                        || shop.equals(ShopMark.in(own).map(ShopMark::shop))));
+        });
+        keys.renewTrials();
     }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.protocol.crypto.AuxiliaryCheck;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
@@ -7,7 +8,6 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.asset.EarningKeys;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.transfer.Marks;
@@ -53,20 +53,18 @@ public final class Signer {
         }
     }
 
-    /** Whether the sender of a transfer has signed a transaction as shared earnings. */
-    boolean isSharedEarning(Transfer own, AssetTransaction transaction) {
-        return sign(own, transaction.body()::sign, Marks.ofKey(own.wallet(), EarningKeys.SHARED))
-                .equals(transaction);
+    /** Prepares comparisons of many marks with the transactions of an account. The caller closes the result. */
+    AuxiliaryCheck checkFor(Account sender) {
+        try (PrivateKey key = wallets.signingKey(sender.wallet(), sender.index(), sender.key())) {
+            return new AuxiliaryCheck(key);
+        }
     }
 
     private Transaction sign(Transfer transfer, Order.Unsigned body) {
         Hash mark = Objects.requireNonNullElseGet(
                 transfer.request().mark(),
                 () -> Marks.of(transfer.wallet(), transfer.request().idempotencyKey(), transfer.id()));
-        return sign(transfer, body, mark);
-    }
 
-    private Transaction sign(Transfer transfer, Order.Unsigned body, Hash mark) {
         try (PrivateKey key =
                 wallets.signingKey(transfer.wallet(), transfer.payer().account(), transfer.sender())) {
             return body.sign(key, transfer.network(), mark.toBytes());

@@ -3,9 +3,7 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
-import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.PlanningInput;
@@ -16,11 +14,15 @@ import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.fate.Fate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +30,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransferAdmission {
 
+    private final RecoveryPhase phase;
     private final TransferJournal journal;
     private final AccountLeases leases;
     private final Recognition recognition;
@@ -51,7 +55,9 @@ final class TransferAdmission {
             AccountLeases leases,
             Recognition recognition,
             RefundLimit refunds,
-            TransferStore store) {
+            TransferStore store,
+            RecoveryPhase phase) {
+        this.phase = phase;
         this.journal = journal;
         this.leases = leases;
         this.recognition = recognition;
@@ -81,10 +87,11 @@ final class TransferAdmission {
     List<Transition> request(TransferRequest request, AccountView view, ForeignSpending.Stored foreign) {
         List<TransferRequest> parts = partsOf(request, view, foreign);
         List<Transfer> offered = (parts.isEmpty() ? Stream.of(request) : parts.stream())
-                .map(each -> Transfer.requested(journal.nextId(), each, kindOf(each.order()), journal.now()))
+                .map(this::transferOf)
                 .toList();
+        requireUnusedKey(offered);
         List<Transfer> planned = plan(offered, view, request.planning(), foreign);
-        Optional.ofNullable(request.companion()).ifPresent(it -> it.checkForgotten(() -> forgotten(offered)));
+        Optional.ofNullable(request.companion()).ifPresent(Companion::check);
         List<Transfer> admitted = add(planned);
         if (parts.isEmpty()) {
             return List.of(Transition.accepted(admitted.getFirst(), request));
@@ -119,8 +126,11 @@ final class TransferAdmission {
         if (here) {
             recognition.learn(queue, sender, view);
         }
-        Map<Integer, Long> amounts =
-                parts.paidBy(recognition.unknown(sender, whole.shop(), view, here && queue.isReconciled()));
+        if (!here || !queue.isReconciled()) {
+            phase.requireNow(!recognition.isBehind(sender, view));
+            recognition.refresh();
+        }
+        Map<Integer, Long> amounts = parts.paidBy(recognition.unknown(sender, whole.shop()));
         if (amounts.isEmpty() && planning.division() == PlanningInput.Division.ALLOWED) {
             amounts = parts.fromLots(list.definition(whole.asset()), reservedLots(queue, planning.state(), foreign));
         }
@@ -144,35 +154,32 @@ final class TransferAdmission {
      * @throws TransferRefusedException if the account cannot pay all of them, or too many are open
      */
     List<Transfer> request(PayoutRequest payout, AccountView view) {
-        List<Transfer> lines = check(payout, view);
-        if (lines.getFirst().order() instanceof Order.Assets order
-                && order.operations().requested().getFirst() instanceof Issue) {
-            requireSameLines(lines, view);
+        List<Transfer> lines = linesOf(payout);
+        requireUnusedKey(lines);
+        return add(plan(payout, lines, view));
+    }
+
+    /** This only gives the client its answer early. The check before the nonce decides. */
+    private void requireUnusedKey(List<Transfer> request) {
+        if (recognition.reusesKey(request)) {
+            throw new TransferRefusedException(WalletProblem.IDEMPOTENCY_KEY_REUSED, Fate.KEY_USED);
         }
-        return add(lines);
+    }
+
+    private Transfer transferOf(TransferRequest request) {
+        TransferId id = journal.nextId();
+        return Transfer.requested(id, request, recognition.markOf(request, id), kindOf(request.order()), journal.now());
     }
 
     /**
-     * A move-in leaves out the lines that have expired, so it can differ from the one that the database has lost. Its
-     * trial must pass then, so that the customers get their wallets back.
+     * Plans the lines of a payout, but adds nothing. It does not compare the key with forgotten transactions: the trial of
+     * a move-in must pass after a restore, so that the customers get their wallets back.
      */
-    private void requireSameLines(List<Transfer> issues, AccountView view) {
-        PublicKey sender = issues.getFirst().sender();
-        boolean isReconciled =
-                leases.holds(sender) && journal.open().queue(sender).isReconciled();
-        if (!isReconciled && recognition.isBehind(sender, view)) {
-            throw TransferRefusedException.reconciling();
-        }
-        if (recognition.hasIssuedOtherLines(issues)) {
-            throw new TransferRefusedException(
-                    WalletProblem.IDEMPOTENCY_KEY_REUSED,
-                    "this Idempotency-Key was used for a payout with other lines, which the ledger has and the database"
-                            + " has lost: use a new key only for lines that are not paid");
-        }
+    List<Transfer> check(PayoutRequest payout, AccountView view) {
+        return plan(payout, linesOf(payout), view);
     }
 
-    /** Plans the lines of a payout or refuses them in the same way, but adds nothing. */
-    List<Transfer> check(PayoutRequest payout, AccountView view) {
+    private List<Transfer> linesOf(PayoutRequest payout) {
         List<Transfer> lines = new ArrayList<>(payout.orders().size());
         int line = 0;
         for (Order order : payout.orders()) {
@@ -185,6 +192,10 @@ final class TransferAdmission {
                     journal.now()));
             line += order.lines();
         }
+        return lines;
+    }
+
+    private List<Transfer> plan(PayoutRequest payout, List<Transfer> lines, AccountView view) {
         ForeignSpending.Stored foreign = readForeign(
                 payout.planning() == null
                         ? Stream.empty()
@@ -197,14 +208,6 @@ final class TransferAdmission {
             case Order.Coins _ -> Transfer.PAYMENT;
             case Order.Assets _ -> Transfer.ASSETS;
         };
-    }
-
-    private Collection<Transaction> forgotten(List<Transfer> offered) {
-        PublicKey sender = offered.getFirst().sender();
-        if (leases.holds(sender) && !journal.open().queue(sender).isReconciled()) {
-            recognition.refresh();
-        }
-        return recognition.search(offered).found().values();
     }
 
     private List<Transfer> plan(
@@ -234,15 +237,42 @@ final class TransferAdmission {
         }
         List<Transfer> requested =
                 planning == null ? offered : affordable(offered, view.balance() - reservedMon, planning.minimumFee());
-        long cost = cost(requested);
-        BooleanSupplier isBehind = () -> here ? !queue.isReconciled() : recognition.isBehind(sender, view);
-        if (cost > view.balance() - reservedMon) {
-            requirePaidOrPayable(requested, view, reservedMon, isBehind.getAsBoolean());
+        return unlessPaid(requested, view, isPaid -> {
+            long unpaid = cost(requested.stream().filter(isPaid.negate()).toList());
+            if (unpaid > 0) {
+                Funds.requirePayable(unpaid, view, reservedMon);
+            }
+            return planning == null
+                    ? requested
+                    : new AssetAdmission(each -> refunds.excess(each, () -> openOf(sender)))
+                            .plan(requested, planning.state(), reservedLots(queue, planning.state(), foreign), isPaid);
+        });
+    }
+
+    /**
+     * The funds may be gone because this very request was paid before the database lost it. A refusal would wrongly tell
+     * the client that nothing was paid.
+     *
+     * @param planner takes which transfers need no funds
+     */
+    private List<Transfer> unlessPaid(
+            List<Transfer> requested, AccountView view, Function<Predicate<Transfer>, List<Transfer>> planner) {
+        try {
+            return planner.apply(_ -> false);
+        } catch (TransferRefusedException first) {
+            PublicKey sender = requested.getFirst().sender();
+            boolean knowsPast = phase.allows(RecoveryNeed.REFUSAL)
+                    && (leases.holds(sender)
+                            ? journal.open().queue(sender).isReconciled()
+                            : !recognition.isBehind(sender, view));
+            recognition.refresh();
+            try {
+                return planner.apply(recognition.search(requested)::mayBePaid);
+            } catch (TransferRefusedException second) {
+                phase.requireNow(knowsPast);
+                throw second;
+            }
         }
-        return planning == null
-                ? requested
-                : new AssetAdmission(recognition, each -> refunds.excess(each, () -> openOf(sender)))
-                        .plan(requested, planning.state(), reservedLots(queue, planning.state(), foreign), isBehind);
     }
 
     private List<Transfer> add(List<Transfer> admitted) {
@@ -284,23 +314,6 @@ final class TransferAdmission {
         foreign.of(planningState.sender()).forEach(reserved::add);
         journal.foreignSpending().of(planningState.sender()).forEach(reserved::add);
         return reserved.from(planningState.nextNonce());
-    }
-
-    /**
-     * The coins may be gone because this very request was paid before the database lost it. A refusal would wrongly tell
-     * the client that nothing was paid.
-     */
-    private void requirePaidOrPayable(List<Transfer> requested, AccountView view, long reservedMon, boolean isBehind) {
-        recognition.refresh();
-        Recognition.Matches matches = recognition.search(requested);
-        long unpaid =
-                cost(requested.stream().filter(each -> !matches.mayBePaid(each)).toList());
-        if (unpaid > 0 && unpaid > view.balance() - reservedMon) {
-            if (isBehind) {
-                throw TransferRefusedException.reconciling();
-            }
-            Funds.requirePayable(unpaid, view, reservedMon);
-        }
     }
 
     private static long cost(List<Transfer> transfers) {

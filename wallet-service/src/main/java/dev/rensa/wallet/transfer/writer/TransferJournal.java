@@ -3,18 +3,14 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.step.StepKind;
@@ -26,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jboss.logging.Logger;
 
 /**
  * Applies steps to the open transfers of one network, and commits them in batches. Owned by the writer thread.
@@ -34,8 +31,7 @@ import java.util.Set;
  * {@link WriterState} is discarded and reloaded from the store.
  */
 public final class TransferJournal {
-    /** Reason of a repeated request that had ended unpaid before the database lost it. */
-    public static final String ENDED_BEFORE = "ended-before";
+    private static final Logger LOG = Logger.getLogger(TransferJournal.class);
 
     private final BlockHash network;
     private final TransferStore store;
@@ -118,6 +114,9 @@ public final class TransferJournal {
         unchecked.remove(before);
         open.remove(before);
         open.add(after);
+        if (!after.state().isOpen() && after.minedIn() == null && after.transaction() != null) {
+            endedSenders.add(after.sender());
+        }
         Transaction earlier = before.transaction();
         boolean same = Objects.equals(earlier, after.transaction());
         uncommitted.add(new Transition(
@@ -132,76 +131,27 @@ public final class TransferJournal {
     }
 
     /** Gives a transfer an unknown transaction that was signed for it, uncommitted. The next round finds its block. */
-    void adopt(Transfer transfer, Transaction found) {
+    Transfer adopt(Transfer transfer, Transaction found) {
+        LOG.warnf(
+                "transfer %s is not paid again: it was signed as transaction %s, which the database did not know",
+                transfer.id(), found.id());
         StepKind kind = transfer.isPaidBy(found) ? StepKind.RECOGNISED : StepKind.FOUND_ENDED;
         String cause = kind.cause(found.id() + ", which the database did not know");
-        unchecked.add(step(transfer, transfer.signed(found, now()), Transition.WALLET, cause, true));
+        Transfer adopted = step(transfer, transfer.signed(found, now()), Transition.WALLET, cause, true);
+        unchecked.add(adopted);
+        return adopted;
     }
 
-    /**
-     * Ends an unmined transfer without committing. The next transfer reuses its nonce, because the chain allows no
-     * gaps.
-     */
-    public Transfer end(Transfer transfer, TransferState end, String code, String detail) {
-        return end(transfer, end, Transition.WALLET, code, detail);
+    /** Shows that a transfer waits for the wallet's past, unless it has a reason already. Does not commit. */
+    Transfer hold(Transfer transfer, String why) {
+        return transfer.reasonCode() == null ? hold(transfer, Transfer.RECONCILING, why) : transfer;
     }
 
-    /** The same, on behalf of an actor. */
-    Transfer end(Transfer transfer, TransferState end, String actor, String code, String detail) {
-        Transfer ended = close(transfer, end, actor, code, detail);
-        Long nonce = ended.nonce();
-        if (nonce != null && end != TransferState.REPLACED) {
-            open.queue(transfer.sender()).free(nonce);
-        }
-        return ended;
-    }
-
-    /** Ends a transfer of assets whose nonce the wallet has used up, because the ledger refused its operations. */
-    public void endRefused(Transfer transfer, Rejection why) {
-        close(transfer, TransferState.FAILED, Transition.WALLET, why.reason().code(), why.detail());
-    }
-
-    /** Ends a transfer whose nonce the wallet has used up, because its time was over. */
-    public void endOverdue(Transfer transfer, String detail) {
-        close(transfer, TransferState.EXPIRED, Transition.WALLET, "expired", detail);
-    }
-
-    /** Whether the transaction that cancels a transfer is one that the database had forgotten. */
-    public boolean hasEndedBefore(Transfer transfer) {
-        return lastDetail(transfer, StepKind.FOUND_ENDED).isPresent();
-    }
-
-    /** Ends such a transfer. Its nonce is used up. */
-    public void endAsBefore(Transfer transfer) {
-        close(
-                transfer,
-                TransferState.FAILED,
-                Transition.WALLET,
-                ENDED_BEFORE,
-                "this request had ended unpaid before the wallet's database went back: use a new key to pay it");
-    }
-
-    private Transfer close(Transfer transfer, TransferState end, String actor, String code, String detail) {
-        if (transfer.transaction() != null) {
-            endedSenders.add(transfer.sender());
-        }
-        boolean isLost = !code.equals(Transfer.NETWORK_RESET)
-                && !transfer.isGapFiller()
-                && (transfer.state() == TransferState.FINAL || store.wasFinal(transfer.id()));
-        String reason = isLost ? LostTransfer.REASON : code;
-        String why = isLost
-                ? "the chain lost this payment, and it was not paid again: "
-                        + lastDetail(transfer, StepKind.GIVEN_UP).orElse(detail)
-                : detail;
-        return step(transfer, transfer.ended(end, reason, why, now()), actor, reason + ": " + why);
-    }
-
-    private Optional<String> lastDetail(Transfer transfer, StepKind kind) {
-        return store.history(transfer.id()).reversed().stream()
-                .map(TransferEvent::cause)
-                .filter(kind::matches)
-                .findFirst()
-                .map(kind::detailOf);
+    /** Gives a transfer a reason, unless it has that one. Does not commit. */
+    Transfer hold(Transfer transfer, String code, String why) {
+        return code.equals(transfer.reasonCode())
+                ? transfer
+                : step(transfer, transfer.waiting(code, why, now()), "held: " + why);
     }
 
     /** Makes all steps durable at once. */

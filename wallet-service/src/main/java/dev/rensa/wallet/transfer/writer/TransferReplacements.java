@@ -7,6 +7,8 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.fate.Finding;
+import dev.rensa.wallet.transfer.fate.Verdict;
 import dev.rensa.wallet.transfer.step.StepKind;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +20,6 @@ public final class TransferReplacements {
 
     /** A node takes another transaction for the same nonce only when its fee is a tenth higher, by 1 mon at least. */
     private static final long REPLACEMENT_SHARE = 10;
-
-    /** Reason of a transfer that a client cancelled. */
-    public static final String CANCELLED = "cancelled";
 
     /** The most that the wallet offers by itself to use up a nonce, in mon: 0.01 coins. */
     public static final long MAX_OWN_FEE = 1_000_000;
@@ -71,9 +70,10 @@ public final class TransferReplacements {
     public CompletionStage<Transfer> cancel(Transfer transfer, String actor) {
         return change(transfer, (state, current) -> {
             if (!current.state().isUnderWay()) {
-                requireUnpaid(state, current);
-                return state.journal()
-                        .end(current, TransferState.FAILED, actor, CANCELLED, "cancelled before anything was signed");
+                // It may have been signed in a commit that the database has lost.
+                Verdict verdict = state.verdicts().decide(current, new Finding.Cancelled());
+                state.phase().requireNow(verdict instanceof Verdict.End);
+                return state.verdicts().apply(current, verdict, actor);
             }
             if (current.isBeingCancelled() && outbidsItsPayment(current)) {
                 return current;
@@ -87,7 +87,7 @@ public final class TransferReplacements {
                             current.withObstacles(List.of()),
                             current.offeredOrder().cancelling(current.sender(), Amount.ofMon(fee)),
                             actor,
-                            StepKind.CANCELLED_BY_CLIENT.cause(cancellation(current)));
+                            StepKind.CANCELLED_BY_CLIENT.cause(current.order().describeCancellation()));
         });
     }
 
@@ -97,27 +97,6 @@ public final class TransferReplacements {
                 || cancelled.transactions().stream()
                         .filter(cancelled::isPaidBy)
                         .allMatch(payment -> raised(payment.fee().mon()) <= cancelled.highestFee());
-    }
-
-    /** The transaction that cancels a transfer, in words. */
-    public static String cancellation(Transfer transfer) {
-        return switch (transfer.order()) {
-            case Order.Coins _ -> "a payment of 1 mon to its own account";
-            case Order.Assets _ -> "a transaction without operations";
-        };
-    }
-
-    /**
-     * A transfer that looks unsigned may have been signed in a commit that the database has lost, so the account's
-     * transactions must be known first. A held transfer of a backup is compared only with those known so far: whoever
-     * cancels it confirms that the original wallet will not pay it.
-     */
-    private static void requireUnpaid(WriterState state, Transfer unsigned) {
-        if (!(unsigned.isHeld() || state.open().queue(unsigned.sender()).isReconciled())
-                || state.recognition().catchUp().isInDoubt()
-                || state.recognition().search(List.of(unsigned)).mayBePaid(unsigned)) {
-            throw TransferRefusedException.reconciling();
-        }
     }
 
     private interface Change {

@@ -1,19 +1,19 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.Problem;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.fate.Finding;
 import dev.rensa.wallet.transfer.step.StepKind;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,21 +25,27 @@ public final class TransferSequencer {
 
     private static final Logger LOG = Logger.getLogger(TransferSequencer.class);
 
+    private final RenewedSales renewed;
+    private final RecoveryPhase phase;
     private final TransferJournal journal;
     private final AccountLeases leases;
-    private final Recognition recognition;
+    private final Verdicts verdicts;
     private final RefundLimit refunds;
     private final Signer signer;
 
     TransferSequencer(
             TransferJournal journal,
             AccountLeases leases,
-            Recognition recognition,
+            Verdicts verdicts,
             RefundLimit refunds,
-            Signer signer) {
+            Signer signer,
+            RecoveryPhase phase,
+            RenewedSales renewed) {
+        this.renewed = renewed;
+        this.phase = phase;
         this.journal = journal;
         this.leases = leases;
-        this.recognition = recognition;
+        this.verdicts = verdicts;
         this.refunds = refunds;
         this.signer = signer;
     }
@@ -60,17 +66,9 @@ public final class TransferSequencer {
                 .filter(each -> journal.open().queue(each.sender()).isReconciled() || each.isGapFiller())
                 .toList();
         List<Transfer> reserved = new ArrayList<>();
-        boolean isInDoubt = recognition.catchUp().isInDoubt();
-        Map<PublicKey, Long> safeNonces = new HashMap<>();
-        for (Transfer transfer : recognition.endRegrouped(recognition.adopt(ready))) {
-            if (isInDoubt
-                    && !transfer.isGapFiller()
-                    && journal.open().queue(transfer.sender()).peekNonce()
-                            > safeNonces.computeIfAbsent(transfer.sender(), recognition::nonceAfterProven)) {
-                if (transfer.reasonCode() == null) {
-                    String why = "the wallet has just started, and waits for its first node or a new block";
-                    journal.step(transfer, transfer.waiting(Transfer.RECONCILING, why, journal.now()), "held: " + why);
-                }
+        for (Transfer transfer : verdicts.signable(ready)) {
+            if (!transfer.isGapFiller() && mustWait(transfer)) {
+                journal.hold(transfer, phase.explanation());
                 continue;
             }
             Optional<Problem> excess = refunds.excess(
@@ -79,17 +77,27 @@ public final class TransferSequencer {
                             .filter(each -> each.nonce() != null)
                             .toList());
             if (excess.isPresent()) {
-                journal.end(
+                verdicts.conclude(
                         transfer,
-                        TransferState.FAILED,
-                        excess.get().code(),
-                        String.valueOf(excess.get().detail()));
+                        new Finding.Unsignable(
+                                excess.get().code(), String.valueOf(excess.get().detail())));
                 continue;
             }
             long nonce = journal.open().queue(transfer.sender()).takeNonce();
             reserved.add(journal.step(transfer, transfer.reserved(nonce, journal.now()), "assigned nonce " + nonce));
         }
         return sign(reserved);
+    }
+
+    /** While blocks may be hidden, an account signs only the nonce after its last mined one. */
+    private boolean mustWait(Transfer transfer) {
+        AccountQueue queue = journal.open().queue(transfer.sender());
+        return !phase.allows(RecoveryNeed.NEXT_NONCE)
+                || (!phase.allows(RecoveryNeed.PAST) && queue.hasUnminedBeforeNext())
+                || phase.state().debtors().contains(transfer.sender())
+                || queue.firstHeld()
+                        .filter(first -> !first.id().equals(transfer.id()))
+                        .isPresent();
     }
 
     /** Signs transfers that have their nonce; the bytes are durable when this returns. */
@@ -108,7 +116,7 @@ public final class TransferSequencer {
                 // It keeps its nonce and is signed after the vault is unlocked.
                 LOG.debugf("transfer %s waits until the vault is unlocked", transfer.id());
             } catch (VaultException e) {
-                journal.end(transfer, TransferState.FAILED, "key-unavailable", String.valueOf(e.getMessage()));
+                verdicts.conclude(transfer, new Finding.Unsignable("key-unavailable", String.valueOf(e.getMessage())));
             }
         }
         journal.commit();
@@ -119,8 +127,8 @@ public final class TransferSequencer {
      * A transfer whose time is over is never signed as a payment. It still uses up its nonce, because the database may
      * have forgotten an earlier signature.
      */
-    private static Order orderAt(Transfer transfer, long now) {
-        Order order = transfer.order();
+    private Order orderAt(Transfer transfer, long now) {
+        Order order = renewed.rename(transfer.order());
         return transfer.isOverdue(now)
                 ? order.cancelling(
                         transfer.sender(), Amount.ofMon(Math.min(order.fee().mon(), TransferReplacements.MAX_OWN_FEE)))
@@ -129,7 +137,7 @@ public final class TransferSequencer {
 
     /** Signs another transaction for the nonce of a signed transfer, without committing. */
     public Transfer signReplacement(Transfer transfer, Order order, String actor, String cause) {
-        Transaction transaction = signer.sign(transfer, order);
+        Transaction transaction = signer.sign(transfer, renewed.rename(order));
         return journal.step(
                 transfer,
                 transfer.signed(transaction, journal.now()),

@@ -10,7 +10,9 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.ReplicaId;
+import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -35,7 +37,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -74,7 +75,8 @@ public final class TransferWriter implements AutoCloseable {
     private final TransferId.Source ids;
     private final Clock clock;
     private final Outbox outbox;
-    private final BooleanSupplier usesSubstitute;
+    private final RequestMatcher matcher;
+    private final RecoveryPhase phase;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
 
     /** Whether another replica has stored requests since the last look. */
@@ -114,7 +116,8 @@ public final class TransferWriter implements AutoCloseable {
             SecureRandom random,
             Clock clock,
             Outbox outbox,
-            BooleanSupplier usesSubstitute) {
+            RequestMatcher matcher,
+            RecoveryPhase phase) {
         this.store = store;
         this.reconciliation = reconciliation;
         this.leaseStore = leaseStore;
@@ -123,7 +126,8 @@ public final class TransferWriter implements AutoCloseable {
         this.ids = new TransferId.Source(random);
         this.clock = clock;
         this.outbox = outbox;
-        this.usesSubstitute = usesSubstitute;
+        this.matcher = matcher;
+        this.phase = phase;
         this.monitor = new ProgressMonitor(clock);
         this.loop = new WorkLoop("transfer-writer", AFTER_FAILURE, STOP, this::runOnce, this::end);
         this.stopListening = leaseStore.listen(this::signalled);
@@ -307,6 +311,7 @@ public final class TransferWriter implements AutoCloseable {
                 case WriterCommand.Exclusive<?> exclusive -> {
                     flush(run);
                     state = null;
+                    phase.begin();
                     exclusive.run();
                 }
             }
@@ -333,6 +338,7 @@ public final class TransferWriter implements AutoCloseable {
             // Memory may be ahead of the store now: read it again before the next command. An Error too must not end
             // this thread, on which every request waits.
             state = null;
+            phase.begin();
             LOG.error("could not write transfers; reloading them from the database", e);
             RuntimeException failure = e instanceof RuntimeException already
                     ? already
@@ -344,6 +350,9 @@ public final class TransferWriter implements AutoCloseable {
     private WriterState stateOf(BlockHash network) {
         WriterState current = state;
         if (current == null || !current.journal().network().equals(network)) {
+            if (current != null) {
+                phase.begin();
+            }
             leave();
             ReplicaId fresh = ReplicaId.fresh();
             replica = fresh;
@@ -354,7 +363,8 @@ public final class TransferWriter implements AutoCloseable {
                     store,
                     reconciliation,
                     signer,
-                    usesSubstitute);
+                    matcher,
+                    phase);
             state = current;
         }
         return current;

@@ -1,8 +1,9 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.TransferStore;
-import java.util.function.BooleanSupplier;
 
 /** Everything that the writer thread holds in memory for one network. A failed commit discards it as a whole. */
 public record WriterState(
@@ -11,7 +12,10 @@ public record WriterState(
         TransferLoader loader,
         Recognition recognition,
         TransferAdmission admission,
-        TransferSequencer sequencer) {
+        TransferSequencer sequencer,
+        Verdicts verdicts,
+        RenewedSales renewedSales,
+        RecoveryPhase phase) {
 
     /** Loads the open transfers of the accounts that this replica holds. */
     static WriterState load(
@@ -20,8 +24,11 @@ public record WriterState(
             TransferStore store,
             ReconciliationStore reconciliation,
             Signer signer,
-            BooleanSupplier usesSubstitute) {
-        Recognition recognition = new Recognition(journal, reconciliation, signer, usesSubstitute);
+            RequestMatcher matcher,
+            RecoveryPhase phase) {
+        Recognition recognition = new Recognition(journal.network(), reconciliation, store, signer, matcher);
+        Verdicts verdicts = new Verdicts(journal, recognition, phase, store);
+        RenewedSales renewed = new RenewedSales(journal.network(), store);
         RefundLimit refunds = new RefundLimit(journal.network(), reconciliation);
         TransferLoader loader = new TransferLoader(journal, leases, store);
         loader.loadAll();
@@ -30,8 +37,11 @@ public record WriterState(
                 leases,
                 loader,
                 recognition,
-                new TransferAdmission(journal, leases, recognition, refunds, store),
-                new TransferSequencer(journal, leases, recognition, refunds, signer));
+                new TransferAdmission(journal, leases, recognition, refunds, store, phase),
+                new TransferSequencer(journal, leases, verdicts, refunds, signer, phase, renewed),
+                verdicts,
+                renewed,
+                phase);
     }
 
     public OpenTransfers open() {

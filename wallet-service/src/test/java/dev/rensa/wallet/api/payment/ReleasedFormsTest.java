@@ -278,7 +278,8 @@ class ReleasedFormsTest {
         chain.mine();
         bench.lookUntil(() ->
                 transfers.stream().noneMatch(each -> bench.current(each).state().isOpen()));
-        TransferPresenter presenter = new TransferPresenter(new Presenter(bench.nodes(), "rns", chain::height));
+        TransferPresenter presenter =
+                new TransferPresenter(new Presenter(bench.nodes(), "rns", chain::height, () -> 0));
         for (Transfer transfer : transfers) {
             for (String column : COLUMNS) {
                 forms.addAll(bench.database()

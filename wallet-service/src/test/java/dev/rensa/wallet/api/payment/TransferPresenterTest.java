@@ -112,7 +112,7 @@ class TransferPresenterTest {
                 new Transfer.Signing(5L, signed, List.of(), obstacles),
                 new FollowedBlock(40, BLOCK));
         TransferEvent step = new TransferEvent(ID, 4, 1_500, TransferState.SIGNED, "aiko", "the cause");
-        TransferPresenter presenter = new TransferPresenter(new Presenter(nodes, "rns", () -> 47));
+        TransferPresenter presenter = new TransferPresenter(new Presenter(nodes, "rns", () -> 47, () -> 0));
         return json.readValue(json.writeValueAsString(presenter.transfer(transfer, List.of(step))), ObjectNode.class);
     }
 

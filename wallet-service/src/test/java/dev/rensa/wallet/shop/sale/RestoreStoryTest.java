@@ -12,9 +12,6 @@ import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.Placeholders;
-import dev.rensa.wallet.shop.card.CardCode;
-import dev.rensa.wallet.shop.customer.Customers;
-import dev.rensa.wallet.shop.customer.Customers.Origin;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.ShopBench;
@@ -27,10 +24,14 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.WalletQuery;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
+import dev.rensa.wallet.shop.card.CardCode;
+import dev.rensa.wallet.shop.customer.Customers;
+import dev.rensa.wallet.shop.customer.Customers.Origin;
 import dev.rensa.wallet.shop.store.JdbcCardStore;
+import dev.rensa.wallet.store.JdbcUnknownTransactions;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -199,7 +200,7 @@ class RestoreStoryTest {
         restore();
 
         Customers.Enrolled again = enrol("1001", Origin.ENROLLER);
-        awaitReturn();
+        cafe.shop.recover();
 
         assertThat(List.of(first.returned(), again.returned())).containsExactly(false, true);
         assertThat(again.wallet().id()).isEqualTo(first.wallet().id());
@@ -238,11 +239,11 @@ class RestoreStoryTest {
         // The spending is examined first, while the issue is not read yet.
         String issue = " WHERE recipient = '" + cafe.hanako.key().toHex() + "'";
         snapshot.execute("UPDATE unknown_transaction SET network = 'x' || network, due_at = NULL" + issue);
-        awaitReturn();
+        cafe.shop.recover();
         snapshot.execute("UPDATE unknown_transaction SET network = substr(network, 2), due_at = 0" + issue);
 
         assertRefused("busy", () -> cafe.refund("1", null, null, null));
-        awaitReturn();
+        cafe.shop.recover();
         cafe.undo("1", null, null, null);
 
         assertThat(cafe.balance()).isEqualTo(500);
@@ -253,7 +254,7 @@ class RestoreStoryTest {
         cafe.sell("1", 120, 0);
         cafe.putBack(snapshot);
         cafe.shop.wallet.round();
-        JdbcReconciliationStore unknown = new JdbcReconciliationStore(cafe.shop.wallet.database());
+        UnknownTransactions unknown = new JdbcUnknownTransactions(cafe.shop.wallet.database());
 
         assertThat(unknown.claimDue(BlockHash.fromHex("22".repeat(32)), 1, 2)).isEmpty();
         assertThat(unknown.claimDue(cafe.chain.network(), 1, 2)).hasSize(1);
@@ -298,14 +299,7 @@ class RestoreStoryTest {
     private void restore() {
         cafe.putBack(snapshot);
         cafe.shop.wallet.round();
-        awaitReturn();
-    }
-
-    private void awaitReturn() {
-        String due = "SELECT 1 FROM unknown_transaction WHERE due_at IS NOT NULL"
-                + " UNION SELECT 1 FROM sale WHERE reconcile_at IS NOT NULL";
-        cafe.shop.runUntil(() -> cafe.shop.wallet.database().number(due) == 0);
-        cafe.shop.wallet.round();
+        cafe.shop.recover();
     }
 
     private void moveIn(List<AssetOperation> lines) {

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.wallet.shop.card.CardCode;
-import dev.rensa.wallet.shop.card.CardSecret;
-import dev.rensa.wallet.shop.customer.BusinessWallets;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.shop.card.CardCode;
+import dev.rensa.wallet.shop.card.CardSecret;
+import dev.rensa.wallet.shop.customer.BusinessWallets;
 import dev.rensa.wallet.store.JdbcApiKeyStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.store.JdbcWalletStore;

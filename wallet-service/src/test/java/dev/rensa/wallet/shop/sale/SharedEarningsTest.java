@@ -13,18 +13,18 @@ import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.service.database.Schema;
 import dev.rensa.wallet.asset.Validity;
-import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.policy.AssetLimits;
 import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.shop.card.CardCode;
+import dev.rensa.wallet.shop.store.JdbcEarningStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
+import dev.rensa.wallet.store.SharingSwitch;
 import dev.rensa.wallet.store.WalletDatabase;
-import dev.rensa.wallet.shop.store.JdbcEarningStore;
-import dev.rensa.wallet.shop.store.SharingSwitch;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -185,7 +185,7 @@ class SharedEarningsTest {
         Companion second = new JdbcEarningStore(cafe.shop.wallet.database())
                 .naming(List.of(cafe.sale("1").terms().id()));
 
-        assertRefused("busy", () -> second.checkForgotten(List::of));
+        assertRefused("busy", second::check);
         assertRefused("busy", () -> second.write(shared));
     }
 

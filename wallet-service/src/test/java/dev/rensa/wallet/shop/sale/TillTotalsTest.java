@@ -9,8 +9,8 @@ import dev.rensa.wallet.shop.sale.totals.SaleCount;
 import dev.rensa.wallet.shop.sale.totals.TillDay;
 import dev.rensa.wallet.shop.sale.totals.TillJournal;
 import dev.rensa.wallet.shop.sale.totals.TotalsStore;
-import dev.rensa.wallet.shop.store.ChangedSales;
 import dev.rensa.wallet.shop.store.JdbcTotalsStore;
+import dev.rensa.wallet.shop.store.ShopRows;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -141,7 +141,7 @@ class TillTotalsTest {
         countAll();
         cafe.database.execute("DELETE FROM till_hour");
 
-        cafe.shop.wallet.database().write(ChangedSales::ofBackup);
+        cafe.shop.wallet.database().write(new ShopRows()::backupRestored);
 
         assertDay(day(cafe.till, cafe.today(), 0), new DayTotals(1, 0, 100, 0, 0, 0, 0), "1");
     }

@@ -14,6 +14,7 @@ import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.fate.Fate;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -117,7 +118,7 @@ public class SnapshotNodeTest {
         bench.awaitReplacement(cancelled);
 
         bench.runUntil(() -> bench.isIn(paid, TransferState.FINAL) && bench.isIn(cancelled, TransferState.REPLACED));
-        assertThat(bench.current(cancelled).reasonCode()).isEqualTo(TransferReplacements.CANCELLED);
+        assertThat(bench.current(cancelled).reasonCode()).isEqualTo(Fate.CANCELLED);
         assertThat(chain.balance(RECIPIENT)).isEqualTo(5);
     }
 

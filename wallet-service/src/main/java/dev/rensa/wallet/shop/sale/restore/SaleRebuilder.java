@@ -7,7 +7,7 @@ import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.asset.EarningKeys;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
@@ -16,6 +16,8 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.shop.sale.EarningKeys;
 import dev.rensa.wallet.shop.sale.EarningStore;
 import dev.rensa.wallet.shop.sale.LimitKind;
 import dev.rensa.wallet.shop.sale.Sale;
@@ -128,7 +130,7 @@ public final class SaleRebuilder {
             @Override
             public void write(Transfer accepted) {
                 if (!store.add(terms, accepted.id(), null)) {
-                    throw TransferRefusedException.reconciling();
+                    throw new TransferRefusedException(WalletProblem.BUSY, "a till has just repeated this sale");
                 }
                 returns.markReturned(terms.id());
                 count(terms, LimitKind.CHARGE, terms.spent());
@@ -154,8 +156,7 @@ public final class SaleRebuilder {
     }
 
     private boolean mayHaveEarned(Sale.Terms terms, long units) {
-        return terms.earned() == units
-                || (terms.earned() == 0 && store.presence(terms.id()) != SaleStore.Presence.KEPT);
+        return terms.earned() == units || (terms.earned() == 0 && store.hasReturned(terms.id()));
     }
 
     /** Gives shared or forwarded earnings their transfer, whether or not their sales are known. */
@@ -224,26 +225,30 @@ public final class SaleRebuilder {
 
     /** Empty if the ledger has lost the transaction since, or if all nodes have deleted its block. */
     private Optional<Long> blockMillis(BlockHash network, Signed signed) {
-        CanonicalChain chain = nodes.chain().orElseThrow(TransferRefusedException::reconciling);
+        CanonicalChain chain = nodes.chain().orElseThrow(SaleRebuilder::lacksBlock);
         long followed = reconciliation
                 .followedUpTo(network, Long.MAX_VALUE)
                 .map(FollowedBlock::height)
                 .orElse(0L);
         if (chain.status().height() < followed) {
-            throw TransferRefusedException.reconciling();
+            throw lacksBlock();
         }
         try {
             return chain.blockOf(signed.transaction().id())
                     .map(place -> chain.block(place.height())
                             .filter(block -> block.transactions().contains(signed.transaction()))
-                            .orElseThrow(TransferRefusedException::reconciling)
+                            .orElseThrow(SaleRebuilder::lacksBlock)
                             .header()
                             .timestampMillis());
         } catch (UnknownHistoryException e) {
             if (!chain.everyNodeAnswered()) {
-                throw TransferRefusedException.reconciling();
+                throw lacksBlock();
             }
             return Optional.empty();
         }
+    }
+
+    private static NodeUnavailableException lacksBlock() {
+        return new NodeUnavailableException("no node that answers has the block of this sale now");
     }
 }

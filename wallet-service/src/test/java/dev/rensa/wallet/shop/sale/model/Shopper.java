@@ -1,8 +1,8 @@
 package dev.rensa.wallet.shop.sale.model;
 
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.shop.card.CardCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

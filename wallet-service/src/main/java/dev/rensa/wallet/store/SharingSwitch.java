@@ -1,4 +1,4 @@
-package dev.rensa.wallet.shop.store;
+package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.Sql;
 import java.sql.Connection;
@@ -23,8 +23,8 @@ public final class SharingSwitch {
     /** As an SQL literal. */
     public static final String MARK_VERSION = "'0.1'";
 
-    static final String ADMITS_OLDER = "SELECT 1 FROM replica_format WHERE format = 2";
-    static final String OLDER_REPLICA = "SELECT 1 FROM replica WHERE replica.format < " + REPLICA_FORMAT;
+    public static final String ADMITS_OLDER = "SELECT 1 FROM replica_format WHERE format = 2";
+    public static final String OLDER_REPLICA = "SELECT 1 FROM replica WHERE replica.format < " + REPLICA_FORMAT;
 
     private static final String MARK = "'shared earnings'";
 
@@ -56,7 +56,7 @@ public final class SharingSwitch {
     }
 
     /** Returns false if an older version is running. */
-    static boolean shutOutOlderVersions(Sql sql) throws SQLException {
+    public static boolean shutOutOlderVersions(Sql sql) throws SQLException {
         if (sql.update("DELETE FROM replica_format WHERE format = 2 AND NOT EXISTS (" + OLDER_REPLICA + ")") == 0) {
             return sql.number(ADMITS_OLDER) == 0;
         }

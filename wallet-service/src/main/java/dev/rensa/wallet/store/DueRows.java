@@ -1,4 +1,4 @@
-package dev.rensa.wallet.shop.store;
+package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Database;
@@ -18,7 +18,7 @@ public final class DueRows {
     }
 
     /** The same by another column. */
-    static List<String> claim(Database database, String table, String column, long nowMillis, long untilMillis) {
+    public static List<String> claim(Database database, String table, String column, long nowMillis, long untilMillis) {
         return claimAmong(database, table, column, "", nowMillis, untilMillis);
     }
 
@@ -31,7 +31,7 @@ public final class DueRows {
     }
 
     /** Takes a condition that ends with {@code AND}, or an empty text. */
-    static List<String> claimAmong(
+    public static List<String> claimAmong(
             Database database, String table, String column, String among, long nowMillis, long untilMillis) {
         String due = "SELECT id FROM " + table + " WHERE " + among + column + " <= ? ORDER BY " + column + " LIMIT ?";
         if (database.first(due, row -> row.getString(1), nowMillis, 1).isEmpty()) {

@@ -1,5 +1,8 @@
-package dev.rensa.wallet.asset;
+package dev.rensa.wallet.shop.sale;
 
+import dev.rensa.wallet.transfer.Marks;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
 import org.jspecify.annotations.Nullable;
 
 /** The idempotency keys of earned points. Signatures depend on their beginnings, so those must never change. */
@@ -38,5 +41,13 @@ public final class EarningKeys {
 
     public static boolean isShared(@Nullable String key) {
         return key != null && key.startsWith(SHARED);
+    }
+
+    /** Whether a transfer gives the points of several sales. It asks the mark, because a network reset removes the key. */
+    public static boolean isShared(Transfer transfer) {
+        return transfer.order() instanceof Order.Assets assets
+                && assets.operations().isSeparable()
+                && Marks.ofKey(transfer.wallet(), SHARED)
+                        .equals(transfer.request().mark());
     }
 }

@@ -1,0 +1,99 @@
+package dev.rensa.wallet.shop.sale;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.ShopMark;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Knows the sales that the ledger has and the database lacks. They can also appear after the recovery phase, for example
+ * when a customer is enrolled again. Only that card waits for them. Thread-safe.
+ */
+@Singleton
+public final class ForgottenSales {
+
+    private final UnknownTransactions unknown;
+    private final SaleStore sales;
+    private final RecoveryPhase phase;
+
+    public ForgottenSales(UnknownTransactions unknown, SaleStore sales, RecoveryPhase phase) {
+        this.unknown = unknown;
+        this.sales = sales;
+        this.phase = phase;
+    }
+
+    /** Whether no transaction of a card is left that could turn out to be a sale, its points or its refund. */
+    boolean areExamined(BlockHash network, PublicKey holder) {
+        return !unknown.exist(network) || !unknown.hasUnexamined(network, holder);
+    }
+
+    /** Refuses while a stored sale may lack points or refunds that the ledger has. */
+    void requireWhole(Sale.Terms sale) {
+        phase.require(() -> areExamined(sale.network(), sale.holder()) && !sales.isReturning(sale.id()));
+    }
+
+    /** Empty only if the sale cannot return any more. */
+    Optional<Sale> find(BlockHash network, PublicKey shop, String order) {
+        String id = Sale.id(network, shop, order);
+        return phase.find(() -> sales.find(id)).or(() -> {
+            phase.require(() -> unknown.listUnexamined(network).stream().noneMatch(each -> names(each, order)));
+            return sales.find(id);
+        });
+    }
+
+    /** Every memo of a sale begins with its order number. */
+    private static boolean names(Transaction transaction, String order) {
+        return transaction instanceof AssetTransaction it
+                && it.operations().stream().anyMatch(each -> (each.memo() + " ").startsWith(order + " "));
+    }
+
+    boolean haveGivenPoints(Sale.Terms sale) {
+        return issues(sale).findAny().isPresent();
+    }
+
+    /** Refuses points that another issuer has given. The writer recognises only the transactions of the same sender. */
+    void requireUngiven(Sale.Terms sale, Supplier<PublicKey> issuer) {
+        issues(sale)
+                .filter(each -> !each.sender().equals(issuer.get()))
+                .findAny()
+                .ifPresent(given -> {
+                    throw new TransferRefusedException(
+                            WalletProblem.ORDER_PAID,
+                            "a former issuer has given the points of order " + sale.order() + " in transaction "
+                                    + given.id().toHex() + ": do not charge this sale again");
+                });
+    }
+
+    private Stream<AssetTransaction> issues(Sale.Terms sale) {
+        return unknown.exist(sale.network()) ? giving(unknown, sale.network(), Earnings.issue(sale)) : Stream.empty();
+    }
+
+    /** The unknown transactions that begin with an issue to the same holder, and have given these points. */
+    static Stream<AssetTransaction> giving(UnknownTransactions unknown, BlockHash network, Issue promised) {
+        return unknown.with(network, promised.recipient()).stream()
+                .flatMap(each -> each instanceof AssetTransaction it ? Stream.of(it) : Stream.empty())
+                .filter(each -> each.operations().stream().anyMatch(line -> gives(line, promised)));
+    }
+
+    /** The issues of release 0.4 name no shop. Tills are not compared, because a sale can return without its till. */
+    private static boolean gives(AssetOperation line, Issue promised) {
+        Optional<PublicKey> shop = ShopMark.in(line).map(ShopMark::shop);
+        return line instanceof Issue paid
+                && paid.recipient().equals(promised.recipient())
+                && paid.asset().equals(promised.asset())
+                && paid.amount() == promised.amount()
+                && ShopMark.plainMemo(paid).equals(ShopMark.plainMemo(promised))
+                && (shop.isEmpty() || shop.equals(ShopMark.in(promised).map(ShopMark::shop)));
+    }
+}

@@ -1,0 +1,87 @@
+package dev.rensa.wallet.shop.sale;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.shop.recovery.Recovery;
+import dev.rensa.wallet.transfer.RequestMatcher;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
+import dev.rensa.wallet.transfer.writer.Signer;
+import jakarta.inject.Singleton;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds earnings that the ledger has in another group, or from another issuer. Thread-safe. */
+@Singleton
+public final class ShopMatcher implements RequestMatcher {
+
+    private final EarningStore earnings;
+    private final UnknownTransactions unknown;
+    private final Signer signer;
+
+    public ShopMatcher(EarningStore earnings, UnknownTransactions unknown, Wallets wallets) {
+        this.earnings = earnings;
+        this.unknown = unknown;
+        this.signer = new Signer(wallets);
+    }
+
+    /** All shared earnings have one mark, because nobody can repeat the choice of their lines. */
+    @Override
+    public String markedPart(String idempotencyKey) {
+        return EarningKeys.withoutRandomEnd(idempotencyKey);
+    }
+
+    /** Refunds, recoveries and promised points are planned from what the ledger has. Promised points have no deadline. */
+    @Override
+    public boolean mayReuseKey(Transfer transfer) {
+        String key = Objects.requireNonNullElse(transfer.request().idempotencyKey(), "");
+        return SaleRefund.isOfTill(transfer)
+                || key.startsWith(Recovery.KEY)
+                || EarningKeys.isShared(key)
+                || EarningKeys.isForwarded(key)
+                || (EarningKeys.isSingle(key) && transfer.validUntilMillis() == 0);
+    }
+
+    @Override
+    public Set<TransferId> repeating(List<Transfer> unsigned, boolean hasUnknown) {
+        List<Transfer> all = unsigned.stream().filter(ShopMatcher::isEarning).toList();
+        Set<TransferId> repeating = new HashSet<>(all.isEmpty() ? Set.of() : earnings.withFoundLines(all));
+        if (hasUnknown) {
+            all.stream().filter(this::hasUnknownLine).map(Transfer::id).forEach(repeating::add);
+        }
+        return repeating;
+    }
+
+    @Override
+    public long unexamined(BlockHash network) {
+        return unknown.unexamined(network);
+    }
+
+    private static boolean isEarning(Transfer transfer) {
+        return EarningKeys.isShared(transfer)
+                || EarningKeys.isSingle(transfer.request().idempotencyKey());
+    }
+
+    /** Searches the unknown transactions with one issue, which are stored under its recipient. */
+    private boolean hasUnknownLine(Transfer earning) {
+        return earning.paidOperations().stream()
+                .flatMap(each -> each instanceof Issue line
+                        ? ForgottenSales.giving(unknown, earning.network(), line)
+                        : Stream.empty())
+                .anyMatch(found -> EarningKeys.isShared(earning)
+                        || !found.sender().equals(earning.sender())
+                        || isShared(found, earning));
+    }
+
+    private boolean isShared(AssetTransaction found, Transfer own) {
+        Account issuer = new Account(own.wallet(), own.payer().account(), own.sender(), 0, null);
+        return signer.isSignedFor(issuer, EarningKeys.SHARED, found, own.network());
+    }
+}

@@ -1,0 +1,48 @@
+package dev.rensa.wallet.store.listener;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.OperationList;
+import dev.rensa.wallet.transfer.Findings;
+import dev.rensa.wallet.transfer.Transfer;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Function;
+
+/** Keeps the tables of an application in step with the transfers. Each call runs in the transaction of its cause. */
+public interface StoreListener {
+
+    StoreListener NONE = new StoreListener() {};
+
+    /** A transfer has taken one or more steps. */
+    default void transferChanged(Sql sql, Transfer after) throws SQLException {}
+
+    /** A transfer has taken an unknown transaction. */
+    default void transferRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {}
+
+    /**
+     * Transfers are about to change although they have ended.
+     *
+     * @param condition selects their rows
+     * @param decoder reads their column of operations
+     */
+    default void endedTransfersChange(
+            Sql sql, String condition, List<?> parameters, Function<String, OperationList> decoder)
+            throws SQLException {}
+
+    /** Whether the application has a record of a transfer's reversals, so that it need not look them up. */
+    default boolean recordsReversalsOf(Transfer transfer) {
+        return false;
+    }
+
+    default void blocksRead(Sql sql, BlockHash network, Findings findings) throws SQLException {}
+
+    /** The chain has lost a transaction with reversals. */
+    default void reversalLost(Sql sql, TransactionId transaction) throws SQLException {}
+
+    default void networkReset(Sql sql, BlockHash network) throws SQLException {}
+
+    default void backupRestored(Sql sql) throws SQLException {}
+}

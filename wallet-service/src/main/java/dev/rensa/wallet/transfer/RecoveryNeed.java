@@ -1,0 +1,49 @@
+package dev.rensa.wallet.transfer;
+
+import static dev.rensa.wallet.transfer.RecoveryWait.BLOCKS;
+import static dev.rensa.wallet.transfer.RecoveryWait.NEW_BLOCK;
+import static dev.rensa.wallet.transfer.RecoveryWait.NODE;
+import static dev.rensa.wallet.transfer.RecoveryWait.OLD_BLOCKS;
+import static dev.rensa.wallet.transfer.RecoveryWait.REPAYMENTS;
+import static dev.rensa.wallet.transfer.RecoveryWait.SALES;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Says for each kind of work which parts of the {@link RecoveryPhase} must be over. */
+public enum RecoveryNeed {
+    /** Relying on the stored transactions: for a further nonce, or to end a transfer unpaid. */
+    PAST,
+    /** Sending signed transfers that are not lost ones. */
+    LEDGER,
+    /** Signing an account's next nonce. If a hidden transaction has that nonce, the ledger refuses the new one. */
+    NEXT_NONCE,
+    /** Refusing a request for the state of its account. */
+    REFUSAL,
+    /** Saying that a sale or a payment does not exist. */
+    DENIAL,
+    /** Accepting a sale. Its transfer then waits like any other. */
+    SALE,
+    /** Planning a refund. */
+    UNDO,
+    /** Work that no client waits for, such as promised points and debts. */
+    EVERYTHING;
+
+    boolean isMetDespite(Set<RecoveryWait> waits) {
+        return waits.isEmpty() || Collections.disjoint(waits, obstacles());
+    }
+
+    private Set<RecoveryWait> obstacles() {
+        return switch (this) {
+            case PAST -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK);
+            case LEDGER -> EnumSet.of(NODE, REPAYMENTS);
+            case NEXT_NONCE -> EnumSet.of(BLOCKS, OLD_BLOCKS, NODE, REPAYMENTS);
+            case REFUSAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, NODE, REPAYMENTS);
+            case DENIAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, SALES);
+            case SALE -> EnumSet.of(BLOCKS, SALES);
+            case UNDO -> EnumSet.of(BLOCKS, OLD_BLOCKS, SALES, NODE, REPAYMENTS);
+            case EVERYTHING -> EnumSet.allOf(RecoveryWait.class);
+        };
+    }
+}

@@ -1,0 +1,182 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.RecoveryWait;
+import dev.rensa.wallet.transfer.RequestMatcher;
+import dev.rensa.wallet.transfer.TransferStore;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Finds after each round what the {@link RecoveryPhase} still waits for. For the tracker thread. */
+final class RecoveryCheck {
+
+    /** Rounds without progress after which lost payments and sales hold up only the accounts that they concern. */
+    private static final int IDLE_ROUNDS = 15;
+
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    private final RecoveryPhase phase;
+    private final Nodes nodes;
+    private final TransferStore transfers;
+    private final ReconciliationStore store;
+    private final RequestMatcher matcher;
+    private final Backlog lost = new Backlog();
+    private final Backlog unexamined = new Backlog();
+    private Load load = new Load(-1, 0);
+
+    /** What is known since the database may have gone back. */
+    private static final class Load {
+        final long number;
+        final long atMillis;
+
+        /** The first ledger time that an own node has reported. A test network's time is ahead of the wallet's. */
+        long ledgerMillis = UNKNOWN;
+
+        /** No block above this height is older than the load. */
+        long lastHeight = UNKNOWN;
+
+        boolean hasReachedTip;
+        boolean isRead;
+        boolean isExamined;
+
+        Load(long number, long atMillis) {
+            this.number = number;
+            this.atMillis = atMillis;
+        }
+    }
+
+    /** Counts the rounds in which some work has not changed. */
+    private static final class Backlog {
+        private long size;
+
+        private int idleRounds;
+
+        void set(long next) {
+            idleRounds = next > 0 && next == size ? Math.min(idleRounds + 1, IDLE_ROUNDS) : 0;
+            size = next;
+        }
+
+        boolean isMoving() {
+            return size > 0 && !isStuck();
+        }
+
+        boolean isStuck() {
+            return idleRounds == IDLE_ROUNDS;
+        }
+    }
+
+    RecoveryCheck(
+            RecoveryPhase phase,
+            Nodes nodes,
+            TransferStore transfers,
+            ReconciliationStore store,
+            RequestMatcher matcher) {
+        this.phase = phase;
+        this.nodes = nodes;
+        this.transfers = transfers;
+        this.store = store;
+        this.matcher = matcher;
+    }
+
+    /** Nodes that were away may return with a restored ledger. */
+    void withoutNode() {
+        RecoveryPhase.State now = phase.state();
+        Set<RecoveryWait> waits = EnumSet.of(RecoveryWait.NODE);
+        waits.addAll(now.waits());
+        phase.update(now, waits, now.debtors());
+    }
+
+    /** Whether forgotten sales cannot return. */
+    boolean hasStuckSales() {
+        return unexamined.isStuck();
+    }
+
+    /**
+     * The result of following the chain once.
+     *
+     * @param isOnChain whether the node is ready, and has the followed blocks
+     * @param areAllReopened whether no replica is known to have a lost transfer that is stored as final
+     */
+    record Round(
+            Network network, CanonicalChain chain, ChainFollower follower, boolean isOnChain, boolean areAllReopened) {}
+
+    /**
+     * Updates the phase.
+     *
+     * @param before the phase before the round asked a node
+     * @param refresh lets the writer load the unknown transactions
+     */
+    void update(RecoveryPhase.State before, Round round, Runnable refresh) {
+        if (before.load() != load.number) {
+            load = new Load(before.load(), before.sinceMillis());
+        }
+        BlockHash network = round.network().hash();
+        boolean wasRead = load.isRead;
+        Set<RecoveryWait> waits = blockWaits(round);
+        long earlier = unexamined.size;
+        unexamined.set(matcher.unexamined(network));
+        // What arrives after all old blocks comes from another program with the same keys, and may never end.
+        boolean hasNewer = wasRead && unexamined.size > earlier;
+        if (!load.isExamined && unexamined.isMoving() && !hasNewer) {
+            waits.add(RecoveryWait.SALES);
+        } else {
+            load.isExamined = load.isRead;
+        }
+        ReplayOrder order = new ReplayOrder(transfers.lost(network));
+        boolean mayHaveMore = !round.areAllReopened() && round.follower().hasLostTransfers();
+        lost.set(round.isOnChain() ? order.ids().size() + (mayHaveMore ? 1L : 0) : 0);
+        if (lost.isMoving()) {
+            waits.add(RecoveryWait.REPAYMENTS);
+        }
+        refresh.run();
+        phase.update(before, waits, order.debtors());
+    }
+
+    private Set<RecoveryWait> blockWaits(Round round) {
+        if (round.follower().stopsAtGap()) {
+            return EnumSet.of(RecoveryWait.OLD_BLOCKS);
+        }
+        if (!round.isOnChain()) {
+            return load.isRead ? EnumSet.of(RecoveryWait.NODE) : EnumSet.of(RecoveryWait.NODE, RecoveryWait.NEW_BLOCK);
+        }
+        if (!load.isRead) {
+            round.follower().reachedTip().ifPresent(tip -> reach(round, tip));
+        }
+        if (load.isRead) {
+            return EnumSet.noneOf(RecoveryWait.class);
+        }
+        return EnumSet.of(load.hasReachedTip ? RecoveryWait.NEW_BLOCK : RecoveryWait.BLOCKS);
+    }
+
+    /** The replica that stores the blocks may always be a little behind this one, so the first such height stays. */
+    private void reach(Round round, StatusView tip) {
+        load.hasReachedTip = true;
+        load.lastHeight = Math.min(load.lastHeight, currentHeight(round, tip));
+        load.isRead =
+                tip.height() >= load.lastHeight && store.covers(round.network().hash(), load.lastHeight);
+    }
+
+    /** A node that went back with the database is ready too. A miner even makes new blocks alone, so those prove nothing. */
+    private long currentHeight(Round round, StatusView tip) {
+        if (!round.network().isQuorum()) {
+            return tip.height();
+        }
+        if (!nodes.trusts(round.chain())) {
+            return tip.tipTimestampMillis() > load.atMillis ? tip.height() : UNKNOWN;
+        }
+        if (load.ledgerMillis == UNKNOWN) {
+            StatusView.LedgerView ledger = tip.ledger();
+            load.ledgerMillis =
+                    Math.max(tip.tipTimestampMillis() + 1, ledger == null ? load.atMillis : ledger.timeMillis());
+        }
+        return tip.tipTimestampMillis() >= load.ledgerMillis
+                ? tip.height()
+                : round.chain().heightOfQuorum().orElse(UNKNOWN);
+    }
+}

@@ -1,0 +1,183 @@
+package dev.rensa.wallet.shop.sale;
+
+import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation.HandOver;
+import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.wallet.backup.LostPeriod;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.transfer.Transfer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tills go on while the wallet's database or the ledger has gone back. */
+class RecoveringShopTest {
+
+    @TempDir
+    Path directory;
+
+    private Cafe cafe;
+
+    @BeforeEach
+    void open() {
+        cafe = new Cafe(TestDatabase.sqlite(directory), directory, FakeChain.quorum());
+        cafe.shop.register(cafe.till);
+    }
+
+    @AfterEach
+    void close() {
+        cafe.close();
+    }
+
+    @Test
+    void shouldDenyNoSaleBeforeTheForgottenOnesAreBack() {
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.sell("1", 120, 5);
+
+        cafe.putBack(snapshot);
+        assertRefused("busy", () -> cafe.sale("1"));
+        cafe.shop.wallet.round();
+        assertRefused("busy", () -> cafe.sale("1"));
+        assertRefused("busy", () -> cafe.charge("1", 121, 5));
+        cafe.shop.recover();
+
+        assertThat(cafe.sale("1").result().isFinal()).isTrue();
+        assertRefused("unknown-order", () -> cafe.sale("2"));
+    }
+
+    @Test
+    void shouldNotGiveAgainWhatAnIssuerGaveBeforeTheAssetReturnedToItsCreator() {
+        Account interim = account("interim");
+        TestDatabase snapshot = cafe.snapshot();
+        handOver(cafe.issuer, interim);
+        cafe.sell("1", 0, 80);
+        handOver(interim, cafe.issuer);
+
+        restoreWithoutOldBlocks(snapshot);
+
+        assertRefused("order-paid", () -> cafe.charge("1", 0, 80));
+        assertThat(cafe.balance()).isEqualTo(580);
+    }
+
+    @Test
+    void shouldStopOwingPointsThatAFormerIssuerHasGiven() {
+        Account next = account("next");
+        cafe.charge("1", 120, 5);
+        cafe.shop.wallet.runUntil(() -> cafe.sale("1").spending().isFinal());
+        cafe.shop.store.postponeEarning(cafe.sale("1").terms().id(), new Transfer.Reason("cap-exceeded", ""), 0);
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.settled("1");
+        handOver(cafe.issuer, next);
+
+        restoreWithoutOldBlocks(snapshot);
+
+        assertThat(cafe.settled("1").earning().reason().code()).isEqualTo("order-paid");
+        assertThat(cafe.balance()).isEqualTo(385);
+    }
+
+    @Test
+    void shouldRepeatALostUndoBeforeTheCardPaysAgain() {
+        cafe.sell("coat", 0, 80);
+        long height = cafe.chain.height();
+        cafe.undo("coat", null, null, null);
+        cafe.chain.goBackTo(height);
+        cafe.shop.wallet.round();
+
+        assertThat(cafe.sell("hat", 580, 0).result().isFailed()).isTrue();
+        assertThat(cafe.sell("later", 0, 5).result().isFinal()).isTrue();
+        assertThat(cafe.balance()).isEqualTo(505);
+    }
+
+    @Test
+    void shouldLetARepaidRefundNameItsRepaidSale() {
+        cafe.sell("stays", 300, 0);
+        long height = cafe.chain.height();
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.sell("coat", 200, 0);
+        cafe.undo("coat", null, null, "return");
+        cafe.chain.restore(height, Duration.ofMinutes(10));
+        cafe.shop.recover();
+
+        cafe.putBack(snapshot);
+        cafe.shop.recover();
+        cafe.undo("coat", null, null, "return");
+
+        assertThat(cafe.balance()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldNameTheLostTimeAndFollowARecoveryThatIsRepeated() throws IOException {
+        PublicKey next = account("new phone").key();
+        cafe.sell("1", 120, 0);
+        long before = System.currentTimeMillis();
+        byte[] backup = cafe.shop.wallet.backup("a long passphrase");
+        long after = System.currentTimeMillis();
+        recoverTo(next);
+
+        cafe.putBack(TestDatabase.sqlite(Files.createDirectory(directory.resolve("empty"))));
+        LostPeriod lost = cafe.shop.wallet.restore(backup, "a long passphrase").lost();
+        cafe.shop.recover();
+        recoverTo(next);
+        cafe.undo("1", null, null, null);
+
+        assertThat(lost.fromMillis()).isBetween(before, after).isLessThan(lost.untilMillis());
+        assertThat(cafe.shop.wallet.backups().lastRestore()).contains(lost);
+        assertThat(cafe.shop.lots(next, cafe.points.id())).isEqualTo(Map.of(cafe.soon, 100L, Day.NEVER, 400L));
+    }
+
+    @Test
+    void shouldNotFollowARecoveryAfterItsAccountWasUnfrozen() {
+        recoverTo(account("earlier").key());
+        cafe.shop.carryOut(
+                cafe.issuer, new SetStanding(OperationKind.UNFREEZE, cafe.points.id(), cafe.hanako.key(), ""));
+        cafe.sell("earns", 0, 80);
+        cafe.sell("spends", 30, 0);
+        cafe.shop.carryOut(cafe.issuer, new SetStanding(OperationKind.FREEZE, cafe.points.id(), cafe.hanako.key(), ""));
+        assertRefused("account-frozen", () -> cafe.refund("spends", null, null, null));
+
+        PublicKey later = account("later").key();
+        recoverTo(later);
+        cafe.undo("spends", null, null, null);
+
+        assertThat(cafe.shop.lots(later, cafe.points.id()).values()).containsExactly(80L);
+    }
+
+    /** The node deletes the blocks after the wallet has read them, so that no sale can return. */
+    private void restoreWithoutOldBlocks(TestDatabase snapshot) {
+        cafe.putBack(snapshot);
+        cafe.shop.wallet.round();
+        cafe.shop.node.joinFromSnapshot();
+        cafe.shop.recover();
+    }
+
+    private void recoverTo(PublicKey recipient) {
+        String id = cafe.shop
+                .recoveries
+                .start(cafe.points, cafe.hanako.key(), recipient, "admin")
+                .recovery()
+                .id();
+        cafe.shop.runUntil(
+                () -> !cafe.shop.recoveries.find(id).orElseThrow().recovery().isOpen());
+    }
+
+    private void handOver(Account from, Account to) {
+        cafe.shop.carryOut(from, new HandOver(cafe.points.id(), to.key(), ""));
+    }
+
+    private Account account(String label) {
+        return cafe.shop.wallet.wallets().create(label).wallet().accounts().getFirst();
+    }
+}
