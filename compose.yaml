@@ -79,6 +79,7 @@ services:
       RENSA_WALLET_ACCESS_ADMIN_KEY: ${RENSA_WALLET_KEY:-}
       RENSA_WALLET_EXPLORER_URL: http://127.0.0.1:8070
       RENSA_WALLET_NODES: http://172.16.0.2:8080,http://172.16.0.3:8080,http://172.16.0.4:8080
+      RENSA_WALLET_OWN_NODES: http://172.16.0.2:8080,http://172.16.0.3:8080,http://172.16.0.4:8080
       JAVA_TOOL_OPTIONS: -XX:MaxRAMPercentage=50 -XX:+UseCompactObjectHeaders -XX:+UseSerialGC
     ports: ["127.0.0.1:8090:8090"]
     volumes: ["wallet:/var/lib/rensa"]

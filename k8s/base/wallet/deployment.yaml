@@ -60,6 +60,8 @@ spec:
           env:
             - name: RENSA_WALLET_FALLBACK_DNS_NAMES
               value: rensa-seed:8080
+            - name: RENSA_WALLET_OWN_NODES
+              value: dns
             - name: SMALLRYE_CONFIG_LOCATIONS
               value: /etc/rensa/config/application.properties
             - name: JAVA_TOOL_OPTIONS

@@ -14,6 +14,7 @@ env:
   {{- end }}
   {{- include "rensa.postgresqlEnv" (dict "component" "wallet" "values" .Values.wallet) | nindent 2 }}
   {{- include "rensa.seedEnv" (dict "root" $ "component" "wallet") | nindent 2 }}
+  {{- include "rensa.wallet.ownNodesEnv" . | nindent 2 }}
   {{- include "rensa.trustedBlockEnv" (dict "root" $ "component" "wallet") | nindent 2 }}
   {{- include "rensa.env" .Values.wallet | nindent 2 }}
 {{- with .Values.wallet.extraEnvFrom }}
@@ -46,6 +47,24 @@ volumeMounts:
   {{- with .Values.wallet.extraVolumeMounts }}
   {{- toYaml . | nindent 2 }}
   {{- end }}
+{{- end }}
+
+{{/*
+Names the release's nodes as the wallet's own, unless the user replaces their source: that may lead to other organisations.
+It is a variable, because older images refuse a file with this setting.
+*/}}
+{{- define "rensa.wallet.ownNodesEnv" -}}
+{{- $sources := dict }}
+{{- include "rensa.nodeSources" (dict "root" . "set" $sources "component" "wallet") }}
+{{- $urls := get $sources "rensa.wallet.nodes" }}
+{{- $named := false }}
+{{- range empty $urls | ternary (list "own-nodes" "dns-names" "fallback-dns-names") (list "own-nodes" "nodes") }}
+{{- if include "rensa.override" (list $ "wallet" (printf "rensa.wallet.%s" .)) | fromJson }}{{ $named = true }}{{ end }}
+{{- end }}
+{{- if not $named -}}
+- name: RENSA_WALLET_OWN_NODES
+  value: {{ default "dns" $urls }}
+{{- end }}
 {{- end }}
 
 {{- define "rensa.wallet.volumes" -}}

@@ -31,6 +31,7 @@ public final class LaunchSettings {
     static final String WALLET_KEY_FILE = "rensa.wallet.access.admin-key-file";
 
     private static final String ADVERTISED_HOST = "rensa.peer.advertised-host";
+    private static final String WALLET_NODES = "rensa.wallet.nodes";
     private static final String PEERS = "rensa.discovery.static";
     private static final String CERTIFICATE = "quarkus.tls.serve.key-store.pem.0.cert";
     private static final String CERTIFICATE_KEY = "quarkus.tls.serve.key-store.pem.0.key";
@@ -66,7 +67,7 @@ public final class LaunchSettings {
         String nodes = network.nodes().stream().map(URI::toString).collect(Collectors.joining(","));
         return switch (name.kind()) {
             case NODE -> settings.ofNode(name, home, network);
-            case WALLET -> settings.propose("rensa.wallet.nodes", nodes).ofWallet(home, network);
+            case WALLET -> settings.withOwnNodes(nodes).ofWallet(home, network);
             case EXPLORER ->
                 settings.propose("rensa.explorer.nodes", nodes)
                         .propose("rensa.explorer.wallet-url", forBrowsers(ProcessName.WALLET, home, network))
@@ -143,6 +144,13 @@ public final class LaunchSettings {
         }
         FolderGroup.proposed(home, links)
                 .ifPresent(group -> propose(GROUP, group).propose("rensa.peer.admit-ungrouped", true));
+    }
+
+    /** A list of the user may have other organisations' nodes, so only the user can say which to believe. */
+    private LaunchSettings withOwnNodes(String nodes) {
+        return user.find(WALLET_NODES).isPresent()
+                ? this
+                : set(WALLET_NODES, nodes).propose("rensa.wallet.own-nodes", nodes);
     }
 
     private LaunchSettings ofWallet(NetworkHome home, NetworkSettings network) throws IOException {

@@ -75,6 +75,19 @@ class LaunchSettingsTest {
     }
 
     @Test
+    void shouldNameAllItsNodesAsOwnNodes() throws IOException {
+        Map<String, String> settings = walletSettings(new TestHome(folder));
+
+        assertThat(settings.get("rensa.wallet.own-nodes")).contains(",").isEqualTo(settings.get("rensa.wallet.nodes"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RENSA_WALLET_NODES=http://partner:8080", "RENSA_WALLET_OWN_NODES=dns"})
+    void shouldLeaveTheOwnNodesToAUserWhoNamesNodes(String variable) throws IOException {
+        assertThat(walletSettings(new TestHome(folder, variable))).doesNotContainKey("rensa.wallet.own-nodes");
+    }
+
+    @Test
     void shouldGiveWayToSettingsThatItOnlyProposes() throws IOException {
         TestHome test = new TestHome(folder, "RENSA_PEER_GROUP=office");
         FolderGroup.createIfMissing(test.home);
@@ -116,5 +129,10 @@ class LaunchSettingsTest {
 
     private static Map<String, String> settings(TestHome test) throws IOException {
         return LaunchSettings.ofService(NODE, test.home, test.home.settings()).toMap();
+    }
+
+    private static Map<String, String> walletSettings(TestHome test) throws IOException {
+        return LaunchSettings.ofService(ProcessName.WALLET, test.home, test.home.settings())
+                .toMap();
     }
 }

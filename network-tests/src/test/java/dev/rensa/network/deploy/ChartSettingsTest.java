@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -136,6 +137,30 @@ class ChartSettingsTest {
                 .doesNotContain("rensa-seed");
         assertThat(Scenario.find(objects, "Deployment", "rensa-explorer").pod().toString())
                 .contains("rensa-seed:8080");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', nodes, dns",
+        "'', dns-names, ''",
+        "'', fallback-dns-names, ''",
+        "'', own-nodes, ''",
+        "tls, dns-names, 'https://rensa-node-0.rensa-peers.shop.svc:8443,https://rensa-node-1.rensa-peers.shop.svc:8443'",
+        "tls, nodes, ''"
+    })
+    void shouldNameOnlyTheNodesOfTheReleaseAsOwn(String certificate, String usersSetting, String own) {
+        var objects = Scenario.DEFAULT.render(
+                "--namespace", "shop",
+                "--set", "node.replicas=2,node.apiTls.existingSecret=" + certificate,
+                "--set", "wallet.config.rensa\\.wallet\\." + usersSetting + "=partner:8080");
+
+        assertThat(Scenario.find(objects, "Deployment", "rensa-wallet")
+                        .containers()
+                        .flatMap(container -> elements(container.path("env")))
+                        .filter(variable -> variable.path("name").asText().equals("RENSA_WALLET_OWN_NODES"))
+                        .map(variable -> variable.path("value").asText())
+                        .collect(Collectors.joining()))
+                .isEqualTo(own);
     }
 
     @Test

@@ -43,7 +43,7 @@ class ComposeTest {
                     .containsEntry("RENSA_PEER_HOST", "0.0.0.0")
                     .containsEntry("RENSA_NAME", name);
         }
-        for (String variable : List.of("RENSA_WALLET_NODES", "RENSA_EXPLORER_NODES")) {
+        for (String variable : List.of("RENSA_WALLET_NODES", "RENSA_WALLET_OWN_NODES", "RENSA_EXPLORER_NODES")) {
             String nodes = compose.environment(variable.contains("WALLET") ? "wallet" : "explorer")
                     .get(variable);
             assertThat(nodes.split(",")).hasSameSizeAs(NODES);
