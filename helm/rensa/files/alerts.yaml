@@ -249,7 +249,7 @@ groups:
           severity: critical
         annotations:
           summary: The wallet of {{ $labels.namespace }} reports {{ $labels.code }}
-          description: The nodes lack the wallet's ledger, or blocks that it needs. `rensa status` names the step.
+          description: Some or all payments wait for an operator. `rensa status` names the cause and the step.
           runbook: docs/operations.md, RensaWalletWaits
       - alert: RensaWalletDiverged
         expr: >-

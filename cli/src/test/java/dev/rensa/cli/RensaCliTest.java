@@ -226,6 +226,37 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldNotDenyLostPaymentsWhileTheWalletRecovers() {
+        wallet.on("GET /transfers?asset=all&state=lost", "{'transfers':[]}");
+        assertThat(run("history --lost").out()).contains("No payments");
+
+        wallet.on(
+                "GET /status", "{'network':{'coinSymbol':'RNS'},'recovery':{'waitsFor':['node'],'detail':'it waits'}}");
+        Run early = run("history --lost");
+
+        assertThat(early).extracting(Run::status, Run::out).containsExactly(3, "");
+        assertThat(early.err()).contains("it waits");
+    }
+
+    @Test
+    void shouldShowRecoveryStuckTransfersAndARecentRestoreWithoutFailing() {
+        String status = """
+            {'ready':true,'openTransfers':1,'nodes':[],'timeMillis':%d,
+             'recovery':{'waitsFor':['blocks','sales'],'detail':'it waits'},
+             'lastRestore':{'lostUntilMillis':0,'step':'Revoke cards.'},
+             'reconciliation':{'stuckTransfers':['p1']}}
+            """;
+
+        wallet.on("GET /status", status.formatted(1_000));
+        Run recent = run("status");
+        assertThat(recent.status()).isZero();
+        assertThat(recent.out()).contains("it waits. [blocks, sales]", "Revoke cards.", "  p1");
+
+        wallet.on("GET /status", status.formatted(86_400_000));
+        assertThat(run("status").out()).contains("it waits").doesNotContain("Revoke cards.");
+    }
+
+    @Test
     void shouldDateASentPaymentByItsBlock() {
         String sent = PAYMENT.formatted("final").replace("}", ",'amount':1,'blockAtMillis':1800014400000}");
         wallet.on("GET /transfers?asset=all&from=2027-01-01&zone=UTC&time=block", "{'transfers':[" + sent + "]}");

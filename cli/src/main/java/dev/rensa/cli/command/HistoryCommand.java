@@ -3,6 +3,7 @@ package dev.rensa.cli.command;
 import dev.rensa.cli.session.PeriodOptions;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.error.RefusalException;
@@ -14,6 +15,7 @@ import dev.rensa.client.view.PaymentState;
 import dev.rensa.client.view.Received;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,8 @@ public final class HistoryCommand {
         ZoneId zone = chosenZone == null ? ZoneId.systemDefault() : chosenZone;
         RensaWallet wallet = name == null ? null : session.names().wallet(name);
         Where where = period.limit(filters.where(session), session.today(zone), zone);
+        // The status comes first, because the recovery may end after the list was read.
+        Optional<String> recovery = filters.lost ? recoveryOf(session) : Optional.empty();
         Function<Where, List<Payment>> read = what ->
                 listing.take((wallet == null ? session.rensa().payments().sent(what) : wallet.sent(what)).all());
         List<Payment> sent = filters.state == PaymentState.ORPHANED
@@ -70,6 +74,7 @@ public final class HistoryCommand {
                         ? standings(wallet, where, period.isGiven(), listing.limit, session)
                         : List.of();
         List<HistoryLine> lines = listing.take(HistoryLine.merge(payments, standings).stream());
+        recovery.ifPresent(detail -> reportRecovery(detail, lines.isEmpty(), session));
         boolean withIds = wantsIds || filters.lost;
         String lastDay = lines.stream().anyMatch(line -> line.hasLastDays(session)) ? "EXPIRY DATE" : "";
         TextTable table = new TextTable(2)
@@ -85,6 +90,19 @@ public final class HistoryCommand {
                     + " blocks. Add a node with all blocks to rensa.wallet.nodes.";
             session.terminal().say(warning);
         }
+    }
+
+    private static Optional<String> recoveryOf(WalletSession session) {
+        return session.status().json().findObject("recovery").map(recovery -> recovery.text("detail"));
+    }
+
+    /** A wallet that is recovering may still show lost payments as final, so an empty list proves nothing. */
+    private static void reportRecovery(String detail, boolean isEmpty, WalletSession session) {
+        String message = "Not all lost payments may be known yet: " + detail + ". Run this command again later.";
+        if (isEmpty) {
+            throw new CommandFailure(ExitStatus.UNAVAILABLE, "busy", message);
+        }
+        session.terminal().say(message);
     }
 
     /**

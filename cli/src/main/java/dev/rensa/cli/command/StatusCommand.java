@@ -33,7 +33,7 @@ public final class StatusCommand {
         if (ProcessTable.print(home, terminal)) {
             terminal.say("");
             Status.print(home.settings().nodes(), terminal);
-            session.statusIfAnswering().ifPresent(wallet -> WalletStatusReport.printProblem(wallet.json(), terminal));
+            session.statusIfAnswering().ifPresent(wallet -> WalletStatusReport.printNotices(wallet.json(), terminal));
             IsolationWarning.print(home.settings(), terminal);
         }
     }

@@ -8,11 +8,16 @@ import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.ServiceStatus;
 import dev.rensa.protocol.api.standstill.StandstillView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Prints the state of a wallet service and of its nodes. */
 public final class WalletStatusReport {
+
+    /** The wallet reports its last restore for ever, and cannot know when the operator has finished its steps. */
+    private static final Duration RECENT_RESTORE = Duration.ofDays(1);
+
     private WalletStatusReport() {}
 
     /** Ends with a failure if the wallet is not ready. */
@@ -40,7 +45,7 @@ public final class WalletStatusReport {
                 "The wallet at " + session.rensa().connection().url() + (status.isReady() ? ready : " is not ready."));
         terminal.say(table);
         printStandstills(status.json(), terminal);
-        printProblem(status.json(), terminal);
+        printNotices(status.json(), terminal);
         if (!status.isReady()) {
             throw new CommandFailure(
                             ExitStatus.UNAVAILABLE, "not-ready", "The wallet needs its database and a usable node.")
@@ -49,8 +54,8 @@ public final class WalletStatusReport {
         terminal.result(status.json());
     }
 
-    /** Says why the wallet waits for its operator, if it does, and which nodes fail the proof. */
-    public static void printProblem(JsonObject status, Terminal terminal) {
+    /** Says which nodes fail the proof, what a recent restore has lost, and what the wallet waits for. */
+    public static void printNotices(JsonObject status, Terminal terminal) {
         for (JsonObject node : status.has("nodes") ? status.list("nodes", each -> each) : List.<JsonObject>of()) {
             if (node.text("state").equals("unproven")) {
                 terminal.say("");
@@ -58,13 +63,31 @@ public final class WalletStatusReport {
                         + ". [unproven]");
             }
         }
-        status.findObject("reconciliation")
-                .flatMap(it -> it.findObject("problem"))
-                .ifPresent(problem -> {
+        status.findObject("lastRestore")
+                .filter(lost ->
+                        status.number("timeMillis") - lost.number("lostUntilMillis") < RECENT_RESTORE.toMillis())
+                .ifPresent(lost -> {
                     terminal.say("");
-                    terminal.say(problem.text("detail") + " [" + problem.text("code") + "]");
-                    terminal.say(problem.text("step"));
+                    terminal.say("A backup was restored. " + lost.text("step"));
                 });
+        status.findObject("recovery").ifPresent(recovery -> {
+            terminal.say("");
+            terminal.say("Payments may be delayed: " + recovery.text("detail") + ". ["
+                    + String.join(", ", recovery.texts("waitsFor")) + "]");
+        });
+        status.findObject("reconciliation").ifPresent(reconciliation -> printProblem(reconciliation, terminal));
+    }
+
+    private static void printProblem(JsonObject reconciliation, Terminal terminal) {
+        reconciliation.findObject("problem").ifPresent(problem -> {
+            terminal.say("");
+            terminal.say(problem.text("detail") + " [" + problem.text("code") + "]");
+            terminal.say(problem.text("step"));
+        });
+        if (reconciliation.has("stuckTransfers")) {
+            terminal.say("These transfers hold up their accounts:");
+            reconciliation.texts("stuckTransfers").forEach(id -> terminal.say("  " + id));
+        }
     }
 
     private static void printStandstills(JsonObject status, Terminal terminal) {

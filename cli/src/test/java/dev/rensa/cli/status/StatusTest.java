@@ -71,7 +71,7 @@ class StatusTest {
             {"reconciliation": {"problem": {"code": "other-ledger", "detail": "It waits.", "step": "Restore."}}}
             """);
 
-        WalletStatusReport.printProblem(
+        WalletStatusReport.printNotices(
                 status, new Terminal(System.in, new PrintStream(output), System.err, Map.of(), false));
 
         assertThat(output.toString(StandardCharsets.UTF_8).lines()).endsWith("It waits. [other-ledger]", "Restore.");

@@ -19,6 +19,7 @@ import { keyView } from "./key.js";
 import { keysView } from "./keys.js";
 import { loadNames } from "./names.js";
 import { hasAssets, height, loadStatus, status } from "./network.js";
+import { showNotices } from "./notices.js";
 import { payoutView } from "./payout.js";
 import { payoutReportView } from "./payouts.js";
 import { receiveView } from "./receive.js";
@@ -173,7 +174,7 @@ async function stepOut() {
 function problemView(failure) {
   const parts = copy("view-problem");
   explain(parts.problem, failure);
-  const retry = failure instanceof NoAnswer || failure.code === "no-node" ? route : undefined;
+  const retry = failure instanceof NoAnswer || ["no-node", "busy"].includes(failure.code) ? route : undefined;
   return { root: parts.root, refresh: retry, poll: retry };
 }
 
@@ -191,11 +192,7 @@ async function loadFrame() {
 function showStatus() {
   const { network, ready, limited } = status();
   document.getElementById("notice-silent").hidden = true;
-  const problem = status().reconciliation?.problem?.code;
-  for (const notice of document.querySelectorAll("[data-problem-code]")) {
-    notice.hidden = notice.dataset.problemCode !== problem;
-  }
-  document.getElementById("notice-nodes").hidden = ready || ["other-ledger", "other-network"].includes(problem);
+  showNotices(status());
   const tip = height();
   setText(
     document.getElementById("network"),

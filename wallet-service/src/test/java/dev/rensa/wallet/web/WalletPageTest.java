@@ -242,6 +242,29 @@ class WalletPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldShowRecoveryStuckTransfersAndARecentRestore() {
+        String fields = """
+            , "timeMillis": 60000, "recovery": {"sinceMillis": 0, "waitsFor": ["sales"]},
+            "lastRestore": {"lostFromMillis": 0, "lostUntilMillis": 1000},
+            "reconciliation": {"problem": {"code": "transfer-stuck"}, "stuckTransfers": ["first-in-line"]}}
+            """;
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        String status = page.request().get("/status").text().replaceFirst("}$", fields);
+        page.route(
+                Pattern.compile("/status$"),
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setContentType("application/json")
+                        .setBody(status)));
+
+        page.navigate("/");
+
+        assertThat(page.locator("#notices > :visible"))
+                .containsText(new String[] {"transfer-stuck", "rebuilding sales", "has lost its changes"});
+        assertThat(link(page, "first-in-line")).hasAttribute("href", "#/transfers/first-in-line");
+        Chromium.requireAccessible(page);
+    }
+
+    @Test
     void shouldAskForAKeyAndKeepItInThisTabAlone() {
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.route(Pattern.compile("/status$"), WalletPageTest::wantKey);

@@ -1,0 +1,56 @@
+// The notices above every view that come from the wallet's status.
+import { fillList, say, setOptional, setText, timeText } from "./dom.js";
+
+/** Every start has a short recovery phase, which needs no notice. */
+const SHORT_RECOVERY_MILLIS = 3000;
+
+/** The wallet reports its last restore for ever, and cannot know when the operator has finished its steps. */
+const RECENT_RESTORE_MILLIS = 86_400_000;
+
+const WAITS = {
+  blocks: "waitsForBlocks",
+  "old-blocks": "waitsForOldBlocks",
+  "new-block": "waitsForNewBlock",
+  sales: "waitsForSales",
+  node: "waitsForNode",
+  repayments: "waitsForRepayments",
+};
+
+export function showNotices({ ready, reconciliation, recovery, lastRestore, timeMillis }) {
+  const problem = reconciliation?.problem?.code;
+  for (const notice of document.querySelectorAll("[data-problem-code]")) {
+    notice.hidden = notice.dataset.problemCode !== problem;
+  }
+  document.getElementById("notice-nodes").hidden = ready || ["other-ledger", "other-network"].includes(problem);
+  showStuckTransfers(reconciliation?.stuckTransfers ?? []);
+
+  const age = (millis) => Number(timeMillis) - Number(millis);
+  const isRecovering = ready && recovery && age(recovery.sinceMillis) >= SHORT_RECOVERY_MILLIS;
+  setOptional(document.getElementById("notice-recovery"), isRecovering && recoveryText(recovery));
+  const isRestored = lastRestore && age(lastRestore.lostUntilMillis) < RECENT_RESTORE_MILLIS;
+  setOptional(document.getElementById("notice-restore"), isRestored && restoreText(lastRestore));
+}
+
+function recoveryText({ waitsFor }) {
+  const known = waitsFor.filter((code) => code in WAITS);
+  return [say("noticeRecovery"), ...known.map((code) => say(WAITS[code]))].join(" ");
+}
+
+function restoreText({ lostFromMillis, lostUntilMillis }) {
+  return say("noticeRestore", timeText(lostFromMillis), timeText(lostUntilMillis));
+}
+
+function showStuckTransfers(ids) {
+  const notice = document.getElementById("notice-stuck");
+  notice.hidden = ids.length === 0;
+  fillList(
+    notice.querySelector("span"),
+    ids,
+    (id) => id,
+    () => ({ root: document.createElement("a") }),
+    ({ root }, id) => {
+      root.href = `#/transfers/${encodeURIComponent(id)}`;
+      setText(root, id);
+    },
+  );
+}
