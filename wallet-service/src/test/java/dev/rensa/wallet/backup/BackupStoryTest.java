@@ -311,7 +311,7 @@ class BackupStoryTest {
         next.restore(file, PASSPHRASE);
         next.runUntil(() -> next.isIn(unsigned, TransferState.EXPIRED));
 
-        assertThat(next.current(unsigned).reason()).contains("restored from a backup");
+        assertThat(next.current(unsigned).reasonCode()).isEqualTo("expired");
         assertThat(chain.balance(RECIPIENT)).isZero();
     }
 
@@ -366,6 +366,7 @@ class BackupStoryTest {
 
     /** One that has a nonce and no signature, because the vault was locked. */
     private Transfer unsigned(Order order) throws IOException {
+        former.round();
         former.vault().lock();
         Transfer unsigned = former.pay(payer, order, "unsigned").join().transfer();
         Patience.await().until(() -> former.isIn(unsigned, TransferState.RESERVED));

@@ -267,7 +267,7 @@ class AssetStoryTest {
         wallet = new WalletBench(earlier, directory, chain, List.of(node));
         client = new AssetClient(wallet, holder);
 
-        assertThatThrownBy(() -> client.request("tea", redeem(80))).hasMessageContaining("repeat the request later");
+        assertThatThrownBy(() -> client.request("tea", redeem(80))).hasMessageContaining("repeat it later");
         wallet.round();
         Payout repeated = requests.get();
         awaitAllEnded();

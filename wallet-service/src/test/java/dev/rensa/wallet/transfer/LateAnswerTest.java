@@ -112,7 +112,10 @@ class LateAnswerTest {
     }
 
     private WalletBench bench(ScriptedNode.Submission submission) {
-        return new WalletBench(directory, chain, List.of(new ScriptedNode(new FakeNode("slow", chain), submission)));
+        WalletBench bench =
+                new WalletBench(directory, chain, List.of(new ScriptedNode(new FakeNode("slow", chain), submission)));
+        bench.round();
+        return bench;
     }
 
     /** Takes the first submission and answers late; the second one meets a node that is busy for a moment. */

@@ -120,6 +120,7 @@ class NonceStoryTest {
 
     @Test
     void shouldCountWhatIsPromisedAlready() {
+        bench.round();
         Account poor = bench.wallets().create("poor").wallet().accounts().getFirst();
         chain.fund(poor.key(), 100);
 
@@ -282,9 +283,10 @@ class NonceStoryTest {
 
     @Test
     void shouldSayThatAnotherHolderOfTheKeyUsedTheNonce() {
+        bench.round();
         first.setDown(true);
         second.setDown(true);
-        bench.round();
+        bench.nodes().refresh();
         Transfer transfer = bench.pay(faucet, RECIPIENT, 5, "k").join().transfer();
         assertThat(submitByAnother(0).rejected()).isZero();
         chain.mine();

@@ -10,6 +10,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,6 +143,8 @@ class OlderChainTest {
     void shouldEndALostTransferWhoseNonceAnotherOneHas() {
         database.execute("UPDATE transfer SET chain = -1 WHERE amount = 10");
         restart();
+        // An earlier release signs before it has compared its blocks.
+        bench.engine().phase().update(bench.engine().phase().state(), Set.of(), Set.of());
         Transfer rival = pay(100);
         database.execute("UPDATE transfer SET chain = 0");
 

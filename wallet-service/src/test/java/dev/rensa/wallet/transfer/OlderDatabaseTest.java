@@ -184,6 +184,7 @@ class OlderDatabaseTest {
         bench.lookUntil(() -> bench.isIn(pending, TransferState.SUBMITTED));
 
         putBack(snapshot());
+        bench.round();
         Transfer next = bench.pay(payer, FIVE, "next").join().transfer();
 
         assertThat(bench.current(next).nonce()).isEqualTo(1);
@@ -218,6 +219,9 @@ class OlderDatabaseTest {
         assertThat(payUntilFinal(FIVE)).isEqualTo(announced);
 
         putBack(second);
+        bench.round();
+        // The key pays again only if the wallet does not know its first transaction.
+        second.execute("DELETE FROM unknown_transaction", "UPDATE network SET released_at = " + Long.MAX_VALUE);
         assertThat(payUntilFinal(Order.of(RECIPIENT, Amount.ofMon(6)))).isNotEqualTo(announced);
     }
 

@@ -170,7 +170,7 @@ class SeededFaultsTest {
                 // Both pay the same at the same moment, so they choose the same nonce.
                 twin.round();
                 Order.Coins order = order(random);
-                CompletableFuture<Acceptance> other = twin.pay(twinPayer, order, key);
+                CompletableFuture<Acceptance> other = twin.pay(twinPayer, order, "twin " + key);
                 requests.add(() -> wallet.pay(payer, order, key).join());
                 requests.getLast().run();
                 other.join();

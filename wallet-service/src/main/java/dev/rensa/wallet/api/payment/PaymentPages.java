@@ -22,6 +22,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the lists of payments, for one wallet or for several. An empty list of wallets stands for all. */
@@ -63,12 +64,17 @@ public final class PaymentPages {
             boolean withPayouts,
             @Nullable String time) {
         BlockTimes.Span span = "block".equals(time) ? times.span(query.period()) : null;
-        List<Transfer> page = lists.transfers(
+        Supplier<List<Transfer>> read = () -> lists.transfers(
                 filter(wallets, query, span == null ? query.period() : span.accepted()),
                 idempotencyKey,
                 withPayouts,
                 Optional.ofNullable(query.before()).map(TransferId::new).orElse(null),
                 query.limit());
+        // An empty list for a key says that its payment does not exist.
+        List<Transfer> page = idempotencyKey == null
+                ? read.get()
+                : phase.find(() -> Optional.of(read.get()).filter(found -> !found.isEmpty()))
+                        .orElse(List.of());
         Map<TransferId, Long> blockTimes = times.of(page);
         return new PaymentViews.TransferPage(
                 page.stream()

@@ -56,7 +56,7 @@ public final class Fate {
             case Finding.Cancelled _ ->
                 evidence.knowsPast() ? failed(CANCELLED, "cancelled before anything was signed") : KEEP;
             case Finding.InBlock it -> new Verdict.Mined(it.transaction(), it.block());
-            case Finding.NonceUsed _ -> evidence.knowsPast() ? ofUsedNonce(evidence) : KEEP;
+            case Finding.NonceUsed it -> it.isOwnCancellation() || evidence.knowsPast() ? ofUsedNonce(evidence) : KEEP;
             case Finding.NonceHidden _ ->
                 new Verdict.Hold(
                         WalletProblem.HISTORY_MISSING.code(),

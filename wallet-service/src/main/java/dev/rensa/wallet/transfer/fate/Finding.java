@@ -19,8 +19,12 @@ public sealed interface Finding {
     /** A followed block has a transaction that pays it. */
     record InBlock(Transaction transaction, FollowedBlock block) implements Finding {}
 
-    /** A final block has a transaction with its nonce that does not pay it. */
-    record NonceUsed() implements Finding {}
+    /**
+     * A final block has a transaction with its nonce that does not pay it.
+     *
+     * @param isOwnCancellation whether that was signed for this transfer. No hidden block can have paid it afterwards
+     */
+    record NonceUsed(boolean isOwnCancellation) implements Finding {}
 
     /** Its nonce was used in a block that no node has. */
     record NonceHidden() implements Finding {}

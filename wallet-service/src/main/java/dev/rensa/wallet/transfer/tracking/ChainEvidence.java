@@ -132,7 +132,7 @@ final class ChainEvidence {
             return MinedPosition.of(transfer, chain)
                     .or(() -> payment(transfer))
                     .<Finding>map(place -> new Finding.InBlock(place.transaction(), place.block()))
-                    .or(() -> hasRival(transfer, chain) ? Optional.of(new Finding.NonceUsed()) : Optional.empty())
+                    .or(() -> rivalOf(transfer, chain))
                     .map(finding -> new Found(transfer, finding));
         } catch (UnknownHistoryException e) {
             hidden.add(transfer.id());
@@ -148,12 +148,15 @@ final class ChainEvidence {
                 .findFirst();
     }
 
-    /** Whether a final block has another transaction with the transfer's nonce. */
-    private boolean hasRival(Transfer transfer, CanonicalChain chain) {
+    /** Present if a final block has another transaction with the transfer's nonce. */
+    private Optional<Finding> rivalOf(Transfer transfer, CanonicalChain chain) {
         long nonce = Objects.requireNonNull(transfer.nonce(), "a signed transfer has a nonce");
-        return hasRival(transfer, nonce, transfer.transactions().stream())
-                || hasRival(transfer, nonce, store.unknown(network.hash(), transfer.sender()).stream())
+        if (hasRival(transfer, nonce, transfer.transactions().stream())) {
+            return Optional.of(new Finding.NonceUsed(true));
+        }
+        boolean isUsed = hasRival(transfer, nonce, store.unknown(network.hash(), transfer.sender()).stream())
                 || hasRival(transfer, nonce, search.find(transfer.sender(), nonce, chain, finalHeight()).stream());
+        return isUsed ? Optional.of(new Finding.NonceUsed(false)) : Optional.empty();
     }
 
     private boolean hasRival(Transfer transfer, long nonce, Stream<Transaction> candidates) {

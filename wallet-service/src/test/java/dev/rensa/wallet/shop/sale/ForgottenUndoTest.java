@@ -55,6 +55,7 @@ class ForgottenUndoTest {
         TestDatabase snapshot = cafe.snapshot();
         cafe.undo(order, null, null, null);
         cafe.putBack(snapshot);
+        cafe.shop.recover();
         cafe.shop.runUntil(() -> cafe.sale(order).spentLeft() == 0);
         keepBooks(cafe);
     }

@@ -271,6 +271,7 @@ class RestoreStoryTest {
         FakeNode full = new FakeNode("b", cafe.chain);
         cafe.shop = new ShopBench(
                 pruned, new WalletBench(snapshot, directory, cafe.chain, List.of(pruned, full)), new TestClock());
+        cafe.shop.wallet.round();
         pruned.joinFromSnapshot();
 
         full.setDown(true);

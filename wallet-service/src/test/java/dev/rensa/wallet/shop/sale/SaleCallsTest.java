@@ -78,6 +78,7 @@ class SaleCallsTest {
     void shouldStoreTheKeyOfAnOlderWalletAtItsNextSale() {
         cafe.database.execute("DELETE FROM account_key");
         cafe.putBack(cafe.database);
+        cafe.shop.wallet.round();
 
         cafe.charge("1", 5, 0);
 
@@ -102,6 +103,7 @@ class SaleCallsTest {
         assertRefused("unknown-asset", () -> cafe.charge("1", 5, 1));
         assertRefused("unknown-asset", () -> cafe.charge("1", 5_000, 0));
         cafe.putBack(cafe.database);
+        cafe.shop.wallet.round();
         assertRefused("unknown-asset", () -> cafe.charge("1", 5, 0));
     }
 

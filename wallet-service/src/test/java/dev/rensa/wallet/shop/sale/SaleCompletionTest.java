@@ -78,7 +78,7 @@ class SaleCompletionTest {
         cafe.shop.carryOut(cafe.issuer, issue(cafe.points, Day.NEVER, 1_000));
         cafe.putBack(snapshot);
         assertRefused("busy", () -> cafe.charge("1", 750, 5));
-        cafe.shop.wallet.round();
+        cafe.shop.recover();
 
         assertThat(cafe.sell("1", 750, 5).result().isFinal()).isTrue();
         assertThat(cafe.balance()).isEqualTo(1_005);
@@ -316,7 +316,7 @@ class SaleCompletionTest {
         cafe.shop.carryOut(cafe.issuer, set(OperationKind.UNFREEZE, cafe.hanako.key()));
         assertThat(cafe.settled("1").earning().isFinal()).isTrue();
         cafe.putBack(snapshot);
-        cafe.shop.wallet.round();
+        cafe.shop.recover();
 
         assertThat(cafe.sell("1", 120, 5).earning().isFinal()).isTrue();
         assertThat(cafe.balance()).isEqualTo(385);

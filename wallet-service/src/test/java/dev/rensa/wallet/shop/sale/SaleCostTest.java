@@ -53,7 +53,7 @@ class SaleCostTest {
 
     /** The columns after the amounts are per sale. After an intended change, copy the row that the test prints. */
     @ParameterizedTest(name = "spends {0} and earns {1}")
-    @CsvSource({"3, 1, 45.1, 3.6, 91, 7.5", "1, 0, 35.8, 3.3, 73, 4.6"})
+    @CsvSource({"3, 1, 47.4, 3.6, 91, 7.5", "1, 0, 37.0, 3.3, 73, 4.6"})
     void shouldCostWhatItDidBefore(
             long spent,
             long earned,

@@ -68,6 +68,7 @@ class SaleStoryTest {
         assertThat(cafe.shop.sales.charge(cafe.request(florist, "1", 10, 0)).repeated())
                 .isFalse();
         cafe.putBack(cafe.database);
+        cafe.shop.wallet.round();
         cafe.sell("2", 0, 7);
         cafe.settled("1");
         CardCode next = cafe.shop
@@ -166,6 +167,7 @@ class SaleStoryTest {
         assertThat(cafe.sale("1").earning()).isEqualTo(SaleStep.pending(null));
 
         cafe.putBack(cafe.database);
+        cafe.shop.wallet.round();
 
         assertThat(cafe.settled("1").earning().isFinal()).isTrue();
         assertThat(cafe.balance()).isEqualTo(385);
@@ -219,6 +221,7 @@ class SaleStoryTest {
 
     @Test
     void shouldNeitherSellNorUndoAgainAfterTheDatabaseWentBack() {
+        cafe.shop.register(cafe.till);
         cafe.sell("gift", 0, 10);
         TestDatabase snapshot = cafe.snapshot();
         cafe.sell("1", 120, 5);
@@ -227,8 +230,8 @@ class SaleStoryTest {
 
         cafe.putBack(snapshot);
         assertRefused("busy", () -> cafe.refund("gift", null, null, null));
-        cafe.shop.wallet.round();
-        cafe.sell("1", 120, 5);
+        cafe.shop.recover();
+        assertRefused("order-undone", () -> cafe.charge("1", 120, 5));
 
         assertThat(cafe.refund("1", 60L, null, "half").repeated()).isTrue();
         assertThat(cafe.balance()).isEqualTo(500 + 4 - 60 + 3);

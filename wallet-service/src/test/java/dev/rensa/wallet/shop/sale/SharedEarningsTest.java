@@ -216,6 +216,9 @@ class SharedEarningsTest {
         cafe.settled("0");
         restore(backup);
         cafe.shop.wallet.round();
+        // The sale does not return by itself, as if its block were deleted.
+        cafe.shop.wallet.database().update("UPDATE unknown_transaction SET due_at = NULL");
+        cafe.shop.wallet.round();
 
         pay(0, 1);
 

@@ -70,7 +70,7 @@ class ShopMarkStoryTest {
         wallet.runUntil(() -> wallet.isIn(given, TransferState.FINAL));
         if (isForgotten) {
             cafe.putBack(before);
-            cafe.shop.wallet.round();
+            cafe.shop.recover();
         }
 
         assertThat(cafe.sell("1", 0, 9).earning().isFinal()).isTrue();

@@ -142,6 +142,7 @@ class UndoStoryTest {
         cafe.shop.runUntil(() -> cafe.balance() > 1);
         cafe.putBack(snapshot);
         cafe.chain.loseMempool();
+        cafe.shop.recover();
         cafe.shop.runUntil(() -> cafe.totals().refunded() == cafe.balance());
         assertThat(cafe.balance()).isLessThan(200);
 
@@ -180,6 +181,7 @@ class UndoStoryTest {
         DayTotals totals = cafe.totals();
 
         cafe.putBack(snapshot);
+        cafe.shop.recover();
         cafe.shop.runUntil(() -> cafe.totals().equals(totals));
         undo("second");
 

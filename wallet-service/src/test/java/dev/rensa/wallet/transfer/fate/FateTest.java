@@ -67,6 +67,8 @@ class FateTest {
             used        | NONE      | past cancelling frozen points  | failed account-frozen
             used        | NONE      | past cancelling late coins     | expired expired
             used        | NONE      | past cancelling late by-client | replaced cancelled
+            used        | NONE      | cancelling                     | Keep
+            used        | NONE      | cancelling by-itself           | replaced cancelled
             hidden      | NONE      | past                           | Hold
             deadline    | NONE      | own-node                       | expired expired frees
             deadline    | NONE      | past all-blocks                | expired expired frees
@@ -110,7 +112,7 @@ class FateTest {
             case "due" -> new Finding.Due();
             case "cancelled" -> new Finding.Cancelled();
             case "in-block" -> new Finding.InBlock(sign(order), new FollowedBlock(1, NETWORK));
-            case "used" -> new Finding.NonceUsed();
+            case "used" -> new Finding.NonceUsed(facts.contains("by-itself"));
             case "hidden" -> new Finding.NonceHidden();
             case "deadline" -> new Finding.DeadlinePassed(9, facts.contains("all-blocks"), facts.contains("own-node"));
             case "unsignable" -> new Finding.Unsignable("key-unavailable", "");

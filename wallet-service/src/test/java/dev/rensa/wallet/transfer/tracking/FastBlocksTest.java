@@ -52,6 +52,7 @@ class FastBlocksTest {
 
     @BeforeEach
     void open() {
+        node.setHearsQuorum(true);
         bench = new WalletBench(directory, chain, List.of(node));
         tracker = bench.engine().tracker();
         payer = bench.faucet();

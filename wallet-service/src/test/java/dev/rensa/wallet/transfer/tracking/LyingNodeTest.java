@@ -213,7 +213,7 @@ class LyingNodeTest {
         AssetOperation refund = refundOf(former.asset(), sale);
 
         assertThatThrownBy(() -> issuer.request("too much", refund, refund))
-                .hasMessageContaining(isNewWallet ? "needs the first node" : "are left to refund");
+                .hasMessageContaining(isNewWallet ? "needs an own node" : "are left to refund");
         honest.setDown(!isNewWallet);
         wallet.round();
         paid(issuer.request("rest", refund));
@@ -354,7 +354,7 @@ class LyingNodeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldSkipManyNoncesOnlyIfTheOwnNodeReportsThem(boolean isOwn) {
+    void shouldSkipNoNonceOnTheWordOfANode(boolean isOwn) {
         start(isOwn ? List.of(liar, honest) : List.of(honest, liar));
         honest.setDown(true);
         lie = (_, answer) -> withNonce(answer, 1_000_000);
@@ -365,10 +365,11 @@ class LyingNodeTest {
                 .transfer();
 
         IntStream.range(0, 5).forEach(_ -> wallet.round());
+        disguised.setDown(true);
         honest.setDown(false);
 
         wallet.lookUntil(() -> wallet.current(transfer).nonce() != null);
-        assertThat(wallet.current(transfer).nonce()).isEqualTo(isOwn ? 1_000_000 : 1);
+        assertThat(wallet.current(transfer).nonce()).isEqualTo(1);
     }
 
     @Test
@@ -471,7 +472,7 @@ class LyingNodeTest {
                         withNonce(wallet.account(cafe.key()), 0)))
                 .transfer();
 
-        wallet.lookUntil(() -> wallet.isIn(transfer, TransferState.REPLACED));
+        wallet.runUntil(() -> wallet.isIn(transfer, TransferState.REPLACED));
     }
 
     /** A lie may refuse a request in any way, but the own node's answers must serve. */

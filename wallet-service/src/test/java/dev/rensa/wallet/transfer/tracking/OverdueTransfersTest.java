@@ -46,6 +46,7 @@ class OverdueTransfersTest {
 
     @BeforeEach
     void open() {
+        node.setHearsQuorum(true);
         database = TestDatabase.sqlite(directory);
         start();
         payer = bench.faucet();

@@ -120,6 +120,7 @@ class FailoverTest {
                     .hasMessageContaining("may have paid this request already");
 
             holder.round();
+            asked.round();
             Transfer repeated = asked.pay(payer, RECIPIENT, 10, "order").join().transfer();
             assertThatThrownBy(asked.pay(payer, RECIPIENT, 10, "new")::join)
                     .cause()

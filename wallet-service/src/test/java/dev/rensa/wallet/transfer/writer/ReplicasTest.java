@@ -167,6 +167,7 @@ class ReplicasTest {
         try (WalletBench survivor = bench(database);
                 WalletBench victim = bench(suspension.before(database))) {
             Account faucet = victim.faucet();
+            victim.round();
             List<Transfer> accepted = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 accepted.add(victim.pay(faucet, RECIPIENT, 1, "key-" + i).join().transfer());

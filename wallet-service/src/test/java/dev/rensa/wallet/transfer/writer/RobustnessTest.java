@@ -44,6 +44,7 @@ class RobustnessTest {
             Account well = bench.wallets().create("well").wallet().accounts().getFirst();
             chain.fund(sick.key(), 100);
             chain.fund(well.key(), 100);
+            bench.round();
             node.setBrokenAccount(new Address(chain.genesis().addressPrefix(), sick.key()).toString());
             List<Transfer> both = List.of(
                     bench.pay(sick, RECIPIENT, 1, "sick").join().transfer(),

@@ -51,6 +51,7 @@ public class SharedCommitTest {
         chain = FakeChain.development();
         bench = new WalletBench(database(directory), directory, chain, List.of(new FakeNode("a", chain)));
         faucet = bench.faucet();
+        bench.round();
     }
 
     public TestDatabase database(Path home) {
