@@ -141,6 +141,11 @@
                     <artifactId>junit-platform-launcher</artifactId>
                     <scope>test</scope>
                 </dependency>
+                <dependency>
+                    <groupId>org.xerial</groupId>
+                    <artifactId>sqlite-jdbc</artifactId>
+                    <scope>test</scope>
+                </dependency>
                 <!-- The data of released versions is packed with tar and xz. -->
                 <dependency>
                     <groupId>org.apache.commons</groupId>

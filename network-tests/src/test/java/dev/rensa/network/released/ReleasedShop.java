@@ -24,11 +24,17 @@ final class ReleasedShop implements AutoCloseable {
     /** The clock of this network was moved ahead. */
     static final Map<String, String> NODE = Map.of("rensa.lab.enabled", "true");
 
-    private final JsonNode expected = DATA.expected();
+    private final JsonNode expected;
     private final Rensa admin;
     private final Rensa till;
 
     ReleasedShop(LocalWallet wallet) throws IOException {
+        this(DATA, wallet);
+    }
+
+    /** The data of release 0.5 begins with the same sales. */
+    ReleasedShop(ReleasedData data, LocalWallet wallet) throws IOException {
+        expected = data.expected();
         admin = client(wallet, "adminKey");
         till = client(wallet, "tillKey");
     }

@@ -21,13 +21,11 @@ public enum RecoveryNeed {
     NEXT_NONCE,
     /** Refusing a request for the state of its account. */
     REFUSAL,
-    /** Saying that a sale or a payment does not exist. */
+    /** Saying that a sale or a payment does not exist, and taking a sale for a new one. */
     DENIAL,
-    /** Accepting a sale. Its transfer then waits like any other. */
-    SALE,
-    /** Planning a refund. */
-    UNDO,
-    /** Work that no client waits for, such as promised points and debts. */
+    /** Answering the repetition of a stored sale. */
+    REPETITION,
+    /** Planning refunds, debts and promised points. */
     EVERYTHING;
 
     boolean isMetDespite(Set<RecoveryWait> waits) {
@@ -41,8 +39,8 @@ public enum RecoveryNeed {
             case NEXT_NONCE -> EnumSet.of(BLOCKS, OLD_BLOCKS, NODE, REPAYMENTS);
             case REFUSAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, NODE, REPAYMENTS);
             case DENIAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, SALES);
-            case SALE -> EnumSet.of(BLOCKS, SALES);
-            case UNDO -> EnumSet.of(BLOCKS, OLD_BLOCKS, SALES, NODE, REPAYMENTS);
+            case REPETITION -> EnumSet.of(BLOCKS, SALES);
+
             case EVERYTHING -> EnumSet.allOf(RecoveryWait.class);
         };
     }

@@ -33,7 +33,12 @@ public final class RecoveryPhase {
      * @param waits empty if it is over
      * @param debtors accounts from which a lost transfer has yet to take something. They wait also after the phase
      */
-    public record State(long load, long sinceMillis, Set<RecoveryWait> waits, Set<PublicKey> debtors) {}
+    public record State(long load, long sinceMillis, Set<RecoveryWait> waits, Set<PublicKey> debtors) {
+
+        public boolean waitsOnlyForNewBlock() {
+            return waits.size() == 1 && waits.contains(RecoveryWait.NEW_BLOCK);
+        }
+    }
 
     /**
      * Begins the first phase.
@@ -115,7 +120,7 @@ public final class RecoveryPhase {
     }
 
     /** Waits briefly, and returns whether the condition holds. */
-    public boolean await(BooleanSupplier condition) {
+    private boolean await(BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - start >= patience.toNanos()

@@ -33,7 +33,7 @@ public record Transfer(
     /** Operations on assets that a client requested. */
     public static final String ASSETS = "assets";
 
-    /** One mon from the sender to itself, or no operations, to fill a nonce that others wait for. */
+    /** One mon from the sender to itself, or no operations, to fill a nonce that others wait for or to cause a block. */
     public static final String GAP_FILLER = "mend";
 
     /** Reason code of a transfer that was unsigned in a backup and may have been paid since. */

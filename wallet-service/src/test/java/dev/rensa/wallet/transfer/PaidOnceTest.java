@@ -282,6 +282,18 @@ class PaidOnceTest {
         assertThat(balance(SUPPLIER)).isEqualTo(1_000);
     }
 
+    @Test
+    void shouldReportATransferThatWaitsBecauseRoundsFail() {
+        first.setBrokenBlock(chain.mine().height());
+        pay("waits", SUPPLIER, 1);
+        wallet.round();
+
+        clock.pass(Duration.ofMinutes(1));
+        wallet.round();
+
+        assertThat(wallet.engine().tracker().problem()).contains(TrackingProblem.TRANSFER_STUCK);
+    }
+
     private void start(TestDatabase from, FakeNode... nodes) {
         if (wallet != null) {
             wallet.close();

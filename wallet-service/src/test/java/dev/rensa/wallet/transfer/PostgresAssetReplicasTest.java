@@ -157,6 +157,7 @@ class PostgresAssetReplicasTest {
                     serving.wallets().create("hanako").wallet().accounts().getFirst();
             PublicKey friend = serving.faucet().key();
             serving.round();
+            other.round();
             issuer.issue(holder.key(), 50, issuer.day(1));
             issuer.issue(holder.key(), 50, Day.NEVER);
             issuer.setFrozen(FROZEN, true);

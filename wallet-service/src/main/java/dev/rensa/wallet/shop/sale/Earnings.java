@@ -133,9 +133,7 @@ public final class Earnings {
     /** Prepares the issue of a new sale that spends nothing. */
     PreparedTransfer prepareFirst(Sale.Terms terms, String actor) {
         PreparedTransfer prepared = prepare(terms, 1, actor);
-        // The nonce of this issuer does not show what a former one has given.
-        phase.require(() -> phase.allows(RecoveryNeed.PAST)
-                || ledger.followedHeight(terms.network()) >= prepared.sender().height());
+
         forgotten.requireUngiven(terms, prepared.request().from()::key);
         return prepared;
     }

@@ -28,7 +28,6 @@ import dev.rensa.wallet.shop.sale.RefundStore.Holding;
 import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -340,9 +339,6 @@ public final class LedgerRefunds {
     /** Refuses while the issuer has transactions that the wallet has not read. */
     void requireRead(BlockHash network, PublicKey issuer) {
         AccountView view = accounts.get(issuer);
-        phase.require(() -> !reconciliation.isBehind(network, issuer, view)
-                // A plan from a stale node is harmless only with the issuer's next nonce.
-                && (phase.allows(RecoveryNeed.PAST)
-                        || transfers.open(network, issuer).isEmpty()));
+        phase.require(() -> !reconciliation.isBehind(network, issuer, view));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
@@ -15,9 +16,11 @@ import dev.rensa.wallet.shop.sale.RefundStore.Holding;
 import dev.rensa.wallet.shop.sale.SaleRefund.Origin;
 import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
 import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.tracking.BlockTrigger;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -40,6 +43,7 @@ public final class RefundOrders {
 
     private static final Logger LOG = Logger.getLogger(RefundOrders.class);
 
+    private final BlockTrigger trigger;
     private final SaleStore sales;
     private final RefundStore store;
     private final LedgerRefunds ledger;
@@ -59,7 +63,9 @@ public final class RefundOrders {
             IssuerAccounts issuers,
             SpendingRules rules,
             Assets assets,
-            Clock clock) {
+            Clock clock,
+            BlockTrigger trigger) {
+        this.trigger = trigger;
         this.sales = sales;
         this.store = store;
         this.ledger = ledger;
@@ -77,6 +83,11 @@ public final class RefundOrders {
      * @param awaited a transfer that must end before the next one is planned
      */
     record Turn(Account issuer, Sale sale, History card, Day today, Optional<TransferId> awaited) {}
+
+    /** Refuses while the lots of a card may differ from those that the wallet has reported. */
+    void requireRecovered(AssetId asset) {
+        trigger.require(RecoveryNeed.EVERYTHING, () -> orders.issuer(asset));
+    }
 
     /** Takes whether spent points are to return. */
     Turn turn(Sale known, Holding holding, boolean returns) {

@@ -2,8 +2,6 @@ package dev.rensa.wallet.shop.sale;
 
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.LaterOrders;
-import dev.rensa.wallet.transfer.RecoveryNeed;
-import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
@@ -17,7 +15,6 @@ public final class SaleProgress {
 
     private static final Logger LOG = Logger.getLogger(SaleProgress.class);
 
-    private final RecoveryPhase phase;
     private final SaleStore store;
     private final Earnings earnings;
     private final Cancellations cancellations;
@@ -31,9 +28,8 @@ public final class SaleProgress {
             Cancellations cancellations,
             TillRefunds refunds,
             Nodes nodes,
-            Clock clock,
-            RecoveryPhase phase) {
-        this.phase = phase;
+            Clock clock) {
+
         this.store = store;
         this.earnings = earnings;
         this.cancellations = cancellations;
@@ -44,9 +40,7 @@ public final class SaleProgress {
 
     /** Reads a sale again for a request that waits, and orders its next transfer. */
     public Sale advance(String id) {
-        // The block of this sale may be about to end the phase.
-        var _ = phase.await(() -> phase.allows(RecoveryNeed.EVERYTHING)
-                || !store.find(id).orElseThrow().owesPoints());
+
         Sale sale = earnings.advance(id);
         return isReturning(sale) && cancellations.advance(sale).isEmpty()
                 ? store.find(id).orElseThrow()

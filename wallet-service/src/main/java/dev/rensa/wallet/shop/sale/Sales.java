@@ -33,6 +33,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.tracking.BlockTrigger;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -56,6 +57,7 @@ public final class Sales {
     /** How long after its day a repetition still counts as the same purchase, whose answer was lost. */
     private static final Duration AFTER_MIDNIGHT = Duration.ofHours(1);
 
+    private final BlockTrigger trigger;
     private final RecoveryPhase phase;
     private final ForgottenSales forgotten;
     private final SaleStore store;
@@ -76,7 +78,9 @@ public final class Sales {
             Nodes nodes,
             Clock clock,
             ForgottenSales forgotten,
-            RecoveryPhase phase) {
+            RecoveryPhase phase,
+            BlockTrigger trigger) {
+        this.trigger = trigger;
         this.phase = phase;
         this.forgotten = forgotten;
         this.store = store;
@@ -97,7 +101,7 @@ public final class Sales {
     /** Accepts a sale. A repetition is answered before anything else is checked, because that may have changed since. */
     public Charged charge(Charge charge) {
         BlockHash network = nodes.requireNetwork().hash();
-        phase.require(RecoveryNeed.SALE);
+        phase.require(RecoveryNeed.REPETITION);
         String id = Sale.id(network, charge.seller().shop(), charge.order());
         return locks.holding(
                 id,
@@ -182,6 +186,8 @@ public final class Sales {
         });
         Seller seller = charge.seller();
         Account holder = cards.holder(charge.card(), seller.guesser());
+        trigger.require(
+                RecoveryNeed.DENIAL, () -> knownAccount(holder, charge.asset().id()));
         phase.require(() -> forgotten.areExamined(network, holder.key()));
         // A cancellation needs this answer, also when no node can be asked.
         var _ = orders.couldRefund(charge.asset().id());
@@ -219,6 +225,12 @@ public final class Sales {
         return new Charged(
                 new Sale(terms, terms.spent() > 0 ? SaleStep.pending(first) : SaleStep.DONE, earning, List.of()),
                 false);
+    }
+
+    private Optional<Account> knownAccount(Account holder, AssetId asset) {
+        return orders.issuer(asset)
+                .or(() -> Optional.of(holder)
+                        .filter(it -> assets.lots(it.key(), asset).known()));
     }
 
     private Duration validFor() {

@@ -107,18 +107,7 @@ public final class TillRefunds {
      * @param key identifies the request; null only if a repetition finds nothing left to undo
      */
     public Refunded refund(Seller seller, String saleId, Part part, @Nullable String key) {
-        Supplier<Refunded> request = () -> refundAlone(seller, saleId, part, key);
-        // Each must see whether another one has taken the issuer's next nonce.
-        return phase.await(() -> phase.allows(RecoveryNeed.UNDO)) && !phase.allows(RecoveryNeed.PAST)
-                ? inTurn(request)
-                : request.get();
-    }
 
-    private synchronized Refunded inTurn(Supplier<Refunded> request) {
-        return request.get();
-    }
-
-    private Refunded refundAlone(Seller seller, String saleId, Part part, @Nullable String key) {
         return locked(Holding.of(store.find(saleId).orElseThrow().terms()), () -> {
             try {
                 return accept(seller, saleId, part, key);
@@ -199,8 +188,8 @@ public final class TillRefunds {
         Sale known = store.find(saleId).orElseThrow();
         return earlier(known, part, key).orElseGet(() -> {
             requireSettled(known, part);
+            orders.requireRecovered(known.terms().asset());
             forgotten.requireWhole(known.terms());
-            phase.requireNow(phase.allows(RecoveryNeed.UNDO));
             RefundOrders.Turn turn = orders.turn(store.find(saleId).orElseThrow(), Holding.of(known.terms()), true);
             return earlier(turn.sale(), part, key).orElseGet(() -> begin(seller, turn, part, key));
         });

@@ -34,7 +34,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -229,7 +228,7 @@ public final class Tracker {
      */
     public void advance(long announced) {
         guarded((network, chain) -> {
-            if (phase.state().waits().equals(Set.of(RecoveryWait.NEW_BLOCK))) {
+            if (phase.state().waitsOnlyForNewBlock()) {
                 track(network, chain);
             } else if (session != null && session.follower().network().equals(network.hash())) {
                 session.follower().extend(chain, announced);
@@ -285,6 +284,20 @@ public final class Tracker {
             return;
         }
         Session parts = sessionOf(network);
+        boolean onChain;
+        try {
+            onChain = follow(network, chain, parts);
+        } finally {
+            // Rounds that keep failing must not hide a stuck transfer.
+            writer.run(network.hash(), state -> report(state, network, parts));
+        }
+        if (onChain) {
+            searchHistory(parts, chain);
+        }
+    }
+
+    /** Returns whether the node is on the followed chain. */
+    private boolean follow(Network network, CanonicalChain chain, Session parts) {
         ChainFollower current = parts.follower();
         RecoveryPhase.State before = phase.state();
         boolean onChain = current.follow(chain, nodes.allAnswer());
@@ -300,21 +313,12 @@ public final class Tracker {
                 new RecoveryCheck.Round(
                         network, chain, current, onChain && current.missingBlocks() == 0, areAllReopened),
                 () -> writer.run(network.hash(), state -> state.recognition().refresh()));
-        try {
-            if (onChain) {
-                checkTransfers(
-                        network,
-                        chain,
-                        parts,
-                        !before.waits().equals(phase.state().waits()));
-                height = current.height();
-            }
-        } finally {
-            writer.run(network.hash(), state -> report(state, network, parts));
-        }
         if (onChain) {
-            searchHistory(parts, chain);
+            checkTransfers(
+                    network, chain, parts, !before.waits().equals(phase.state().waits()));
+            height = current.height();
         }
+        return onChain;
     }
 
     /** Runs on the writer thread while the tracker waits. A standstill has its own report. */

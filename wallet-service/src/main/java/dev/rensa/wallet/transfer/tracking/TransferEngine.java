@@ -35,6 +35,7 @@ public final class TransferEngine implements AutoCloseable {
     private final TransactionBroadcaster broadcaster;
     private final OutcomeCounts outcomeCounts;
     private final Tracker tracker;
+    private final BlockTrigger trigger;
     private final RecoveryPhase phase;
     private final TransferReplacements replacements;
     private final Payouts payouts;
@@ -82,6 +83,7 @@ public final class TransferEngine implements AutoCloseable {
                 outbox,
                 phase,
                 new RecoveryCheck(phase, nodes, store, reconciliation, matcher));
+        this.trigger = new BlockTrigger(phase, writer, outbox, nodes);
         this.restoration = new Restoration(writer, tracker, followUps, reconciliation);
     }
 
@@ -125,6 +127,12 @@ public final class TransferEngine implements AutoCloseable {
     @Singleton
     public RecoveryPhase phase() {
         return phase;
+    }
+
+    @Produces
+    @Singleton
+    public BlockTrigger trigger() {
+        return trigger;
     }
 
     public TransactionBroadcaster broadcaster() {

@@ -250,6 +250,10 @@ public final class AccountQueue {
                 .anyMatch(each -> each.state() != TransferState.MINED);
     }
 
+    boolean hasFreedNonce() {
+        return known && !freed.isEmpty();
+    }
+
     /** The lowest nonce that is free. */
     long takeNonce() {
         if (!known) {

@@ -63,7 +63,7 @@ public final class TransferSequencer {
     public List<Transfer> advance(List<Transfer> requested) {
         List<Transfer> ready = requested.stream()
                 .filter(each -> leases.holds(each.sender()) && !each.isHeld())
-                .filter(each -> journal.open().queue(each.sender()).isReconciled() || each.isGapFiller())
+                .filter(this::hasNonce)
                 .toList();
         List<Transfer> reserved = new ArrayList<>();
         for (Transfer transfer : verdicts.signable(ready)) {
@@ -87,6 +87,12 @@ public final class TransferSequencer {
             reserved.add(journal.step(transfer, transfer.reserved(nonce, journal.now()), "assigned nonce " + nonce));
         }
         return sign(reserved);
+    }
+
+    /** A filler pays nobody, so it may take a free nonce also while others are unexplained. */
+    private boolean hasNonce(Transfer transfer) {
+        AccountQueue queue = journal.open().queue(transfer.sender());
+        return queue.isReconciled() || (transfer.isGapFiller() && queue.hasFreedNonce());
     }
 
     /** While blocks may be hidden, an account signs only the nonce after its last mined one. */

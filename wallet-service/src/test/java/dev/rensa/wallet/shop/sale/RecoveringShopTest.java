@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tills go on while the wallet's database or the ledger has gone back. */
 class RecoveringShopTest {
@@ -153,6 +155,24 @@ class RecoveringShopTest {
         cafe.undo("spends", null, null, null);
 
         assertThat(cafe.shop.lots(later, cafe.points.id()).values()).containsExactly(80L);
+    }
+
+    /** The node may be stale, and its lots would then give another plan than the forgotten one. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCauseOneBlockOnAnIdleNetworkBeforeItPlans(boolean isRefund) {
+        cafe.sell("1", 120, 0);
+        cafe.putBack(cafe.database);
+        cafe.shop.wallet.round();
+        Runnable request = isRefund ? () -> cafe.refund("1", null, null, null) : () -> cafe.charge("2", 5, 0);
+
+        assertRefused("busy", request);
+        assertRefused("busy", request);
+        cafe.shop.wallet.round();
+        assertThat(cafe.chain.mine().transactions()).hasSize(1);
+        cafe.shop.wallet.engine().tracker().advance(cafe.chain.height());
+
+        assertRefused("accepted", request);
     }
 
     /** The node deletes the blocks after the wallet has read them, so that no sale can return. */

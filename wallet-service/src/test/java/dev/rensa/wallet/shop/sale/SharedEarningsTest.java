@@ -218,7 +218,7 @@ class SharedEarningsTest {
         cafe.shop.wallet.round();
         // The sale does not return by itself, as if its block were deleted.
         cafe.shop.wallet.database().update("UPDATE unknown_transaction SET due_at = NULL");
-        cafe.shop.wallet.round();
+        cafe.shop.recover();
 
         pay(0, 1);
 

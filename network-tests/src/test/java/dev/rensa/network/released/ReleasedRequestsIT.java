@@ -1,0 +1,84 @@
+package dev.rensa.network.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.client.PaymentOrder;
+import dev.rensa.client.Rensa;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RefusalReason;
+import dev.rensa.network.cluster.LocalExplorer;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalWallet;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The requests that release 0.5 has paid are recognised in its database, and also in its blocks alone. */
+class ReleasedRequestsIT {
+
+    private static final ReleasedData RELEASED = new ReleasedData("79968f20");
+    private static final String KEY = "82e8251b-2d17-41dd-892d-218667d45161";
+
+    @Test
+    void shouldPayNoRequestOfTheReleaseAgain(@TempDir Path home) throws IOException, SQLException {
+        try (LocalNetwork network = RELEASED.validators(home, ReleasedShop.NODE);
+                LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
+                LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of());
+                ReleasedShop shop = new ReleasedShop(RELEASED, wallet)) {
+            network.start(network.nodes().size());
+            wallet.start();
+            explorer.start();
+            wallet.awaitReady();
+            explorer.awaitReady();
+            shop.assertSalesRepeat();
+            new ReleasedAnswers(RELEASED, network, wallet, explorer).assertKept();
+
+            wallet.kill();
+            forgetPayments(home.resolve("wallet/wallet.db"));
+            wallet.start();
+            wallet.awaitReady();
+
+            shop.assertSalesRepeat();
+            assertThatThrownBy(deposit(shop, "1.6")::send)
+                    .isInstanceOfSatisfying(
+                            RefusalException.class,
+                            refusal -> assertThat(refusal.reason()).isEqualTo(RefusalReason.IDEMPOTENCY_KEY_REUSED));
+            assertThat(deposit(shop, "1.5")
+                            .sendAndWait(ReleasedShop.BOUND)
+                            .json()
+                            .number("height"))
+                    .isEqualTo(8);
+        }
+    }
+
+    private static PaymentOrder deposit(ReleasedShop shop, String coins) {
+        Rensa admin = shop.admin();
+        String hanako = admin.wallets().get(shop.walletId("hanako")).address();
+        return admin.wallets()
+                .get(shop.walletId("cafe"))
+                .pay(Coins.of(coins), hanako)
+                .memo("入金")
+                .idempotencyKey(KEY);
+    }
+
+    /** Wallets, cards and API keys stay. */
+    private static void forgetPayments(Path database) throws SQLException {
+        String tables = "sale_refund sale card_due till_day till_hour mined_refund refunded_sale payout_line payout"
+                + " transfer_event transfer_operation transfer received_event received_operation received_payment";
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database);
+                Statement statement = connection.createStatement()) {
+            for (String table : tables.split(" ")) {
+                statement.execute("DELETE FROM " + table);
+            }
+            statement.execute("DELETE FROM followed_block WHERE height > 1");
+        }
+    }
+}
