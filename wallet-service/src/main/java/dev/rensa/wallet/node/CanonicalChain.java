@@ -90,13 +90,18 @@ public final class CanonicalChain {
         return status;
     }
 
-    /** The greatest height that the best node has heard of, if it is connected to a quorum of validators. */
+    /**
+     * The greatest height that the best node has heard of, if it is connected to a quorum of validators. Empty while it has
+     * transactions for a further block.
+     */
     public OptionalLong heightOfQuorum() {
         if (!best.hearsQuorum()) {
             return OptionalLong.empty();
         }
         StatusView status = status();
-        return OptionalLong.of(Math.max(status.height(), status.sync().targetHeight()));
+        return status.mempoolTransactions() > 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(status.height(), status.sync().targetHeight()));
     }
 
     /** Whether another node proves a block, whatever the best one says. */

@@ -27,6 +27,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.fate.Fate;
+import dev.rensa.wallet.transfer.tracking.BlockTrigger;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
@@ -63,6 +64,7 @@ public final class Earnings {
     private static final Transfer.Reason UNDONE =
             new Transfer.Reason(WalletProblem.ORDER_UNDONE.code(), "the sale was undone before its points were given");
 
+    private final BlockTrigger trigger;
     private final RecoveryPhase phase;
     private final SaleStore store;
     private final EarningStore earnings;
@@ -89,7 +91,9 @@ public final class Earnings {
             Assets assets,
             Nodes nodes,
             Clock clock,
-            RecoveryPhase phase) {
+            RecoveryPhase phase,
+            BlockTrigger trigger) {
+        this.trigger = trigger;
         this.phase = phase;
         this.store = store;
         this.earnings = earnings;
@@ -196,6 +200,7 @@ public final class Earnings {
         Sale.Terms terms = sale.terms();
         CurrentNetwork.require(nodes, "the sale", terms.network());
         boolean isNew = terms.atMillis() >= clock.millis() - NEW_FOR_MILLIS;
+        trigger.ask(() -> orders.issuer(terms.asset()));
         if (!phase.allows(RecoveryNeed.EVERYTHING) || !forgotten.areExamined(terms.network(), terms.holder())) {
             return;
         }

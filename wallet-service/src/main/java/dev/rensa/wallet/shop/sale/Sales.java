@@ -181,6 +181,7 @@ public final class Sales {
 
     private Charged accept(BlockHash network, String id, Charge charge) {
         standstill().ifPresent(reason -> {
+            phase.requireNow(phase.allows(RecoveryNeed.DENIAL));
             throw new ProblemException(
                     WalletProblem.STANDSTILL, reason.detail() + ", so nothing was charged: take another payment");
         });

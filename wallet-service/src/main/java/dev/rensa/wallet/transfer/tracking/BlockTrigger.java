@@ -9,6 +9,7 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.writer.Outbox;
@@ -17,6 +18,7 @@ import dev.rensa.wallet.transfer.writer.TransferWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes an idle network produce the block that the {@link RecoveryPhase} waits for. A plain payment does that itself. A
@@ -31,7 +33,9 @@ public final class BlockTrigger {
     private final Nodes nodes;
 
     /** One transaction per phase is enough, because it has no deadline. Written by the writer thread. */
-    private volatile long triggeredLoad = -1;
+    private volatile @Nullable Sent sent;
+
+    private record Sent(long load, TransferId filler) {}
 
     BlockTrigger(RecoveryPhase phase, TransferWriter writer, Outbox outbox, Nodes nodes) {
         this.phase = phase;
@@ -48,21 +52,32 @@ public final class BlockTrigger {
      */
     public void require(RecoveryNeed need, Supplier<Optional<Account>> sender) {
         phase.require(() -> {
-            RecoveryPhase.State now = phase.state();
-            if (now.waitsOnlyForNewBlock()
-                    && now.load() != triggeredLoad
-                    && nodes.requireNetwork().isQuorum()) {
-                sender.get().ifPresent(account -> trigger(account, now.load()));
-            }
+            ask(sender);
             return phase.allows(need);
         });
+    }
+
+    /** Sends that transaction if it is needed, and does not wait for its block. */
+    public void ask(Supplier<Optional<Account>> sender) {
+        RecoveryPhase.State now = phase.state();
+        if (now.waitsOnlyForNewBlock()
+                && fillerOf(now.load()).isEmpty()
+                && nodes.requireNetwork().isQuorum()) {
+            sender.get().ifPresent(account -> trigger(account, now.load()));
+        }
+    }
+
+    /** The transfer that was sent since a load. Its block is new, whatever the clocks say. */
+    Optional<TransferId> fillerOf(long load) {
+        return Optional.ofNullable(sent).filter(it -> it.load() == load).map(Sent::filler);
     }
 
     private void trigger(Account from, long load) {
         Network network = nodes.requireNetwork();
         AccountView view = nodes.ask(node -> node.account(new Address(network.addressPrefix(), from.key()).toString()));
         writer.run(network.hash(), state -> {
-            if (triggeredLoad == load || view.balance() < network.minimumFee().mon()) {
+            if (fillerOf(load).isPresent()
+                    || view.balance() < network.minimumFee().mon()) {
                 return;
             }
             TransferJournal journal = state.journal();
@@ -77,7 +92,7 @@ public final class BlockTrigger {
             outbox.add(state.sequencer()
                     .commitRequested(List.of(
                             new Transition(filler, Transition.WALLET, "makes an idle network produce a block", null))));
-            triggeredLoad = load;
+            sent = new Sent(load, filler.id());
         });
     }
 }

@@ -9,8 +9,10 @@ import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.RecoveryWait;
 import dev.rensa.wallet.transfer.RequestMatcher;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds after each round what the {@link RecoveryPhase} still waits for. For the tracker thread. */
@@ -21,6 +23,7 @@ final class RecoveryCheck {
 
     private static final long UNKNOWN = Long.MAX_VALUE;
 
+    private final BlockTrigger trigger;
     private final RecoveryPhase phase;
     private final Nodes nodes;
     private final TransferStore transfers;
@@ -76,7 +79,9 @@ final class RecoveryCheck {
             Nodes nodes,
             TransferStore transfers,
             ReconciliationStore store,
-            RequestMatcher matcher) {
+            RequestMatcher matcher,
+            BlockTrigger trigger) {
+        this.trigger = trigger;
         this.phase = phase;
         this.nodes = nodes;
         this.transfers = transfers;
@@ -166,6 +171,11 @@ final class RecoveryCheck {
     private long currentHeight(Round round, StatusView tip) {
         if (!round.network().isQuorum()) {
             return tip.height();
+        }
+        Optional<Long> triggered =
+                trigger.fillerOf(load.number).flatMap(transfers::find).map(Transfer::height);
+        if (triggered.isPresent()) {
+            return triggered.get();
         }
         if (!nodes.trusts(round.chain())) {
             return tip.tipTimestampMillis() > load.atMillis ? tip.height() : UNKNOWN;

@@ -72,6 +72,7 @@ public final class TransferEngine implements AutoCloseable {
         this.payouts = new Payouts(writer, payoutStore, followUps);
         this.replacements = new TransferReplacements(writer, outbox);
         this.broadcaster = new TransactionBroadcaster(nodes, outbox, new SubmissionResults(writer));
+        this.trigger = new BlockTrigger(phase, writer, outbox, nodes);
         this.tracker = new Tracker(
                 nodes,
                 store,
@@ -82,8 +83,8 @@ public final class TransferEngine implements AutoCloseable {
                 settings,
                 outbox,
                 phase,
-                new RecoveryCheck(phase, nodes, store, reconciliation, matcher));
-        this.trigger = new BlockTrigger(phase, writer, outbox, nodes);
+                new RecoveryCheck(phase, nodes, store, reconciliation, matcher, trigger));
+
         this.restoration = new Restoration(writer, tracker, followUps, reconciliation);
     }
 

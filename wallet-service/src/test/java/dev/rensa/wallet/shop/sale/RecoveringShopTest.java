@@ -3,6 +3,8 @@ package dev.rensa.wallet.shop.sale;
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.api.standstill.StandstillCode;
+import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation.HandOver;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -162,8 +165,11 @@ class RecoveringShopTest {
     @ValueSource(booleans = {false, true})
     void shouldCauseOneBlockOnAnIdleNetworkBeforeItPlans(boolean isRefund) {
         cafe.sell("1", 120, 0);
+        Instant proposersTime = Instant.ofEpochMilli(cafe.chain.timeMillis());
+        cafe.chain.moveClockTo(proposersTime.plusSeconds(30));
         cafe.putBack(cafe.database);
         cafe.shop.wallet.round();
+        cafe.chain.moveClockTo(proposersTime);
         Runnable request = isRefund ? () -> cafe.refund("1", null, null, null) : () -> cafe.charge("2", 5, 0);
 
         assertRefused("busy", request);
@@ -173,6 +179,21 @@ class RecoveringShopTest {
         cafe.shop.wallet.engine().tracker().advance(cafe.chain.height());
 
         assertRefused("accepted", request);
+    }
+
+    @Test
+    void shouldDenyNoSaleThatWaitsAtItsNode() {
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.charge("1", 120, 0);
+        cafe.shop.wallet.lookUntil(() -> cafe.chain.mempoolSize() == 1);
+
+        cafe.putBack(snapshot);
+        cafe.shop.node.setHearsQuorum(true);
+        cafe.shop.node.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "too few validators"));
+        cafe.shop.wallet.round();
+
+        assertRefused("busy", () -> cafe.sale("1"));
+        assertRefused("busy", () -> cafe.charge("1", 120, 0));
     }
 
     /** The node deletes the blocks after the wallet has read them, so that no sale can return. */
