@@ -25,6 +25,22 @@ enum BusinessRule {
     LEDGER_NAMES_THE_SHOP,
     RESTORE_STRANDS_NOBODY,
     NOTHING_IS_PAID_TWICE,
+    /** The ledger has each line of an idempotency key at most once, whatever content the key came with later. */
+    KEY_PAYS_ONCE,
+    /** A used key with other content is refused or fails, and the answer names that reason. */
+    USED_KEY_IS_REPORTED,
+    /** A client that is told of a failure may pay again with a new key. */
+    FAILURE_MEANS_UNPAID,
+    /** A covered payment is accepted, and is paid unless its deadline passes or its node is stale. */
+    PAYMENT_ARRIVES,
+    /** A final payment survives a restore of the wallet, and one of the ledger. */
+    FINAL_STAYS_PAID,
+    /** No till gets {@code unknown-order} for a sale that the ledger has. */
+    PAID_SALE_IS_KNOWN,
+    /** Each refund and revocation names a transaction that the ledger has. */
+    REFUND_NAMES_ITS_SALE,
+    /** After a restore of the ledger, no new payment is in an earlier block than a lost one. */
+    LOST_PAYMENTS_COME_FIRST,
     EXPIRED_LOTS_ARE_CLEARED,
     /** Without a fault, the wallet finishes its work and throws nothing unexpected. */
     WORK_ENDS

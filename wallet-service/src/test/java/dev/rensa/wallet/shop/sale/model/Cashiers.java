@@ -43,10 +43,7 @@ final class Cashiers {
     Cashiers(Town town) {
         this.town = town;
         PublicKey own = town.service
-                .shop
-                .wallet
-                .wallets()
-                .create("bakery")
+                .createWallet("bakery")
                 .wallet()
                 .accounts()
                 .getFirst()
@@ -71,7 +68,7 @@ final class Cashiers {
 
     Shopper enrol() {
         String reference = town.nextName("customer");
-        Account account = town.service.enrol(reference);
+        Account account = town.answerTo(() -> town.service.enrol(reference));
         Shopper shopper = new Shopper(reference, account, newCard(account));
         shoppers.add(shopper);
         return shopper;
@@ -160,6 +157,15 @@ final class Cashiers {
         boolean isUntouched = isPaid && !purchase.hasReturns;
         town.require(BusinessRule.NOTHING_IS_PAID_TWICE, refusal.isEmpty() || !isUntouched, purchase, "gets", refusal);
         watch(purchase);
+    }
+
+    /** Asks once for a sale that the ledger has. */
+    void lookUp(Purchase purchase) {
+        town.trace("look up", purchase);
+        Optional<String> refusal =
+                town.firstRefusalOf(() -> town.service.shop.sales.find(purchase.till, purchase.order));
+        boolean isTrue = refusal.isEmpty() || refusal.equals(Town.BUSY);
+        town.require(BusinessRule.PAID_SALE_IS_KNOWN, isTrue, purchase, "gets", refusal);
     }
 
     /** Ends a sale that the till shows as waiting. */

@@ -14,16 +14,20 @@ import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Computes lots and sums from the blocks alone. It shares no code with the wallet's sales, totals or books. */
 final class LedgerOracle {
@@ -41,6 +45,12 @@ final class LedgerOracle {
         }
     }
 
+    /** A payment of coins, or the credit or debit of a lot, under the name of its request. */
+    record Entry(long height, String request) {}
+
+    private final List<Entry> entries = new ArrayList<>();
+    private final Set<TransactionId> transactions = new HashSet<>();
+    private final Map<String, List<Payment.Line>> coinsByMemo = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
     private final Map<String, List<Line>> byOrder = new HashMap<>();
     private final Map<Map.Entry<TransactionId, PublicKey>, String> orders = new HashMap<>();
@@ -50,7 +60,13 @@ final class LedgerOracle {
     List<Line> read(Block block) {
         int known = lines.size();
         for (Transaction transaction : block.transactions()) {
-            if (transaction instanceof AssetTransaction assets) {
+            transactions.add(transaction.id());
+            if (transaction instanceof CoinTransaction coins && !coins.recipient().equals(coins.sender())) {
+                entries.add(new Entry(block.height(), coins.memo()));
+                coinsByMemo
+                        .computeIfAbsent(coins.memo(), _ -> new ArrayList<>())
+                        .add(new Payment.Line(coins.recipient(), coins.amount().mon()));
+            } else if (transaction instanceof AssetTransaction assets) {
                 for (AssetOperation operation : assets.operations()) {
                     if (operation instanceof Movement movement) {
                         read(block.header().timestampMillis(), assets, movement);
@@ -60,7 +76,9 @@ final class LedgerOracle {
                 }
             }
         }
-        return List.copyOf(lines.subList(known, lines.size()));
+        List<Line> added = List.copyOf(lines.subList(known, lines.size()));
+        added.forEach(line -> entries.add(new Entry(block.height(), line.order())));
+        return added;
     }
 
     private void read(long atMillis, AssetTransaction transaction, Movement movement) {
@@ -112,6 +130,22 @@ final class LedgerOracle {
 
     List<Line> of(Purchase purchase) {
         return byOrder.getOrDefault(purchase.order, List.of());
+    }
+
+    List<Payment.Line> of(Payment payment) {
+        Stream<Payment.Line> points = byOrder.getOrDefault(payment.key, List.of()).stream()
+                .filter(line -> line.change() > 0)
+                .map(line -> new Payment.Line(line.holder(), line.change()));
+        return Stream.concat(coinsByMemo.getOrDefault(payment.key, List.of()).stream(), points)
+                .toList();
+    }
+
+    List<Entry> above(long height) {
+        return entries.stream().filter(entry -> entry.height() > height).toList();
+    }
+
+    boolean has(TransactionId transaction) {
+        return transactions.contains(transaction);
     }
 
     Optional<Line> first(Purchase purchase, OperationKind kind) {

@@ -49,9 +49,7 @@ record ShopDays(Town town, Cashiers cashiers) {
 
     /** Each customer spends a little and earns, so that the earnings share a transaction. */
     private List<Purchase> rush() {
-        List<Shopper> all = new ArrayList<>(cashiers.shoppers);
-        Collections.shuffle(all, town.random);
-        return all.stream()
+        return town.shuffled(cashiers.shoppers).stream()
                 .limit(3)
                 .map(each -> cashiers.purchase(
                         town.pick(cashiers.tills), each, Math.min(9, town.balance(each)), town.random.nextLong(1, 500)))
@@ -142,8 +140,7 @@ record ShopDays(Town town, Cashiers cashiers) {
 
     void returnEverything(Shopper shopper) {
         town.trace(shopper, "returns everything");
-        List<Purchase> left = new ArrayList<>(shopper.purchases);
-        Collections.shuffle(left, town.random);
+        List<Purchase> left = town.shuffled(shopper.purchases);
         for (Purchase purchase : left) {
             if (purchase.isReturnable()) {
                 cashiers.undo(purchase);
@@ -240,10 +237,7 @@ record ShopDays(Town town, Cashiers cashiers) {
     /** The new issuer is another wallet of this service. Sales may be under way. */
     void handOver() {
         Account next = town.service
-                .shop
-                .wallet
-                .wallets()
-                .create(town.nextName("issuer"))
+                .createWallet(town.nextName("issuer"))
                 .wallet()
                 .accounts()
                 .getFirst();

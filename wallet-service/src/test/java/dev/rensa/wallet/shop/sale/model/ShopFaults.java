@@ -3,21 +3,16 @@ package dev.rensa.wallet.shop.sale.model;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.transaction.OperationKind;
-import dev.rensa.wallet.key.Account;
-import dev.rensa.wallet.shop.sale.SaleRefund;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Outages, crashes and restores while the shops are open. */
-record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
+/** Outages and crashes while the shops are open. */
+record ShopFaults(Town town, Cashiers cashiers, ShopDays days, Office office) {
 
     /** After this time, the customer has certainly left. */
-    private static final Duration LONG = Duration.ofMinutes(10);
+    static final Duration LONG = Duration.ofMinutes(10);
 
-    /** The validators stop, or the node is unreachable, while sales are at any of their steps. */
+    /** The validators stop, or the nodes are unreachable, while sales are at any of their steps. */
     void outage() {
         List<Purchase> queue = days.queue();
         queue.forEach(cashiers::charge);
@@ -31,11 +26,12 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
                 queue.stream().filter(it -> town.ledger.of(it).isEmpty()).toList();
         boolean isLong = town.oneIn(2);
         boolean isUnreachable = town.oneIn(3);
-        town.trace(isUnreachable ? "the node is unreachable" : "the validators stop");
-        town.node.setDown(isUnreachable);
+        town.trace(isUnreachable ? "the nodes are unreachable" : "the validators stop");
+        town.nodes.forEach(node -> node.fake().setDown(isUnreachable));
         town.pass(isLong ? LONG : Duration.ofSeconds(20));
         if (isLong) {
-            town.node.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "too few validators"));
+            StandstillView cause = StandstillView.of(StandstillCode.VALIDATORS_MISSING, "too few validators");
+            town.nodes.forEach(node -> node.fake().setStandstill(cause));
             town.work();
             Purchase late = cashiers.purchase(town.pick(cashiers.tills), days.anybody(), 0, 5);
             boolean isRefused = cashiers.offer(late, late.till).isPresent();
@@ -45,8 +41,7 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
         if (town.oneIn(3)) {
             town.chain.loseMempool();
         }
-        town.node.setDown(false);
-        town.node.setStandstill(null);
+        town.rejoinNodes();
         if (town.oneIn(4)) {
             withCrash(cashiers::settle);
         } else {
@@ -68,7 +63,7 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
     }
 
     void crash() {
-        withCrash(days::trade);
+        withCrash(town.oneIn(3) ? office::paySome : days::trade);
     }
 
     private void withCrash(Runnable work) {
@@ -77,118 +72,51 @@ record ShopFaults(Town town, Cashiers cashiers, ShopDays days) {
         town.service.database.survive();
     }
 
-    /** The wallet's database goes back to a snapshot, which may have been taken in the middle of sales. */
-    void restoreWallet() {
-        long since = town.chain.timeMillis();
-        int purchases = cashiers.purchases.size();
-        cashiers.sentRefunds.clear();
-        if (town.oneIn(3)) {
-            days.queue().forEach(cashiers::charge);
-            if (town.oneIn(3)) {
-                town.mine();
-                town.work();
-            }
+    /** The first of two nodes fails. Often the wallet dies too, between a signature and its submission. */
+    void loseFirstNode() {
+        boolean walletDies = town.nodes.size() == 1 || !town.oneIn(3);
+        if (walletDies) {
+            town.service.stopSubmitting();
         }
-        town.trace("a snapshot is taken");
-        Path snapshot = town.snapshot();
-        cashiers.settle();
-        Optional<Shopper> newcomer = town.oneIn(2) ? Optional.of(cashiers.enrol()) : Optional.empty();
-        newcomer.ifPresent(it -> cashiers.sell(List.of(cashiers.anyPurchase(it))));
-        tradeAWhile(2);
-        town.openIn(town.random.nextInt(2));
-        List<Purchase> unanswered = town.oneIn(3) ? days.queue() : List.of();
-        unanswered.forEach(cashiers::charge);
+        days.queue().forEach(cashiers::charge);
+        Duration pause = town.pick(List.of(Duration.ofSeconds(20), LONG, Duration.ofHours(2)));
+        office.pay().mayFail = pause.compareTo(LONG) > 0;
+        if (town.nodes.size() > 1) {
+            town.trace("the first node is down");
+            town.nodes.getFirst().fake().setDown(true);
+        }
         town.mine();
-        if (town.oneIn(2)) {
-            town.work();
+        town.pass(pause);
+        town.mine();
+        if (walletDies) {
+            town.restart();
         }
-
-        boolean isLate = town.oneIn(2);
-        if (isLate) {
-            town.mine();
-            town.pass(LONG);
-            town.mine();
-        }
-        town.startFrom(snapshot);
-        town.work();
-        newcomer.ifPresent(this::enrolAgain);
-        unanswered.forEach(cashiers::repeat);
-        List<Purchase> forgotten = paidAfter(purchases);
-        if (town.oneIn(2)) {
-            forgotten.stream()
-                    .filter(it -> (isLate || !it.hasReturns) && town.oneIn(2))
-                    .forEach(cashiers::repeat);
-        }
-        boolean areBack = town.runUntil(() -> forgotten.stream().allMatch(this::isKnown) && areRefundsKnown(since));
-        town.require(BusinessRule.RESTORE_STRANDS_NOBODY, areBack, "the wallet lacks refunds or some of", forgotten);
-        // A till that sends a return again must change nothing.
-        for (Runnable refund : cashiers.sentRefunds) {
-            if (town.oneIn(2)) {
-                refund.run();
-                cashiers.await();
-            }
-        }
-        forgotten.forEach(cashiers::repeat);
         cashiers.settle();
+        office.pay();
+        days.trade();
+        office.settle();
+        town.rejoinNodes();
     }
 
-    private void enrolAgain(Shopper shopper) {
-        Account account = town.service.enrol(shopper.reference);
-        boolean isSame = account.key().equals(shopper.account.key());
-        town.require(BusinessRule.RESTORE_STRANDS_NOBODY, isSame, shopper, "gets another account");
-        shopper.account = account;
-        shopper.card = cashiers.newCard(account);
-    }
-
-    private boolean isKnown(Purchase purchase) {
-        return town.service
-                        .find(purchase)
-                        .filter(sale -> sale.terms().earned() == purchase.earned)
-                        .isPresent()
-                && !cashiers.isPending(purchase);
-    }
-
-    private boolean areRefundsKnown(long sinceMillis) {
-        return town.ledger.between(sinceMillis, Long.MAX_VALUE).stream()
-                .flatMap(line -> Stream.ofNullable(cashiers.purchases.get(line.order())))
-                .distinct()
-                .allMatch(purchase -> {
-                    Turnover real = Turnover.of(town.ledger.of(purchase));
-                    return town.service
-                            .find(purchase)
-                            .filter(sale -> sale.undone(SaleRefund::refunded) == real.refunded())
-                            .filter(sale -> sale.undone(SaleRefund::takenBack) == real.takenBack())
-                            .isPresent();
-                });
-    }
-
-    /** The ledger goes back to a backup, and the wallet pays again what it has reported as final. */
-    void restoreLedger() {
+    /** The first node loses its peers, and perhaps its latest blocks. The network pays what it has got before. */
+    void staleNode() {
         long height = town.chain.height();
-        long since = town.chain.timeMillis();
-        tradeAWhile(0);
-        town.ledger.between(since, Long.MAX_VALUE).stream()
-                .flatMap(line -> Stream.ofNullable(cashiers.purchases.get(line.order())))
-                .forEach(cashiers::watch);
-
-        town.restoreLedger(height, town.pick(List.of(Duration.ofSeconds(10), LONG)));
-        town.work();
-        cashiers.settle();
-    }
-
-    private void tradeAWhile(int maxDaysBetween) {
         if (town.oneIn(2)) {
-            days.buyAndReturn(maxDaysBetween);
-        } else {
-            days.trade();
-            days.trade();
+            office.paySome();
         }
-    }
-
-    private List<Purchase> paidAfter(int purchases) {
-        return cashiers.purchases.values().stream()
-                .skip(purchases)
-                .filter(it -> it.answer == Purchase.Answer.PAID)
-                .toList();
+        days.queue().forEach(cashiers::charge);
+        Payment before = office.pay();
+        town.freezeFirstNode(height, town.pick(List.of(3, 3, 8, 35)));
+        town.mine();
+        town.pass(town.pick(List.of(Duration.ZERO, LONG, Duration.ofHours(2))));
+        if (town.oneIn(2)) {
+            town.restart();
+        }
+        town.work();
+        office.pay().mayFail = true;
+        office.send(before);
+        town.awaitNodes();
+        cashiers.settle();
+        office.settle();
     }
 }

@@ -9,12 +9,12 @@ import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.books.Books;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
-import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.ShopBench;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletName;
+import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.BenchOrders;
@@ -31,42 +31,39 @@ import dev.rensa.wallet.store.books.JdbcBookStore;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.tracking.Tracker;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** One run of the wallet service. It offers what the API offers, and works only when the model calls it. */
 final class ShopService implements AutoCloseable {
 
     final MortalDatabase database;
     final ShopBench shop;
+    final PaymentCalls payments;
 
     private final FakeChain chain;
+    private final SeededKeys keys;
     private final ManualBroadcast broadcast;
     private final Bookkeeper bookkeeper;
     private final Books books;
     private final HistoryPacker packer;
     private final AssetOrders orders;
     private long bookedHalfHour;
+    private boolean submits = true;
 
-    @SuppressWarnings("ReferenceEquality") // The proxy equals only itself.
-    ShopService(Path data, FakeNode node, FakeChain chain, TestClock clock) {
+    ShopService(Path data, SeededKeys keys, List<TownNode> nodes, FakeChain chain, TestClock clock) {
         this.chain = chain;
+        this.keys = keys;
         database = new MortalDatabase(data);
-        // A plain node hides the certificates, whose signatures would take much of the time.
-        Node plain = (Node) Proxy.newProxyInstance(
-                Node.class.getClassLoader(),
-                new Class<?>[] {Node.class},
-                (self, method, arguments) -> method.getName().equals("equals")
-                        ? self == arguments[0]
-                        : ReflectionSupport.invokeMethod(method, node, arguments));
-        WalletBench wallet = new WalletBench(database.home(), data, chain, List.of(plain), store -> store, clock);
+        keys.createVault(database.home().open());
+        List<Node> clients = nodes.stream().map(TownNode::client).toList();
+        WalletBench wallet = new WalletBench(database.home(), keys.directory(), chain, clients, store -> store, clock);
         broadcast = new ManualBroadcast(wallet.engine());
-        shop = new ShopBench(node, wallet, clock);
+        shop = new ShopBench(nodes.getFirst().fake(), wallet, clock);
+        payments = new PaymentCalls(wallet, chain.network(), clock);
         JdbcBookStore store = new JdbcBookStore(wallet.database());
         bookkeeper = new Bookkeeper(wallet.nodes(), store);
         Tracker.Settings settings = new Tracker.Settings(1, Duration.ZERO, WalletBench.LEASE, Duration.ZERO);
@@ -92,7 +89,12 @@ final class ShopService implements AutoCloseable {
     /** Returns whether transfers are open. */
     boolean send() {
         boolean isBusy = awaitWriter();
-        return (!database.isDead() && broadcast.send()) ? awaitWriter() : isBusy;
+        return (submits && !database.isDead() && broadcast.send()) ? awaitWriter() : isBusy;
+    }
+
+    /** What this run signs from now on reaches no node. */
+    void stopSubmitting() {
+        submits = false;
     }
 
     private boolean awaitWriter() {
@@ -129,6 +131,10 @@ final class ShopService implements AutoCloseable {
             return new AssetClient(shop.wallet, from).request(key, define);
         }
         return orders.order(from, operations, "", key, "local").transfer();
+    }
+
+    Wallets.Created createWallet(String label) {
+        return keys.createWallet(shop.wallet, label);
     }
 
     Account enrol(String reference) {

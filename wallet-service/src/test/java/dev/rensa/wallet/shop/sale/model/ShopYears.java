@@ -6,10 +6,9 @@ import dev.rensa.wallet.store.JdbcValidityStore;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Five years of one seed: stretches of busy days, with quiet weeks or months between them. */
 final class ShopYears {
@@ -22,6 +21,7 @@ final class ShopYears {
     private final Town town;
     private final Cashiers cashiers;
     private final ShopDays days;
+    private final Office office;
     private final ShopClosing closing;
     private final List<Runnable> events;
 
@@ -30,8 +30,10 @@ final class ShopYears {
         cashiers = new Cashiers(town);
         days = new ShopDays(town, cashiers);
         closing = new ShopClosing(town, cashiers);
-        ShopFaults faults = new ShopFaults(town, cashiers, days);
-        List<Runnable> all = new ArrayList<>(List.of(
+        office = new Office(town);
+        ShopFaults faults = new ShopFaults(town, cashiers, days, office);
+        Restores restores = new Restores(town, cashiers, days, office);
+        List<Runnable> all = town.shuffled(List.of(
                 days::useTwoTills,
                 days::repeatOrder,
                 days::undoByHand,
@@ -43,20 +45,31 @@ final class ShopYears {
                 () -> days.give(days.anybody(), town.oneIn(3) ? town.random.nextInt(101, 240) : 2),
                 () -> days.returnEverything(days.buyAndReturn(town.pick(List.of(2, 150)))),
                 () -> setValidity(town.pick(VALIDITIES)),
+                office::payAndRepeat,
                 faults::outage,
                 faults::outage,
                 faults::outageDuringReturn,
                 faults::crash,
-                faults::restoreWallet,
-                faults::restoreLedger));
+                faults::loseFirstNode,
+                faults::staleNode,
+                restores::ofWallet,
+                restores::ofWallet,
+                restores::ofLedger,
+                restores::ofLedgerThenWallet,
+                restores::ofWalletThenLedger,
+                restores::ofBoth));
         // Each seed has only some kinds of events, so that these meet each other often.
-        Collections.shuffle(all, town.random);
         events = all.subList(0, town.random.nextInt(4, all.size()));
     }
 
     /** Returns the broken rules. The directory has a migrated database. */
     static Map<BusinessRule, String> play(long seed, Path directory) {
-        try (Town town = new Town(seed, directory)) {
+        return play(seed, directory, Boolean.getBoolean("simulation.trace") ? System.out::println : _ -> {});
+    }
+
+    /** The same with a reader of each request and each change of a lot. */
+    static Map<BusinessRule, String> play(long seed, Path directory, Consumer<String> reader) {
+        try (Town town = new Town(seed, directory, reader)) {
             try {
                 new ShopYears(town).play(seed);
             } catch (RuntimeException e) {
@@ -73,6 +86,7 @@ final class ShopYears {
         days.give(cashiers.enrol(), 2);
         days.give(cashiers.enrol(), town.oneIn(8) ? 150 : 2);
         days.open();
+        office.openWallet().close();
         cashiers.enrol();
         if (seed % 25 == 0) {
             saveDaily(seed % 500 == 0 ? DAYS : town.random.nextInt(110, 220));
@@ -85,6 +99,7 @@ final class ShopYears {
         busyDays();
         days.returnEverything(days.anybody());
         cashiers.purchases.values().forEach(cashiers::check);
+        office.payments.forEach(office::check);
         closing.check(0);
     }
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,5 +40,19 @@ class ShopYearsTest {
         assertThat(ShopYears.play(seed, directory))
                 .as("rules broken with -Dseed=" + seed)
                 .isEmpty();
+    }
+
+    @Test
+    void shouldRepeatASeedExactly(@TempDir Path first, @TempDir Path second) {
+        long seed = Long.getLong("seed", System.nanoTime());
+
+        assertThat(trace(seed, second)).as("the second play of -Dseed=" + seed).isEqualTo(trace(seed, first));
+    }
+
+    private static List<String> trace(long seed, Path directory) {
+        TestDatabase.create(directory);
+        List<String> lines = new ArrayList<>();
+        ShopYears.play(seed, directory, lines::add);
+        return lines;
     }
 }

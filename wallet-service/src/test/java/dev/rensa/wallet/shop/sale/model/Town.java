@@ -10,7 +10,6 @@ import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.fixture.FakeChain;
-import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.transfer.Transfer;
@@ -20,6 +19,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,15 +40,19 @@ import java.util.stream.Stream;
 final class Town implements AutoCloseable {
 
     static final long CAP = 5_000_000;
+    static final Optional<String> BUSY = Optional.of("busy");
+
+    private static final Set<AssetFlag> FLAGS = Set.of(AssetFlag.CONTROLLABLE, AssetFlag.TRANSFERABLE);
 
     /** Blocks within which the wallet must finish any work. */
     private static final int MAX_BLOCKS = 60;
 
-    private static final boolean TRACE = Boolean.getBoolean("simulation.trace");
+    /** The ids of transfers are random, and change nothing in the story. */
+    private static final Pattern TRANSFER_ID = Pattern.compile("\\b[0-9a-f]{32}\\b");
 
     final Random random;
     final FakeChain chain = FakeChain.quorum();
-    final FakeNode node = new FakeNode("a", chain);
+    final List<TownNode> nodes;
     final AssetDefinition points;
 
     /** The first violation of each rule, the earliest first. */
@@ -57,27 +64,47 @@ final class Town implements AutoCloseable {
 
     private final TestClock clock = new TestClock();
     private final Path directory;
+    private final SeededKeys keys;
+    private final Consumer<String> trace;
     private Path data;
     private int serial;
 
+    /** The height of the network at which all nodes work again. */
+    private long rejoinHeight = Long.MAX_VALUE;
+
+    /** Whether the wallet has had a reason to doubt its past today. */
+    private boolean mayBeBusy = true;
+
     /** The directory has a migrated database. */
-    Town(long seed, Path directory) {
+    Town(long seed, Path directory, Consumer<String> trace) {
         // The first numbers of a Random hardly differ between neighbouring seeds.
         random = new Random(new SplittableRandom(seed).nextLong());
         this.directory = directory;
+        this.trace = trace;
+        keys = new SeededKeys(seed, directory);
+        nodes = Stream.of("a", "b")
+                .limit(oneIn(3) ? 1 : 2)
+                .map(url -> new TownNode(url, chain))
+                .toList();
         data = directory;
         chain.moveClockTo(clock.instant());
         chain.mine();
-        service = new ShopService(data, node, chain, clock);
+        service = new ShopService(data, keys, nodes, chain, clock);
         issuer = service.shop.wallet.faucet();
         points = new AssetDefinition(
-                issuer.key(), "POINT", "Points", 0, pick(List.of(0, 540, -210)), CAP, Set.of(AssetFlag.CONTROLLABLE));
+                issuer.key(), "POINT", "Points", 0, pick(List.of(0, 540, -210)), CAP, FLAGS);
         work();
         asIssuer(new Define(points, ""));
     }
 
     <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
+    }
+
+    <T> List<T> shuffled(List<T> items) {
+        List<T> copy = new ArrayList<>(items);
+        Collections.shuffle(copy, random);
+        return copy;
     }
 
     boolean oneIn(int cases) {
@@ -119,6 +146,7 @@ final class Town implements AutoCloseable {
     void openIn(int days) {
         skipTo(points.startMillis(inDays(days))
                 + Duration.ofMinutes(random.nextInt(2 * 60, 15 * 60)).toMillis());
+        mayBeBusy &= days == 0;
     }
 
     /** Makes a block, which the wallet does not read yet. */
@@ -126,12 +154,42 @@ final class Town implements AutoCloseable {
         for (LedgerOracle.Line line : ledger.read(chain.mine())) {
             Movement it = line.operation();
             trace("    ledger:", line.order(), it.kind(), line.change(), it.lastDay(), it.memo());
+            boolean isNamed = !(it instanceof AssetOperation.Reversal reversal) || ledger.has(reversal.sale());
+            require(BusinessRule.REFUND_NAMES_ITS_SALE, isNamed, it.kind(), "of", line.order());
+        }
+        if (chain.height() >= rejoinHeight) {
+            rejoinNodes();
         }
         followLedgerTime();
     }
 
     private void followLedgerTime() {
         clock.pass(Duration.ofMillis(chain.timeMillis() - clock.millis()));
+        nodes.forEach(TownNode::followLedgerTime);
+    }
+
+    /** The first node stays at a height while the network makes some blocks. The other one is often unreachable. */
+    void freezeFirstNode(long height, int blocks) {
+        boolean isAlone = nodes.size() == 1 || !oneIn(3);
+        trace("the first node is stale", isAlone ? "and alone" : "beside another", "for", blocks, "blocks");
+        nodes.getLast().fake().setDown(isAlone);
+        nodes.getFirst().freezeAt(height);
+        rejoinHeight = chain.height() + blocks;
+        mayBeBusy = true;
+    }
+
+    /** Makes blocks until no node is stale. */
+    void awaitNodes() {
+        while (rejoinHeight != Long.MAX_VALUE) {
+            mine();
+            work();
+        }
+    }
+
+    void rejoinNodes() {
+        trace("all nodes work again");
+        rejoinHeight = Long.MAX_VALUE;
+        nodes.forEach(TownNode::rejoin);
     }
 
     /** Returns whether transfers are open. */
@@ -167,12 +225,12 @@ final class Town implements AutoCloseable {
                 throw e;
             }
         }
-        startFrom(data);
+        restart();
         return request.get();
     }
 
     /** Sends a client's request, and returns the code of its refusal. */
-    Optional<String> refusalOf(Runnable request) {
+    Optional<String> firstRefusalOf(Runnable request) {
         return call(() -> {
             try {
                 request.run();
@@ -190,25 +248,42 @@ final class Town implements AutoCloseable {
 
     /** The same, but it sends the request again while the service asks for that. */
     Optional<String> lastingRefusalOf(Runnable request) {
-        Optional<String> refusal = refusalOf(request);
-        for (int block = 0; block < MAX_BLOCKS && refusal.equals(Optional.of("busy")); block++) {
+        return repeatWhileBusy(request, () -> true);
+    }
+
+    /** The same on the day of a start, a restore or a stale node. On other days {@code busy} is a refusal. */
+    Optional<String> refusalOf(Runnable request) {
+        return repeatWhileBusy(request, () -> mayBeBusy);
+    }
+
+    /** Sends a request that must not be refused. */
+    <T> T answerTo(Supplier<T> request) {
+        List<T> answers = new ArrayList<>();
+        refusalOf(() -> answers.add(request.get())).ifPresent(code -> {
+            throw new IllegalStateException("the request is refused with " + code);
+        });
+        return answers.getLast();
+    }
+
+    private Optional<String> repeatWhileBusy(Runnable request, BooleanSupplier isPatient) {
+        Optional<String> refusal = firstRefusalOf(request);
+        for (int block = 0; block < MAX_BLOCKS && refusal.equals(BUSY) && isPatient.getAsBoolean(); block++) {
             mine();
             work();
-            refusal = refusalOf(request);
+            refusal = firstRefusalOf(request);
         }
         return refusal;
     }
 
     private Optional<String> refused(Problem problem) {
-        trace("  refused:", problem.code(), String.valueOf(problem.detail()));
+        trace("  refused:", problem.code(), TRANSFER_ID.matcher(String.valueOf(problem.detail())).replaceAll("ID"));
         return Optional.of(problem.code());
     }
 
     /** Requests operations as an administrator does, without a block. */
     Transfer order(AssetOperation... operations) {
-        Transfer transfer = service.order(issuer, List.of(operations), nextName("operation"));
-        service.send();
-        return transfer;
+        String key = nextName("operation");
+        return answerTo(() -> service.order(issuer, List.of(operations), key));
     }
 
     void asIssuer(AssetOperation... operations) {
@@ -218,22 +293,39 @@ final class Town implements AutoCloseable {
     }
 
     Path snapshot() {
+        trace("a snapshot is taken");
         Path copy = directory.resolve(nextName("snapshot"));
         service.database.home().copyTo(copy);
         return copy;
     }
 
+    void restart() {
+        startFrom(data);
+    }
+
+    /** Requests may arrive before the wallet's first look at the chain. */
     void startFrom(Path folder) {
         trace("the wallet starts from", folder.equals(data) ? "its database" : "a snapshot");
         service.close();
         data = folder;
-        service = new ShopService(data, node, chain, clock);
-        service.shop.wallet.round();
+        service = new ShopService(data, keys, nodes, chain, clock);
+        mayBeBusy = true;
+        if (!oneIn(3)) {
+            service.shop.wallet.round();
+        }
     }
 
+    /** The chain either stays shorter than it was, or has outgrown its former height when the wallet sees it. */
     void restoreLedger(long height, Duration later) {
-        trace("the ledger loses", chain.height() - height, "blocks");
-        chain.restore(height, later);
+        boolean staysShorter = oneIn(2);
+        trace("the ledger loses", chain.height() - height, staysShorter ? "blocks, and stays shorter" : "blocks");
+        if (staysShorter) {
+            pass(later);
+            chain.goBackTo(height);
+        } else {
+            chain.restore(height, later);
+        }
+        mayBeBusy = true;
         ledger = new LedgerOracle();
         chain.blocks().forEach(ledger::read);
         followLedgerTime();
@@ -248,9 +340,7 @@ final class Town implements AutoCloseable {
     }
 
     void trace(Object... words) {
-        if (TRACE) {
-            System.out.println(sentence(words));
-        }
+        trace.accept(sentence(words));
     }
 
     private String sentence(Object... words) {
