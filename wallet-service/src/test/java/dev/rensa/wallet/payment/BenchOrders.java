@@ -19,7 +19,7 @@ public final class BenchOrders {
     private BenchOrders() {}
 
     public static AssetOrders of(WalletBench wallet, SpendingRules rules) {
-        Clock clock = Clock.systemUTC();
+        Clock clock = wallet.clock();
         WalletDatabase database = wallet.database();
         Assets assets = new Assets(wallet.nodes());
         RefundPreparer refunds =
