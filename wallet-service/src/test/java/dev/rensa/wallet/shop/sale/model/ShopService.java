@@ -16,6 +16,8 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.OwnNodes;
 import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.BenchOrders;
 import dev.rensa.wallet.policy.SpendingRules;
@@ -60,7 +62,10 @@ final class ShopService implements AutoCloseable {
         database = new MortalDatabase(data);
         keys.createVault(database.home().open());
         List<Node> clients = nodes.stream().map(TownNode::client).toList();
-        WalletBench wallet = new WalletBench(database.home(), keys.directory(), chain, clients, store -> store, clock);
+        NodesPolicy policy = new NodesPolicy(
+                false, null, OwnNodes.of(clients.stream().map(Node::url).toArray(String[]::new)));
+        WalletBench wallet =
+                new WalletBench(database.home(), keys.directory(), chain, clients, store -> store, clock, policy);
         broadcast = new ManualBroadcast(wallet.engine());
         shop = new ShopBench(nodes.getFirst().fake(), wallet, clock);
         payments = new PaymentCalls(wallet, chain.network(), clock);

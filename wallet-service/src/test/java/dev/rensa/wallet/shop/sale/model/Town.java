@@ -84,7 +84,7 @@ final class Town implements AutoCloseable {
         keys = new SeededKeys(seed, directory);
         nodes = Stream.of("a", "b")
                 .limit(oneIn(3) ? 1 : 2)
-                .map(url -> new TownNode(url, chain))
+                .map(url -> new TownNode(url, chain, seed % 2 == 0))
                 .toList();
         data = directory;
         chain.moveClockTo(clock.instant());

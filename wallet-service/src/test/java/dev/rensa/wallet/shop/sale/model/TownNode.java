@@ -13,14 +13,17 @@ final class TownNode {
 
     private final String url;
     private final FakeChain network;
+    private final boolean isValidator;
 
     private volatile FakeNode fake;
     private @Nullable FakeChain stale;
 
-    TownNode(String url, FakeChain network) {
+    /** A validator can tell the wallet that it is current. A follower shows that only with a new block. */
+    TownNode(String url, FakeChain network, boolean isValidator) {
         this.url = url;
         this.network = network;
-        fake = new FakeNode(url, network);
+        this.isValidator = isValidator;
+        fake = connected();
     }
 
     FakeNode fake() {
@@ -57,6 +60,12 @@ final class TownNode {
             network.submit(stale.waiting());
             stale = null;
         }
-        fake = new FakeNode(url, network);
+        fake = connected();
+    }
+
+    private FakeNode connected() {
+        FakeNode node = new FakeNode(url, network);
+        node.setHearsQuorum(isValidator);
+        return node;
     }
 }
