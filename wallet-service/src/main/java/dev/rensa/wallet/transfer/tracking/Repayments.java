@@ -191,8 +191,14 @@ final class Repayments {
     private static Order renewed(Transfer transfer, AccountView view, long ledgerMillis) {
         return switch (transfer.offeredOrder()) {
             case Order.Coins coins -> coins.withValidUntil(view.height() + VALID_BLOCKS);
-            case Order.Assets it -> it.withDeadline(ledgerMillis + VALID_FOR.toMillis());
+            case Order.Assets it -> it.withDeadline(laterDeadline(it, ledgerMillis));
         };
+    }
+
+    /** A deadline moves by whole seconds, because its milliseconds can name the requester. */
+    private static long laterDeadline(Order.Assets order, long ledgerMillis) {
+        long latest = ledgerMillis + VALID_FOR.toMillis();
+        return latest - Math.floorMod(latest - order.operations().validUntilMillis(), 1_000);
     }
 
     /** Coins wait while their transaction is valid, because their account cannot pay anything else meanwhile. */
