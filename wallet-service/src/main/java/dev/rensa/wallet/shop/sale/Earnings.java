@@ -212,8 +212,8 @@ public final class Earnings {
             giveOrForward(terms);
         } else if (LaterOrders.refusal("the points of sale " + terms.id(), () -> give(terms, orders::recognise))
                 .isPresent()) {
-            var _ = ledger.complete(sale, false);
             store.giveUpEarning(terms.id(), UNDONE);
+            var _ = ledger.complete(store.find(terms.id()).orElseThrow(), false);
         }
     }
 

@@ -71,6 +71,14 @@ record FoundRefund(
                 .flatMap(first -> RefundMemo.in(first, sale));
     }
 
+    /** Whether a till has taken back or kept earned points of a sale. The ledger then has its earning too. */
+    boolean undoesEarning(Sale sale) {
+        return operations.stream()
+                .anyMatch(each -> RefundMemo.in(each, sale)
+                        .filter(memo -> each instanceof Revoke || memo.sums() != null)
+                        .isPresent());
+    }
+
     /** A revocation settles the debt first. A memo cannot make the card owe more than the sale has given. */
     private static RefundMemo.Sums sumsAfter(Sale sale, @Nullable RefundMemo memo, long takenBack) {
         RefundMemo.Sums told = memo == null ? null : memo.sums();

@@ -112,6 +112,8 @@ public final class LedgerRefunds {
             }
             Holding holding = Holding.of(terms);
             FoundRefund found = read(sale, own, asset, missing);
+            // What it has taken back can be read only with the lot of the earning, which has yet to return.
+            phase.requireNow(!(known.owesPoints() && found.undoesEarning(sale)));
             if (found.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
                 // These sums may include an earlier empty reversal. Nodes do not list those, so only blocks show them.
                 phase.requireNow(missing.height() <= followed);
