@@ -124,6 +124,48 @@ class RecoveringShopTest {
     }
 
     @Test
+    void shouldFindTheTillOfARepaidSale() {
+        long height = cafe.chain.height();
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.sell("coat", 200, 0);
+        cafe.chain.restore(height, Duration.ofMinutes(10));
+        cafe.shop.recover();
+
+        cafe.putBack(snapshot);
+        cafe.shop.recover();
+
+        assertThat(cafe.sale("coat").terms().till()).isEqualTo(cafe.till.till());
+    }
+
+    @Test
+    void shouldReadAForgottenUndoOnlyWithItsEarning() {
+        cafe.charge("coat", 10, 80);
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.settled("coat");
+        cafe.sell("hat", 570, 0);
+        SaleRefund undo = cafe.undo("coat", null, null, null);
+
+        cafe.putBack(snapshot);
+        cafe.shop.recover();
+
+        assertThat(cafe.sale("coat").refunds()).extracting(SaleRefund::effect).containsExactly(undo.effect());
+    }
+
+    @Test
+    void shouldNotTakeAForgottenSaleForANewOneOnAStaleNode() {
+        long height = cafe.chain.height();
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.sell("coat", 200, 0);
+        cafe.passDays(2);
+
+        cafe.chain.goBackTo(height);
+        cafe.putBack(snapshot);
+        cafe.shop.wallet.round();
+
+        assertRefused("busy", () -> cafe.charge("coat", 200, 0));
+    }
+
+    @Test
     void shouldNameTheLostTimeAndFollowARecoveryThatIsRepeated() throws IOException {
         PublicKey next = account("new phone").key();
         cafe.sell("1", 120, 0);
