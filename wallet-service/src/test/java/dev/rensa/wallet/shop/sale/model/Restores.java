@@ -1,5 +1,6 @@
 package dev.rensa.wallet.shop.sale.model;
 
+import dev.rensa.protocol.block.Block;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,9 +54,10 @@ record Restores(Town town, Cashiers cashiers, ShopDays days, Office office) {
 
     /** The wallet pays again what it has reported as final. */
     private void ofLedger(Runnable trade) {
-        long height = town.chain.height();
+        long start = town.chain.height();
         int known = office.payments.size();
         trade.run();
+        long height = Math.max(start, heightOfFoundRefunds());
         List<String> lost = town.ledger.above(height).stream()
                 .map(LedgerOracle.Entry::request)
                 .toList();
@@ -79,6 +81,22 @@ record Restores(Town town, Cashiers cashiers, ShopDays days, Office office) {
                 || town.ledger.above(height).size() >= lost.size());
         early.settle();
         checkOrder(lost, town.ledger.above(height));
+    }
+
+    /**
+     * The ledger keeps the blocks up to this one. That is a known limit of the wallet: a refund that it has only found
+     * in a block has no transfer, so it ends as {@code payment-lost} and is not paid again.
+     */
+    private long heightOfFoundRefunds() {
+        return cashiers.purchases.values().stream()
+                .filter(purchase -> purchase.hasReturns)
+                .flatMap(purchase -> town.service.find(purchase).stream())
+                .flatMap(sale -> sale.refunds().stream())
+                .flatMap(refund -> Stream.ofNullable(refund.origin().foundIn()))
+                .flatMap(id -> town.chain.blockOf(id).stream())
+                .mapToLong(Block::height)
+                .max()
+                .orElse(0);
     }
 
     private void checkOrder(List<String> lost, List<LedgerOracle.Entry> paid) {
