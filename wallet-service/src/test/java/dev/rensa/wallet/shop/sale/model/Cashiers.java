@@ -146,7 +146,9 @@ final class Cashiers {
         boolean isOld = town.ledger.of(purchase).stream().anyMatch(line -> line.atMillis() < yesterday);
         Optional<String> refusal = town.lastingRefusalOf(() -> {
             Sales.Charged again = town.service.charge(purchase, purchase.till, town.points);
-            if (!again.sale().result().isFailed() && purchase.answer == Purchase.Answer.PAID) {
+            // Undoing a sale that is pending again cancels it, and the answer shows that.
+            boolean succeeds = !again.sale().result().isFailed() && !again.sale().cancelled();
+            if (succeeds && purchase.answer == Purchase.Answer.PAID) {
                 town.require(BusinessRule.SUCCESS_MEANS_PAID, isPaid, purchase, "is undone, but succeeds again");
                 boolean isClear = isOld
                         ? again.repeated() && town.service.shop.sales.isOfEarlierDay(again.sale(), town.points)

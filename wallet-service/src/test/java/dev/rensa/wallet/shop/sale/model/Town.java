@@ -44,6 +44,9 @@ final class Town implements AutoCloseable {
 
     private static final Set<AssetFlag> FLAGS = Set.of(AssetFlag.CONTROLLABLE, AssetFlag.TRANSFERABLE);
 
+    /** Refusals that ask for a repetition. A sale is pending again while it is repaid, or returns from the ledger. */
+    private static final Set<String> LATER = Set.of("busy", "sale-pending");
+
     /** Blocks within which the wallet must finish any work. */
     private static final int MAX_BLOCKS = 60;
 
@@ -251,7 +254,7 @@ final class Town implements AutoCloseable {
         return repeatWhileBusy(request, () -> true);
     }
 
-    /** The same on the day of a start, a restore or a stale node. On other days {@code busy} is a refusal. */
+    /** The same on the day of a start, a restore or a stale node. On other days it must not wait. */
     Optional<String> refusalOf(Runnable request) {
         return repeatWhileBusy(request, () -> mayBeBusy);
     }
@@ -267,7 +270,7 @@ final class Town implements AutoCloseable {
 
     private Optional<String> repeatWhileBusy(Runnable request, BooleanSupplier isPatient) {
         Optional<String> refusal = firstRefusalOf(request);
-        for (int block = 0; block < MAX_BLOCKS && refusal.equals(BUSY) && isPatient.getAsBoolean(); block++) {
+        for (int block = 0; block < MAX_BLOCKS && refusal.filter(LATER::contains).isPresent() && isPatient.getAsBoolean(); block++) {
             mine();
             work();
             refusal = firstRefusalOf(request);
