@@ -78,6 +78,7 @@ public final class Earnings {
     private final Assets assets;
     private final Nodes nodes;
     private final Clock clock;
+    private volatile int atOnce = MAX_AT_ONCE;
 
     public Earnings(
             SaleStore store,
@@ -265,12 +266,17 @@ public final class Earnings {
                 && (Obstacle.isRuleCode(issue.reasonCode()) || Fate.ENDED_BEFORE.equals(issue.reasonCode()));
     }
 
+    /** Lets each round handle its sales one after the other, so that a simulation can be repeated. */
+    public void workInTurn() {
+        atOnce = 1;
+    }
+
     /** Continues the sales that no request waits for. */
     public void round() {
         shared.orderAll();
         long now = clock.millis();
         store.claimDue(now, now + RETRY_MILLIS).stream()
-                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, this::orderIfOwed))
+                .gather(Gatherers.mapConcurrent(atOnce, this::orderIfOwed))
                 .filter(sale -> sale.spending().isFailed())
                 .forEach(sale -> store.giveUpEarning(
                         sale.terms().id(),

@@ -47,6 +47,7 @@ public final class ReturningSales {
     private final ApiKeyStore keys;
     private final Nodes nodes;
     private final Clock clock;
+    private volatile int atOnce = MAX_AT_ONCE;
 
     public ReturningSales(
             UnknownTransactions unknown,
@@ -69,6 +70,11 @@ public final class ReturningSales {
         this.clock = clock;
     }
 
+    /** Lets each round handle its sales one after the other, so that a simulation can be repeated. */
+    public void workInTurn() {
+        atOnce = 1;
+    }
+
     public void round() {
         nodes.network().map(Network::hash).ifPresent(network -> {
             long now = clock.millis();
@@ -76,7 +82,7 @@ public final class ReturningSales {
             Map<PublicKey, Set<String>> tills = due.isEmpty() ? Map.of() : tillsByShop();
             due.stream().collect(Collectors.groupingBy(SaleEvidence::holderIn)).values().stream()
                     .gather(Gatherers.mapConcurrent(
-                            MAX_AT_ONCE,
+                            atOnce,
                             own -> own.stream()
                                     .filter(each -> examine(network, each, tills))
                                     .toList()))

@@ -68,6 +68,8 @@ final class ShopService implements AutoCloseable {
                 new WalletBench(database.home(), keys.directory(), chain, clients, store -> store, clock, policy);
         broadcast = new ManualBroadcast(wallet.engine());
         shop = new ShopBench(nodes.getFirst().fake(), wallet, clock);
+        shop.earnings.workInTurn();
+        shop.returning.workInTurn();
         payments = new PaymentCalls(wallet, chain.network(), clock);
         JdbcBookStore store = new JdbcBookStore(wallet.database());
         bookkeeper = new Bookkeeper(wallet.nodes(), store);
