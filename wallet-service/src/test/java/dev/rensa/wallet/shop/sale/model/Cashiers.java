@@ -147,7 +147,8 @@ final class Cashiers {
         Optional<String> refusal = town.lastingRefusalOf(() -> {
             Sales.Charged again = town.service.charge(purchase, purchase.till, town.points);
             // Undoing a sale that is pending again cancels it, and the answer shows that.
-            boolean succeeds = !again.sale().result().isFailed() && !again.sale().cancelled();
+            boolean succeeds =
+                    !again.sale().result().isFailed() && !again.sale().cancelled();
             if (succeeds && purchase.answer == Purchase.Answer.PAID) {
                 town.require(BusinessRule.SUCCESS_MEANS_PAID, isPaid, purchase, "is undone, but succeeds again");
                 boolean isClear = isOld

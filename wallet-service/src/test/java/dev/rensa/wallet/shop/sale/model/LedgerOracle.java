@@ -61,7 +61,8 @@ final class LedgerOracle {
         int known = lines.size();
         for (Transaction transaction : block.transactions()) {
             transactions.add(transaction.id());
-            if (transaction instanceof CoinTransaction coins && !coins.recipient().equals(coins.sender())) {
+            if (transaction instanceof CoinTransaction coins
+                    && !coins.recipient().equals(coins.sender())) {
                 entries.add(new Entry(block.height(), coins.memo()));
                 coinsByMemo
                         .computeIfAbsent(coins.memo(), _ -> new ArrayList<>())

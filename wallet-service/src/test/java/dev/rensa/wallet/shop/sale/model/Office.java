@@ -159,8 +159,8 @@ final class Office {
         List<Transfer> unpaid = transfers.stream()
                 .filter(each -> each.state() != TransferState.FINAL)
                 .toList();
-        List<Payment.Line> reported =
-                linesOf(transfers.stream().filter(each -> !unpaid.contains(each)).toList());
+        List<Payment.Line> reported = linesOf(
+                transfers.stream().filter(each -> !unpaid.contains(each)).toList());
         town.require(BusinessRule.SUCCESS_MEANS_PAID, real.containsAll(reported), facts);
         if (hasOtherContent(payment)) {
             boolean isNamed = unpaid.stream().anyMatch(each -> KEY_REUSED.equals(each.reasonCode()));

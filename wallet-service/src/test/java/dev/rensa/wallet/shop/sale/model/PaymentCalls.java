@@ -118,7 +118,8 @@ final class PaymentCalls {
 
     private static List<CoinDraft> drafts(Payment payment) {
         return payment.lines.stream()
-                .map(line -> new CoinDraft(line.recipient(), Amount.ofMon(line.amount()), payment.key, null, null, null))
+                .map(line ->
+                        new CoinDraft(line.recipient(), Amount.ofMon(line.amount()), payment.key, null, null, null))
                 .toList();
     }
 

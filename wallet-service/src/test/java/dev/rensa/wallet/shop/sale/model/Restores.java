@@ -77,8 +77,8 @@ record Restores(Town town, Cashiers cashiers, ShopDays days, Office office) {
         early.add(office::pay);
         office.after(known).forEach(each -> early.add(() -> office.repeatOrAlter(each)));
         early.arrive();
-        town.runUntil(() -> town.chain.height() > formerHeight
-                || town.ledger.above(height).size() >= lost.size());
+        town.runUntil(() ->
+                town.chain.height() > formerHeight || town.ledger.above(height).size() >= lost.size());
         early.settle();
         checkOrder(lost, town.ledger.above(height));
     }

@@ -94,8 +94,7 @@ final class Town implements AutoCloseable {
         chain.mine();
         service = new ShopService(data, keys, nodes, chain, clock);
         issuer = service.shop.wallet.faucet();
-        points = new AssetDefinition(
-                issuer.key(), "POINT", "Points", 0, pick(List.of(0, 540, -210)), CAP, FLAGS);
+        points = new AssetDefinition(issuer.key(), "POINT", "Points", 0, pick(List.of(0, 540, -210)), CAP, FLAGS);
         work();
         asIssuer(new Define(points, ""));
     }
@@ -270,7 +269,9 @@ final class Town implements AutoCloseable {
 
     private Optional<String> repeatWhileBusy(Runnable request, BooleanSupplier isPatient) {
         Optional<String> refusal = firstRefusalOf(request);
-        for (int block = 0; block < MAX_BLOCKS && refusal.filter(LATER::contains).isPresent() && isPatient.getAsBoolean(); block++) {
+        for (int block = 0;
+                block < MAX_BLOCKS && refusal.filter(LATER::contains).isPresent() && isPatient.getAsBoolean();
+                block++) {
             mine();
             work();
             refusal = firstRefusalOf(request);
@@ -279,7 +280,10 @@ final class Town implements AutoCloseable {
     }
 
     private Optional<String> refused(Problem problem) {
-        trace("  refused:", problem.code(), TRANSFER_ID.matcher(String.valueOf(problem.detail())).replaceAll("ID"));
+        trace(
+                "  refused:",
+                problem.code(),
+                TRANSFER_ID.matcher(String.valueOf(problem.detail())).replaceAll("ID"));
         return Optional.of(problem.code());
     }
 
