@@ -35,7 +35,7 @@ class ExplorerHttp implements HttpRules {
 
     /** The search has its own message for an empty {@code q}. */
     private static final QueryRules QUERIES = new QueryRules(
-            QueryRules.Names.DECLARED_ONLY,
+            false,
             (name, value) -> value.isEmpty() && !name.equals("q"),
             ExplorerProblem.EMPTY_PARAMETER,
             ExplorerProblem.REPEATED_PARAMETER);

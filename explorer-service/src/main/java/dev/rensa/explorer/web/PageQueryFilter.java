@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.service.http.QueryRules;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.service.http.HttpRules;
 import dev.rensa.service.http.ProblemException;
@@ -57,7 +58,7 @@ public final class PageQueryFilter {
             names.removeIf(
                     name -> FORM_FIELDS.contains(name) && query.getAll(name).equals(List.of("")));
         }
-        rules.queries().check(names, query, true);
+        rules.queries().check(names, query, QueryRules.Call.PAGE);
         if (query.names().stream().anyMatch("lang"::equals) && !PagePreferences.isLanguage(query.get("lang"))) {
             throw new ProblemException(ExplorerProblem.INVALID_LANG, "lang must be `en` or `ja`.");
         }

@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 class NodeHttp implements HttpRules {
 
-    /** A mistyped {@code dryRun} must not submit a transaction. */
+    
     private static final QueryRules QUERIES = new QueryRules(
-            QueryRules.Names.STRICT,
+            true,
             (_, value) -> value.isEmpty(),
             HttpProblem.MALFORMED_REQUEST,
             HttpProblem.MALFORMED_REQUEST);

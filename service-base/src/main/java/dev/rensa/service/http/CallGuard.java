@@ -12,6 +12,7 @@ import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 public class CallGuard {
 
     private static final Logger AUDIT = Logger.getLogger("dev.rensa.audit");
+    private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     private final Routes routes;
     private final HttpRules rules;
@@ -32,9 +33,20 @@ public class CallGuard {
             rules.requireAdmin(request);
             logWhenAnswered(context);
         }
-        if (request.query() != null && rules.isApi(route.template())) {
-            rules.queries().check(route.query().keySet(), context.queryParams(), MethodGuard.reads(request));
+        if (!MethodGuard.reads(request) && !request.headers().contains(IDEMPOTENCY_KEY)) {
+            request.headers().forEach((name, _) -> refuseMisspeltKey(name));
+        }
+        if (request.query() != null && rules.isApi(route.template()) ) {
+            rules.queries().check(route.query().keySet(), context.queryParams(), route.call());
             IgnoredParameters.report(route.query().keySet(), context);
+        }
+    }
+
+    /** A client that sends {@code X-Idempotency-Key} would pay again with each repetition. */
+    private static void refuseMisspeltKey(String header) {
+        if (InputNames.resembles(header, IDEMPOTENCY_KEY)) {
+            throw ProblemException.malformed("the header `" + JsonProblems.printable(header)
+                    + "` has no effect: write `" + IDEMPOTENCY_KEY + "`");
         }
     }
 

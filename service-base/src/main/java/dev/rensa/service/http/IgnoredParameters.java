@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reports query parameters that a route does not have. A client could otherwise take an unfiltered list for a filtered
- * one. They are refused only on request, because caches and proxies add parameters.
+ * Reports the undeclared query parameters that {@link QueryRules} lets pass. They are refused only on request, because
+ * caches and proxies add parameters.
  */
 final class IgnoredParameters {
 

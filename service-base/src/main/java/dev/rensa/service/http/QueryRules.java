@@ -7,46 +7,55 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * Refuses ambiguous queries. The framework would use the first of several values, and the default for an empty one.
+ * Refuses a query of which a part would have no effect. The framework would ignore an undeclared name, and use the first
+ * of several values, and the default for an empty one.
  *
- * @param names how parameters are treated that the route does not declare
+ * @param exact whether the service also refuses a name in the wrong case, and every undeclared name of a change
  * @param isEmpty whether a parameter, given by name and value, counts as empty
  * @param empty the code for an empty parameter
  * @param repeated the code for a parameter that is given more than once
  */
-public record QueryRules(Names names, BiPredicate<String, String> isEmpty, ProblemCode empty, ProblemCode repeated) {
+public record QueryRules(boolean exact, BiPredicate<String, String> isEmpty, ProblemCode empty, ProblemCode repeated) {
 
-    /** The treatment of undeclared names. The framework reads {@code Limit} as {@code limit}. */
-    public enum Names {
-        /**
-         * A name in the wrong case is refused. Other names are refused unless the call only reads, because caches and
-         * proxies add some.
-         */
-        STRICT,
-        /** A name in the wrong case is checked like the declared name. Other names are ignored. */
-        ANY_CASE,
-        /** Only the declared names are checked. */
-        DECLARED_ONLY
+    /** What a call does. It decides which undeclared names are mistakes. Caches and proxies add others. */
+    public enum Call {
+        CHANGE,
+        /** A list with pages, or a stream. */
+        LIST,
+        /** Any other read. A client that pages through it would get the same answer for ever. */
+        READ,
+/** Links to a page collect all kinds of parameters. */
+PAGE;
+
+boolean refuses(String name) {
+return switch (this) {
+case CHANGE -> LIST.refuses(name) || InputNames.isField(name);
+case LIST -> READ.refuses(name) || InputNames.isParameter(name);
+case READ -> InputNames.isCursor(name);
+case PAGE -> false;
+};
+}
     }
 
     /**
-     * Checks a query.
+     * Checks a query. The framework reads {@code Limit} as {@code limit}.
      *
      * @param declared the parameters of the route
-     * @param reads whether the call changes nothing
      * @throws ProblemException for the first parameter that breaks a rule
      */
-    public void check(Set<String> declared, MultiMap query, boolean reads) {
+    public void check(Set<String> declared, MultiMap query, Call call) {
         for (String given : query.names()) {
             Optional<String> meant =
                     declared.stream().filter(given::equalsIgnoreCase).findFirst();
-            if (declared.contains(given) || (meant.isPresent() && names == Names.ANY_CASE)) {
-                checkValues(meant.orElse(given), query.getAll(given));
-            } else if (names == Names.STRICT && meant.isPresent()) {
+            if (meant.isEmpty()) {
+                if ((exact && call == Call.CHANGE) || call.refuses(given)) {
+                    throw undeclared(given, declared);
+                }
+            } else if (exact && !declared.contains(given)) {
                 throw ProblemException.malformed(
                         "`" + given + "` is not a parameter of this call: write `" + meant.get() + "`");
-            } else if (names == Names.STRICT && !reads) {
-                throw undeclared(given, declared);
+            } else {
+                checkValues(meant.get(), query.getAll(given));
             }
         }
     }

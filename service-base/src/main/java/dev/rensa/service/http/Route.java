@@ -1,5 +1,6 @@
 package dev.rensa.service.http;
 
+import jakarta.ws.rs.core.MediaType;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.SortedMap;
@@ -44,6 +45,22 @@ public record Route(
         }
         return true;
     }
+
+    QueryRules.Call call() {
+        if (!method.equals("GET")) {
+            return QueryRules.Call.CHANGE;
+        }
+        if (produces.contains(MediaType.TEXT_HTML)) {
+return QueryRules.Call.PAGE;
+}
+boolean isList = query.containsKey("limit")
+                || query.containsKey("after")
+                || query.containsKey("from")
+                || produces.contains(MediaType.SERVER_SENT_EVENTS);
+        return isList ? QueryRules.Call.LIST : QueryRules.Call.READ;
+    }
+
+
 
     long variables() {
         return template.chars().filter(character -> character == '{').count();

@@ -13,22 +13,28 @@ class QueryRulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        STRICT        | true  | limit=1&_=5     |
-        STRICT        | false | limit=1&_=5     | takes only `limit`
-        STRICT        | true  | Limit=1         | write `limit`
-        STRICT        | true  | limit=1&limit=2 | `limit` is given 2 times
-        ANY_CASE      | false | Limit=1&_=      |
-        ANY_CASE      | true  | Limit=          | `limit` is empty
-        DECLARED_ONLY | false | Limit=&_=       |
-        DECLARED_ONLY | true  | limit=          | `limit` is empty
-        """)
-    void shouldRefuseWhatIsAmbiguous(QueryRules.Names names, boolean reads, String query, @Nullable String fault) {
+        true  | LIST   | limit=1&_=5            |
+            true  | CHANGE | limit=1&_=5            | takes only `limit`
+            true  | LIST   | Limit=1                | write `limit`
+            true  | LIST   | limit=1&limit=2        | `limit` is given 2 times
+            false | CHANGE | Limit=1&_=&t&ts&nonce  |
+            false | LIST   | Limit=                 | `limit` is empty
+            false | CHANGE | dry_run=true           | `dry_run`
+            false | CHANGE | dyrRun=true            | `dyrRun`
+            false | CHANGE | acount=1               | `acount`
+            false | CHANGE | accounts=1             | `accounts`
+            false | CHANGE | fee=1                  | `fee`
+            false | LIST   | befor=1                | `befor`
+            false | READ   | page=2                 | `page`
+            false | READ   | time=1&colour=red      |
+            """)
+    void shouldRefuseWhatIsAmbiguous(boolean exact, QueryRules.Call call, String query, @Nullable String fault) {
         QueryRules rules = new QueryRules(
-                names, (_, value) -> value.isEmpty(), HttpProblem.MALFORMED_REQUEST, HttpProblem.MALFORMED_REQUEST);
+                exact, (_, value) -> value.isEmpty(), HttpProblem.MALFORMED_REQUEST, HttpProblem.MALFORMED_REQUEST);
         MultiMap given = MultiMap.caseInsensitiveMultiMap();
         new QueryStringDecoder(query, false).parameters().forEach(given::add);
 
-        var outcome = assertThatCode(() -> rules.check(Set.of("limit"), given, reads));
+        var outcome = assertThatCode(() -> rules.check(Set.of("limit"), given, call));
 
         if (fault == null) {
             outcome.doesNotThrowAnyException();

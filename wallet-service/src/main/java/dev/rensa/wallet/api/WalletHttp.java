@@ -50,10 +50,7 @@ class WalletHttp implements HttpRules {
     private static final Limit BACKUP = new Limit(4L * 1024 * 1024 * 1024, "the limit for a backup");
 
     private static final QueryRules QUERIES = new QueryRules(
-            QueryRules.Names.ANY_CASE,
-            (_, value) -> value.isBlank(),
-            HttpProblem.MALFORMED_REQUEST,
-            HttpProblem.MALFORMED_REQUEST);
+            false, (_, value) -> value.isBlank(), HttpProblem.MALFORMED_REQUEST, HttpProblem.MALFORMED_REQUEST);
 
     private static final String FORM_PARSER = "org.jboss.resteasy.reactive.server.core.multipart.";
 

@@ -2,7 +2,7 @@ package dev.rensa.wallet.api.admin;
 
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.AuditLog;
-import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -34,7 +34,7 @@ public class AuditResource {
     @RolesAllowed("admin")
     @Operation(summary = "Lists changes to keys, wallets, policies and the vault, newest first")
     public AdminViews.AuditPage listAuditRecords(
-            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("before") @IdCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
         List<AuditEntry> page = audit.list(before, limit);
         return new AdminViews.AuditPage(

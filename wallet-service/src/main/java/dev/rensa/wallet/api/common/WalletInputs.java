@@ -65,6 +65,19 @@ public final class WalletInputs {
     @Schema(description = "`next` of the previous page", minLength = 1)
     public @interface PageCursor {}
 
+/** A cursor that is compared as text. A word such as {@code undefined} would give the first page for ever. */
+@Retention(RetentionPolicy.RUNTIME)
+@Constraint(validatedBy = {})
+@Pattern(regexp = "^[0-9a-f][0-9a-f-]*$", message = "must be `next` of the previous page")
+@Schema(description = "`next` of the previous page", minLength = 1)
+public @interface IdCursor {
+    String message() default "";
+
+    Class<?>[] groups() default {};
+
+    Class<? extends Payload>[] payload() default {};
+}
+
     /** The index of an account in a query. No account has the highest value, but the released API permits it. */
     @Retention(RetentionPolicy.RUNTIME)
     @Constraint(validatedBy = {})

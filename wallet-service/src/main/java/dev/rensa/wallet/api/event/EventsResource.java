@@ -30,11 +30,13 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "events")
 public class EventsResource {
 
+    private final StreamFilters filters;
     private final TransferStreams streams;
     private final EventPresenter presenter;
     private final Caller caller;
 
-    public EventsResource(TransferStreams streams, EventPresenter presenter, Caller caller) {
+    EventsResource(TransferStreams streams, EventPresenter presenter, Caller caller, StreamFilters filters) {
+        this.filters = filters;
         this.caller = caller;
         this.streams = streams;
         this.presenter = presenter;
@@ -70,7 +72,8 @@ public class EventsResource {
                                                 EventViews.DivergenceView.class,
                                                 EventViews.GapView.class
                                             })))
-    @APIResponse(responseCode = "503", description = "too-many-listeners")
+    @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-transfer")
+@APIResponse(responseCode = "503", description = "too-many-listeners")
     public Multi<OutboundSseEvent> streamEvents(
             @Context Sse sse,
             @QueryParam("wallet") @Nullable String wallet,
@@ -85,10 +88,7 @@ public class EventsResource {
             @QueryParam("after") @Schema(description = "The last id that was seen", minLength = 1) @Nullable
                     String after,
             @HeaderParam("Last-Event-ID") @Nullable String lastId) {
-        TransferFeed.Filter filter = new TransferFeed.Filter(
-                wallet == null ? null : new WalletId(wallet),
-                transfer == null ? null : new TransferId(transfer),
-                EventTypes.parse(types));
+        TransferFeed.Filter filter = filters.read(wallet, transfer, types);
         String place = lastId == null ? after : lastId;
         return streams.open(filter, place == null ? null : EventPosition.of(place), caller.session())
                 .map(line -> write(sse, line));

@@ -2,7 +2,7 @@ package dev.rensa.wallet.api.payment;
 
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup;
-import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.key.Wallet;
@@ -77,7 +77,7 @@ public class ApprovalResource {
                     @Nullable
                     String state,
             @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset,
-            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("before") @IdCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
 
         List<Approval> page = approvals.list(state, caller.scope().sorted(), assets.choice(asset), before, limit);

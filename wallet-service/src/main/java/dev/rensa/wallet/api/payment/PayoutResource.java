@@ -7,7 +7,7 @@ import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletInputs.AccountIndex;
-import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.common.WalletLookup;
@@ -41,7 +41,10 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -64,6 +67,19 @@ public class PayoutResource {
 
     /** The states of each are counted. */
     private static final int MAX_LIST = 100;
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description =
+                    "With `asset`: `issue` creates the amounts. The default `transfer` pays them from the account",
+            enumeration = {"transfer", "issue"})
+    @interface PayoutKind {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description = "Expiry date of an issue, or `never`. Default: the asset's validity",
+            pattern = WalletInputs.LAST_DAY)
+    @interface IssueLastDay {}
 
     private final RecoveryPhase phase;
     private final PayoutSubmitter payouts;
@@ -119,6 +135,10 @@ public class PayoutResource {
     public Response createPayout(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
+            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
+            @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
+            @QueryParam("kind") @PayoutKind @Nullable String kind,
+            @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,
             @NotNull PaymentBodies.NewPayout body) {
         List<PaymentBodies.@Nullable NewTransfer> lines = body.lines() == null ? List.of() : body.lines();
         if (lines.stream()
@@ -129,12 +149,27 @@ public class PayoutResource {
                     "each line must be an object with recipient, amount or coins, and optionally memo, fee "
                             + "or urgency");
         }
+        // Generated clients send the default 0 unasked, so it does not contradict the body.
+        Integer payer = either(
+                "account",
+                account == 0 ? null : account,
+                RequestReader.isGiven(body.account()) ? RequestReader.index(body.account()) : null);
         return accept(
                 lookup.wallet(id),
                 key,
-                RequestReader.index(body.account()),
-                assets.terms(body.asset(), body.kind(), body.lastDay()),
+                Objects.requireNonNullElse(payer, 0),
+                assets.terms(
+                        either("asset", asset, body.asset()),
+                        either("kind", kind, body.kind()),
+                        either("lastDay", lastDay, body.lastDay())),
                 lines.stream().map(PayoutReader.Line::of).toList());
+    }
+
+    private static <T> @Nullable T either(String name, @Nullable T inQuery, @Nullable T inBody) {
+        if (inQuery != null && inBody != null && !inQuery.equals(inBody)) {
+            throw ProblemException.malformed("the query and the body differ in `" + name + "`: give it once");
+        }
+        return inQuery == null ? inBody : inQuery;
     }
 
     /** The API's document merges this method into the operation above, which describes both. */
@@ -147,14 +182,8 @@ public class PayoutResource {
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
             @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
-            @QueryParam("kind")
-                    @Schema(
-                            description = "With `asset`; transfer when left out",
-                            enumeration = {"transfer", "issue"})
-                    @Nullable
-                    String kind,
-            @QueryParam("lastDay") @Schema(description = "Of an issue", pattern = WalletInputs.LAST_DAY) @Nullable
-                    String lastDay,
+            @QueryParam("kind") @PayoutKind @Nullable String kind,
+            @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,
             @Context HttpHeaders headers,
             @NotNull byte[] body) {
         Wallet wallet = lookup.wallet(id);
@@ -181,14 +210,8 @@ public class PayoutResource {
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
             @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
-            @QueryParam("kind")
-                    @Schema(
-                            description = "With `asset`; transfer when left out",
-                            enumeration = {"transfer", "issue"})
-                    @Nullable
-                    String kind,
-            @QueryParam("lastDay") @Schema(description = "Of an issue", pattern = WalletInputs.LAST_DAY) @Nullable
-                    String lastDay,
+            @QueryParam("kind") @PayoutKind @Nullable String kind,
+            @QueryParam("lastDay") @IssueLastDay @Nullable String lastDay,
             @Context HttpHeaders headers,
             @NotNull byte[] body) {
         return createPayoutFromTable(id, key, account, asset, kind, lastDay, headers, body);
@@ -203,7 +226,7 @@ public class PayoutResource {
     public PaymentViews.PayoutList listPayouts(
             @PathParam("id") String id,
             @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset,
-            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("before") @IdCursor @Nullable String before,
             @QueryParam("limit")
                     @DefaultValue("20")
                     @Min(1)

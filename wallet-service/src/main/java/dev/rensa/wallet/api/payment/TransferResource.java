@@ -13,7 +13,7 @@ import dev.rensa.wallet.api.common.BookInputs.PeriodTo;
 import dev.rensa.wallet.api.common.BookInputs.PeriodZone;
 import dev.rensa.wallet.api.common.BookInputs.WithPayouts;
 import dev.rensa.wallet.api.common.TransferLookup;
-import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.transfer.Transfer;
@@ -64,7 +64,7 @@ public class TransferResource {
     @RolesAllowed("reader")
     @Operation(summary = "Lists the transfers of all wallets on the current network, newest first")
     public PaymentViews.TransferPage listAllTransfers(
-            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("before") @IdCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("50") @PageLimit int limit,
             @QueryParam("asset") @ListedAssets @Nullable String asset,
             @QueryParam("memo") @ByMemo @Nullable String memo,

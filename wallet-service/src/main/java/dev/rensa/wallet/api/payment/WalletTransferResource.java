@@ -14,7 +14,7 @@ import dev.rensa.wallet.api.common.BookInputs.WithPayouts;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.TransferLookup;
 import dev.rensa.wallet.api.common.WalletInputs;
-import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.common.WalletLookup;
@@ -131,7 +131,7 @@ public class WalletTransferResource {
     @Operation(summary = "Lists a wallet's transfers on the current network, newest first")
     public PaymentViews.TransferPage listTransfers(
             @PathParam("id") String id,
-            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("before") @IdCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("50") @PageLimit int limit,
             @QueryParam("asset") @ListedAssets @Nullable String asset,
             @QueryParam("memo") @ByMemo @Nullable String memo,
