@@ -35,7 +35,7 @@ final class EventReader implements AutoCloseable {
                         .body();
                 BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.startsWith("data:")) {
+                if (line.startsWith("data:") && !line.equals("data:{}")) {
                     seen.accept(JSON.readTree(line.substring("data:".length())), System.currentTimeMillis());
                 }
             }

@@ -40,7 +40,8 @@ final class RensaChain implements FinalChain {
                 .body();
         Thread.ofPlatform().daemon().start(() -> {
             try (lines) {
-                lines.filter(line -> line.startsWith(DATA)).forEach(line -> report(line, listener));
+                lines.filter(line -> line.startsWith(DATA) && !line.equals(DATA + "{}"))
+                        .forEach(line -> report(line, listener));
             } catch (UncheckedIOException _) {
                 // The node has stopped. Before the end of a run, the driver misses its blocks and fails.
             }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventSubscription implements Iterable<RensaEvent>, AutoCloseable {
 
-    /** The wallet sends a comment every 15 s. Three missing ones mean that the connection is dead. */
+    /** The wallet sends a heartbeat every 15 s. Three missing ones mean that the connection is dead. */
     private static final Duration SILENCE = Duration.ofSeconds(45);
 
     private static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
@@ -232,7 +232,7 @@ public final class EventSubscription implements Iterable<RensaEvent>, AutoClosea
     /** The event of the complete block; null for a heartbeat. */
     private @Nullable RensaEvent takeEvent() {
         String id = fields.getOrDefault("id", position);
-        String data = fields.getOrDefault("data", "");
+        String data = "position".equals(fields.get("event")) ? "" : fields.getOrDefault("data", "");
         boolean gap = RensaEvent.GAP.equals(fields.get("event"));
         fields.clear();
         position = id;

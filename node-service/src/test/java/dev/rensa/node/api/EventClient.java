@@ -26,7 +26,7 @@ final class EventClient implements AutoCloseable {
     /** The headers, a line each. */
     final List<String> head = new ArrayList<>();
 
-    /** The last id received with an event or a comment. */
+    /** The last id received with an event. */
     String lastId = "";
 
     EventClient(URI events, Optional<String> lastEventId) throws IOException {
@@ -43,7 +43,7 @@ final class EventClient implements AutoCloseable {
         }
     }
 
-    /** The next event; sizes of chunks and comments are skipped, but for ids. */
+    /** The next event; sizes of chunks and positions are skipped, but for ids. */
     Event next() throws IOException {
         String name = "";
         String data = "";
@@ -59,7 +59,7 @@ final class EventClient implements AutoCloseable {
                 data = line.substring("data:".length()).strip();
             } else if (line.startsWith("id:")) {
                 lastId = line.substring("id:".length()).strip();
-            } else if (line.isEmpty() && !data.isEmpty()) {
+            } else if (line.isEmpty() && !data.isEmpty() && !name.equals("position")) {
                 return new Event(lastId, name, data);
             }
         }

@@ -45,7 +45,7 @@ async function hear(moved) {
     moved();
     const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
     for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
-      if (piece.value.includes("event:")) {
+      if (/event:(?!position)/.test(piece.value)) {
         moved();
       }
     }

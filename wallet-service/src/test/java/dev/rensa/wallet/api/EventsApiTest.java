@@ -117,7 +117,7 @@ class EventsApiTest {
         List<String> whole = listen("/events?after=0&transfer=" + transfer, null, line -> line.contains("\"final\""));
 
         List<String> types = whole.stream()
-                .filter(line -> line.startsWith("data:"))
+                .filter(line -> line.startsWith("data:{\""))
                 .map(line -> line.replaceAll(".*\"type\":\"([a-z.]+)\".*", "$1"))
                 .toList();
         assertThat(types)
@@ -141,7 +141,7 @@ class EventsApiTest {
 
         List<String> lines = read(stream, line -> line.contains(transfer));
 
-        assertThat(lines).filteredOn(line -> line.startsWith("data:")).allMatch(line -> line.contains("\"final\""));
+        assertThat(lines).filteredOn(line -> line.startsWith("data:{\"")).allMatch(line -> line.contains("\"final\""));
         assertThat(lines).contains("event:transfer");
     }
 
@@ -331,10 +331,10 @@ class EventsApiTest {
         throw new AssertionError("the stream ended with " + lines);
     }
 
-    /** Of events; comments bear ids too. */
+    /** Of events; positions bear ids too. */
     private static List<String> ids(List<String> lines) {
         return lines.stream()
-                .filter(line -> line.startsWith("data:"))
+                .filter(line -> line.startsWith("data:{\""))
                 .map(line -> line.replaceAll(".*\"sequence\":([0-9]+).*", "$1"))
                 .toList();
     }

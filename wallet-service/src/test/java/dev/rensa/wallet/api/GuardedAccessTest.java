@@ -408,7 +408,7 @@ public class GuardedAccessTest {
         admin().delete("/keys/" + made.path("id")).then().statusCode(204);
         payUntilItEnds(streams.get(0));
 
-        assertThat(streams.get(0).get()).noneMatch(line -> line.startsWith("data:"));
+        assertThat(streams.get(0).get()).noneMatch(line -> line.startsWith("data:{\""));
         assertThat(streams.get(1)).isNotDone();
 
         clocks.setSessionTime(expiry);

@@ -33,9 +33,9 @@ class LiveEventsTest {
 
         assertThat(heard)
                 .containsExactly(
-                        new SseMessage("7-0", null, "events follow"),
+                        new SseMessage("7-0", null, "{}"),
                         new SseMessage("7-2", "block", "2"),
-                        new SseMessage("7-2", null, "events follow"));
+                        new SseMessage("7-2", null, "{}"));
     }
 
     @Test

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  * A message to a client of an event stream.
  *
  * @param id the position from which the client can resume
- * @param name none for a comment
- * @param text the event as JSON, or the comment
+ * @param name none for a heartbeat
+ * @param text the event as JSON
  */
 public record SseMessage(String id, @Nullable String name, String text) {
 
-    /** A comment that keeps the connection alive and carries the id. */
+    /** Keeps the connection alive and carries the id. */
     public static SseMessage heartbeat(String id) {
-        return new SseMessage(id, null, "events follow");
+        return new SseMessage(id, null, "{}");
     }
 
     /** Tells a client that it has missed events. */
@@ -23,10 +23,12 @@ public record SseMessage(String id, @Nullable String name, String text) {
         return new SseMessage(id, "gap", json);
     }
 
+    /** A heartbeat becomes the event {@code position}, because some clients drop an id that comes without data. */
     public OutboundSseEvent toEvent(Sse sse) {
-        OutboundSseEvent.Builder event = sse.newEventBuilder().id(id);
-        return name == null
-                ? event.comment(text).build()
-                : event.name(name).data(String.class, text).build();
+        return sse.newEventBuilder()
+                .id(id)
+                .name(name == null ? "position" : name)
+                .data(String.class, text)
+                .build();
     }
 }

@@ -7,6 +7,8 @@ import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferId;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Multi;
+import java.util.regex.Pattern;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -29,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 @Path("/events")
 @Tag(name = "events")
 public class EventsResource {
+/** The Java library sends this. Up to 0.5 it takes all data for a payment's event, so its heartbeats are comments. */
+private static final Pattern LIBRARY_ACCEPT = Pattern.compile("text/event-stream, ?application/problem\\+json");
+
+
 
     private final StreamFilters filters;
     private final TransferStreams streams;
@@ -56,8 +62,8 @@ public class EventsResource {
                     + "So are the events of assets, `asset-transfer` and `asset-received`. To "
                     + "resume on any replica, send the last id in the header `Last-Event-ID` or in `after`; 0"
                     + " is the beginning. An event `gap` means that the id is unknown or that the database went "
-                    + "back, and that the stream starts from now. Comments keep an idle stream open and "
-                    + "carry the current id. The stream ends when its key is revoked or its token expires.")
+                    + "back, and that the stream starts from now. The event `position` keeps an idle stream open and "
+ + "carries the current id. The stream ends when its key is revoked or its token expires.")
     @APIResponse(
             responseCode = "200",
             description = "Events `transfer`, `received`, `chain` and `gap`",
@@ -75,7 +81,7 @@ public class EventsResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-transfer")
 @APIResponse(responseCode = "503", description = "too-many-listeners")
     public Multi<OutboundSseEvent> streamEvents(
-            @Context Sse sse,
+            @Context Sse sse, @Context HttpHeaders headers,
             @QueryParam("wallet") @Nullable String wallet,
             @QueryParam("transfer") @Nullable String transfer,
             @QueryParam("types")
@@ -90,15 +96,19 @@ public class EventsResource {
             @HeaderParam("Last-Event-ID") @Nullable String lastId) {
         TransferFeed.Filter filter = filters.read(wallet, transfer, types);
         String place = lastId == null ? after : lastId;
-        return streams.open(filter, place == null ? null : EventPosition.of(place), caller.session())
-                .map(line -> write(sse, line));
+        boolean isLibrary = LIBRARY_ACCEPT.matcher(String.valueOf(headers.getHeaderString(HttpHeaders.ACCEPT))).matches();
+return streams.open(filter, place == null ? null : EventPosition.of(place), caller.session())
+                .map(line -> write(sse, line, isLibrary));
     }
 
-    private OutboundSseEvent write(Sse sse, TransferStreams.Line line) {
+    private OutboundSseEvent write(Sse sse, TransferStreams.Line line, boolean isLibrary) {
         String id = line.place().toString();
-        if (line.notice() == null) {
-            return (line.gap() ? SseMessage.gap(id, EventViews.GAP) : SseMessage.heartbeat(id)).toEvent(sse);
-        }
+        if (line.gap()) {
+ return SseMessage.gap(id, EventViews.GAP).toEvent(sse);
+}
+if (line.notice() == null) {
+ return isLibrary ? sse.newEventBuilder().id(id).comment("events follow").build() : SseMessage.heartbeat(id).toEvent(sse);
+}
         return sse.newEventBuilder()
                 .id(id)
                 .name(line.notice().type().subject())

@@ -120,6 +120,8 @@ public final class TransferStreams implements AutoCloseable {
                     "too many event streams (the limit is " + MAX_LISTENERS + ", and " + MAX_LISTENERS_PER_CALLER
                             + " per caller): try again later");
         }
+        // A client may pay as soon as it has the response's headers, so "now" is fixed before they are sent.
+        EventPosition start = after == null ? EventPosition.in(feed, feed.last()) : after;
         Semaphore demand = new Semaphore(0);
         return Multi.createFrom()
                 .<Line>emitter(
@@ -131,7 +133,7 @@ public final class TransferStreams implements AutoCloseable {
                             }
                             Thread thread = Thread.ofVirtual()
                                     .name("transfer-listener")
-                                    .unstarted(() -> serve(new Listener(emitter, demand, filter, who), after));
+                                    .unstarted(() -> serve(new Listener(emitter, demand, filter, who), start));
                             emitter.onTermination(thread::interrupt);
                             thread.start();
                         },
@@ -184,13 +186,13 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    private void serve(Listener listener, @Nullable EventPosition after) {
+    private void serve(Listener listener, EventPosition after) {
         try {
             End end = end();
             announce(end);
-            Optional<EventPosition> resumed = Optional.ofNullable(after).flatMap(place -> place.within(feed));
+            Optional<EventPosition> resumed = after.within(feed);
             EventPosition from = resumed.orElseGet(() -> EventPosition.in(feed, end.sequence()));
-            if (listener.send(new Line(from, null, after != null && resumed.isEmpty()))) {
+            if (listener.send(new Line(from, null, resumed.isEmpty()))) {
                 follow(listener, from);
             }
         } catch (InterruptedException e) {
