@@ -83,7 +83,7 @@ class SubmissionRoute {
         HttpServerRequest request = routing.request();
         String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
         String accept = request.getHeader(HttpHeaders.ACCEPT);
-        // The router also matches other spellings of the path. Each would become a label of the HTTP metrics.
+        // The router also matches a path with a query, which this route would ignore.
         return request.uri().equals(path)
                 && BodySizeGuard.declaredBytes(routing) > 0
                 && !routing.body().available()

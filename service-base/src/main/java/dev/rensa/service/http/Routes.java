@@ -90,6 +90,10 @@ public class Routes {
         return best;
     }
 
+    boolean isTemplate(String text) {
+        return byTemplate.containsKey(text);
+    }
+
     /** Whether a path without variables exists, but lacks a method. Fast enough for every request. */
     boolean lacks(String path, String method) {
         List<Route> routes = byTemplate.get(path);
