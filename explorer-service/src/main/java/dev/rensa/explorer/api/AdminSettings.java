@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record AdminSettings(Optional<String> key, Set<String> allowedHosts) {
 
     /**
-     * Authorises a call by the admin key. A foreign web page is refused even if it has the key.
+     * Authorises a call by the admin key. The origin of a foreign web page is refused even with the key.
      *
      * @throws ProblemException if the caller may not make it
      */

@@ -12,14 +12,20 @@ import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.HttpRules;
 import dev.rensa.service.http.JsonProblems;
+import dev.rensa.service.http.MethodGuard;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.ProblemResponses;
 import dev.rensa.service.http.QueryRules;
 import dev.rensa.service.http.SecondListener;
 import dev.rensa.service.http.StatusProblems;
 import dev.rensa.service.http.StrictJson;
+import dev.rensa.service.origin.BrowserGuard;
+import dev.rensa.service.origin.CrossOrigins;
 import dev.rensa.service.origin.RequestOrigin;
 import io.quarkus.vertx.http.HttpServerStart;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -40,10 +46,23 @@ class ExplorerHttp implements HttpRules {
             ExplorerProblem.EMPTY_PARAMETER,
             ExplorerProblem.REPEATED_PARAMETER);
 
+    private final Provider<CrossOrigins> pages;
     private final Provider<AdminSettings> admin;
 
-    ExplorerHttp(Provider<AdminSettings> admin) {
+    ExplorerHttp(Provider<AdminSettings> admin, Provider<CrossOrigins> pages) {
+        this.pages = pages;
         this.admin = admin;
+    }
+
+    /** Checks the Host of direct calls. A proxy on this machine may pass on any name, and needs no setting for it. */
+    void guardAgainstRebinding(@Observes Router router) {
+        BrowserGuard guard = new BrowserGuard(admin.get().allowedHosts(), "rensa.explorer.allowed-hosts", true);
+        router.route().order(MethodGuard.ORDER + 1).handler(context -> {
+            RequestOrigin origin = RequestOrigin.of(context.request());
+            guard.refusal(origin, true)
+                    .filter(_ -> !origin.forwarded())
+                    .ifPresentOrElse(problem -> ProblemResponses.send(context, problem), context::next);
+        });
     }
 
     void serveOtherMachines(@ObservesAsync HttpServerStart first, SecondListener second) {
@@ -77,7 +96,11 @@ class ExplorerHttp implements HttpRules {
 
     @Override
     public void requireAdmin(HttpServerRequest request) {
-        admin.get().require(RequestOrigin.of(request), request.getHeader(NodeApi.ADMIN_KEY_HEADER));
+        AdminSettings settings = admin.get();
+        RequestOrigin origin = RequestOrigin.of(request);
+        settings.require(
+                settings.key().isPresent() ? pages.get().admit(origin) : origin,
+                request.getHeader(NodeApi.ADMIN_KEY_HEADER));
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.rensa.service.http.StrictJson;
 import dev.rensa.service.http.StrictJson.Tolerance;
 import dev.rensa.service.origin.AdminKey;
 import dev.rensa.service.origin.BrowserGuard;
+import dev.rensa.service.origin.CrossOrigins;
 import dev.rensa.service.origin.RequestOrigin;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
@@ -37,12 +38,8 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 class NodeHttp implements HttpRules {
 
-    
     private static final QueryRules QUERIES = new QueryRules(
-            true,
-            (_, value) -> value.isEmpty(),
-            HttpProblem.MALFORMED_REQUEST,
-            HttpProblem.MALFORMED_REQUEST);
+            true, (_, value) -> value.isEmpty(), HttpProblem.MALFORMED_REQUEST, HttpProblem.MALFORMED_REQUEST);
 
     private static final Pattern HOLD = Pattern.compile("/history/backup/[0-9]+");
 
@@ -59,12 +56,12 @@ class NodeHttp implements HttpRules {
      * Guards every call against web pages, including those of {@link SubmissionRoute}. The wallet calls nodes by
      * address, also through a sidecar on loopback. The API description under {@code /q/} is public.
      */
-    void guardAgainstPages(@Observes Router router) {
+    void guardAgainstPages(@Observes Router router, CrossOrigins pages) {
         BrowserGuard guard = new BrowserGuard(settings.get().allowedHosts(), "rensa.api.allowed-hosts", true);
         router.route()
                 .order(MethodGuard.ORDER + 1)
                 .handler(context -> guard.refusal(
-                                RequestOrigin.of(context.request()), MethodGuard.reads(context.request()))
+                                pages.admit(RequestOrigin.of(context.request())), MethodGuard.reads(context.request()))
                         .filter(_ -> !context.normalizedPath().startsWith("/q/"))
                         .ifPresentOrElse(problem -> ProblemResponses.send(context, problem), context::next));
     }

@@ -19,6 +19,8 @@ public class MethodGuard {
     /** The position among the handlers of a request: after {@link BodySizeGuard}, and before the body is read. */
     public static final int ORDER = -800;
 
+    private static final String PREFLIGHT_KEY = "rensa.preflight";
+
     private final Routes routes;
     private final HttpRules rules;
 
@@ -32,6 +34,15 @@ public class MethodGuard {
         return request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
     }
 
+    /** Leaves an OPTIONS request to the framework's CORS filter. */
+    public static void markPreflight(RoutingContext context) {
+        context.put(PREFLIGHT_KEY, true);
+    }
+
+    public static boolean isPreflight(RoutingContext context) {
+        return context.get(PREFLIGHT_KEY) != null;
+    }
+
     void register(@Observes Router router) {
         router.route().order(ORDER).handler(this::check);
     }
@@ -39,7 +50,9 @@ public class MethodGuard {
     private void check(RoutingContext context) {
         String path = context.normalizedPath();
         HttpMethod method = context.request().method();
-        if (method.equals(HttpMethod.OPTIONS)) {
+        if (isPreflight(context)) {
+            context.next();
+        } else if (method.equals(HttpMethod.OPTIONS)) {
             context.response()
                     .setStatusCode(rules.optionsStatus())
                     .putHeader(HttpHeaders.ALLOW, routes.allowed(path))

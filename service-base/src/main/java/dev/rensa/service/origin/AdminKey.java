@@ -37,6 +37,11 @@ public final class AdminKey {
                     "this call needs an admin key, and none is set (" + setting + "): without one, the call is"
                             + " accepted only from the service's own machine, and not through a proxy");
         }
+        if (expected.isEmpty() && origin.isOfForeignPage()) {
+            throw new ProblemException(
+                    HttpProblem.FOREIGN_ORIGIN,
+                    "a web page of another origin needs an admin key for this call, and none is set (" + setting + ")");
+        }
         if (expected.isPresent() && !matches(given)) {
             throw new ProblemException(
                     HttpProblem.ADMIN_KEY_REQUIRED,

@@ -32,8 +32,9 @@ public record BrowserGuard(Set<String> allowedHosts, String setting, boolean acc
                     + "another origin: forward the whole header (nginx: proxy_set_header Host $http_host)");
         }
         if (!reads && origin.isOfForeignPage()) {
-            return refuse("this call comes from a web page of another origin: call the service directly, without an "
-                    + "Origin header, or from its own page. A proxy must forward the Host header");
+            return refuse("this call comes from a web page of another origin: permit it with "
+                    + "quarkus.http.cors.enabled and .origins, or call the service without an Origin header. "
+                    + "A proxy must forward the Host header");
         }
         if (origin.isUnderForeignName(allowedHosts) && !(acceptsAddresses && needsNoDns(origin.hostName(), reads))) {
             return refuse("this call comes from this machine, but its Host header is not a name of this machine: "

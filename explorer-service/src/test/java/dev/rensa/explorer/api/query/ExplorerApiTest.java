@@ -363,4 +363,15 @@ class ExplorerApiTest {
     private static ValidatableResponse search(String query) {
         return given().queryParam("q", query).get("/api/search").then().statusCode(200);
     }
+
+    @Test
+    void shouldRefuseAForeignNameUnlessAProxyHasPassedItOn() {
+        given().header("Host", "evil.example").get("/api/status").then().statusCode(403);
+        given().header("Host", "evil.example").get("/").then().statusCode(403);
+        given().header("Host", "explorer.example")
+                .header("X-Forwarded-For", "192.0.2.1")
+                .get("/api/status")
+                .then()
+                .statusCode(200);
+    }
 }

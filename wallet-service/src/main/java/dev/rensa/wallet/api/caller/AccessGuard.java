@@ -1,9 +1,11 @@
 package dev.rensa.wallet.api.caller;
 
+import dev.rensa.service.http.HttpProblem;
 import dev.rensa.service.http.MethodGuard;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.ProblemResponses;
 import dev.rensa.service.origin.BrowserGuard;
+import dev.rensa.service.origin.CrossOrigins;
 import dev.rensa.service.origin.RequestOrigin;
 import dev.rensa.wallet.access.AddressGroup;
 import dev.rensa.wallet.access.ApiKey;
@@ -35,6 +37,7 @@ class AccessGuard {
     /** A page loads about 70 files without a key, and several people may share an address. */
     private static final long FILES_PER_CALL = 20;
 
+    private final CrossOrigins pages;
     private final AccessSettings settings;
     private final KeyRing ring;
     private final BrowserGuard browsers;
@@ -47,7 +50,8 @@ class AccessGuard {
 
     private final RateLimiter addresses;
 
-    AccessGuard(AccessSettings settings, KeyRing ring, RateClock clock) {
+    AccessGuard(AccessSettings settings, KeyRing ring, RateClock clock, CrossOrigins pages) {
+        this.pages = pages;
         this.settings = settings;
         this.ring = ring;
         this.keys = new RateLimiter(clock::nanos);
@@ -74,7 +78,13 @@ class AccessGuard {
                     "this wallet has no API key yet and accepts only direct requests from its own machine: "
                             + "create a key there with POST /keys, or set rensa.wallet.access.admin-key"));
         }
-        return browsers.refusal(origin, MethodGuard.reads(request));
+        if (ring.isOpen() && pages.isByWildcard(origin)) {
+            return Optional.of(new ProblemException(
+                    HttpProblem.FOREIGN_ORIGIN,
+                    "this wallet has no API key yet, so a wildcard in quarkus.http.cors.origins does not open it: "
+                            + "create a key, or name this origin exactly"));
+        }
+        return browsers.refusal(pages.admit(origin), MethodGuard.reads(request));
     }
 
     private static Optional<ProblemException> overLimit(long waitSeconds) {
@@ -108,6 +118,10 @@ class AccessGuard {
         String group = AddressGroup.of(address);
         if (ring.isOpen()) {
             return addresses.take("known:" + group, settings.requestsPerSecond());
+        }
+        if (MethodGuard.isPreflight(request)) {
+            // A browser sends one without the key before each call.
+            return addresses.take("preflight:" + group, settings.requestsPerSecond());
         }
         if (secret.isEmpty() && Credentials.token(request).isEmpty() && isFileOfAPage(request)) {
             return addresses.take("files:" + group, FILES_PER_CALL * settings.unknownPerSecond());
