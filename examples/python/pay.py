@@ -11,7 +11,7 @@ from node_client.models import MineRequest
 from wallet_client import AuthenticatedClient as WalletClient
 from wallet_client.api.transfers import create_transfer, get_transfer
 from wallet_client.api.wallets import create_wallet
-from wallet_client.models import NewTransfer, NewWallet, Problem, TransferView, WalletView
+from wallet_client.models import NewTransfer, NewWallet, Problem, TransferOrApproval, TransferView, WalletView
 
 wallet = WalletClient(base_url=sys.argv[1], token=sys.argv[3], prefix="", auth_header_name="X-Rensa-Api-Key")
 node = NodeClient(base_url=sys.argv[2])
@@ -29,7 +29,7 @@ shop = expect(WalletView, create_wallet.sync(client=wallet, body=NewWallet(label
 mine.sync(client=node, body=MineRequest(miner=payer.address, blocks=2))
 
 payment = NewTransfer(recipient=shop.address, amount=150_000_000, memo="two cups of sencha")
-transfer = expect(TransferView, create_transfer.sync(payer.id, client=wallet, body=payment))
+transfer = expect(TransferOrApproval, create_transfer.sync(payer.id, client=wallet, body=payment))
 for _ in range(150):
     # A slow wallet may see several new blocks at once, so the state can skip "mined".
     if transfer.state in ("mined", "final"):

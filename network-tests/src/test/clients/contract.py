@@ -19,6 +19,11 @@ VALIDATOR_KEY = "validator1p0xlxvlhemja6c4dqv22uapctqupfhlxm9h8z3k2e72q4k9hcz7vq
 def before_load_schema(context, raw_schema):
     """Demands that every status is documented, and lets requests name what exists."""
     known = KNOWN[raw_schema["info"]["title"]]
+    # The services of this release may send only the listed states and codes.
+    for schema in raw_schema["components"]["schemas"].values():
+        for field in schema.get("properties", {}).values():
+            if "x-extensible-enum" in field:
+                field["enum"] = field["x-extensible-enum"] + ([None] if "null" in field["type"] else [])
     for item in raw_schema["paths"].values():
         for operation in item.values():
             # It would permit any status.
@@ -30,6 +35,8 @@ def before_load_schema(context, raw_schema):
             for parameter in operation["parameters"]:
                 choose(parameter["name"], parameter["schema"], known)
             for media_type, media in operation.get("requestBody", {}).get("content", {}).items():
+                # RestToolsIT runs the examples, with addresses and cards that exist.
+                media.pop("example", None)
                 choose(media_type, media["schema"], known)
                 choose_fields(media["schema"], raw_schema, known)
 

@@ -15,7 +15,7 @@ class HouseRulesTest extends PackageRules {
                         Map.entry("http", Set.of("limit", "tls")),
                         Map.entry("origin", Set.of("http")),
                         Map.entry("books", Set.of("http")),
-                        Map.entry("description", Set.of()),
+                        Map.entry("description", Set.of("http")),
                         Map.entry("batch", Set.of()),
                         Map.entry("database", Set.of("batch", "secret")),
                         Map.entry("node", Set.of("tls")),

@@ -35,6 +35,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.jspecify.annotations.Nullable;
@@ -82,15 +83,9 @@ public class AccountBooksResource {
     @Schema(description = BookPeriod.ZONE)
     @interface PeriodZone {}
 
-    /**
-     * Transactions and rewards of an account, newest first, 25 per page.
-     *
-     * @param after {@code next} of the previous page
-     * @param asset a symbol, an id, or {@code all} for the coin and every asset; without it, the coin
-     * @param memo the whole memo
-     */
     @GET
     @Path("address/{address}/history")
+    @Operation(summary = "Transactions and rewards of an account, newest first, 25 per page")
     public AccountHistoryInfo getHistory(
             @PathParam("address") @AddressText String address,
             @QueryParam("after") @Schema(pattern = "^[0-9]{1,18}$") @Nullable String after,
@@ -103,13 +98,11 @@ public class AccountBooksResource {
         return accounts.history(address, new EntryChoice(asset, memo, counterparty, from, to, zone), after);
     }
 
-    /**
-     * An account's history in coins as a table, newest first, rewards included; at most 1,000,000 rows.
-     *
-     * @param memo the whole memo
-     */
     @GET
     @Path("address/{address}/txs.csv")
+    @Operation(
+            summary =
+                    "An account's history in coins as a table, newest first, rewards included; at most 1,000,000 rows")
     @APIResponseSchema(String.class)
     @Produces(CsvTable.MEDIA_TYPE)
     public Response exportTransactions(
@@ -125,16 +118,16 @@ public class AccountBooksResource {
         return download(chain.requireAddress(address), out -> historyTable.write(cursor, key, filter, out));
     }
 
-    /** The assets of an account, with their lots and its standings. */
     @GET
     @Path("address/{address}/assets")
+    @Operation(summary = "The assets of an account, with their lots and its standings")
     public AccountAssetsInfo listAccountAssets(@PathParam("address") @AddressText String address) {
         return assets.of(address);
     }
 
-    /** The coins of an account, or one of its assets, at a date or after a block; by default now. */
     @GET
     @Path("address/{address}/balance")
+    @Operation(summary = "The coins of an account, or one of its assets, at a date or after a block; by default now")
     public AccountStatementInfo.PastBalanceInfo getBalance(
             @PathParam("address") @AddressText String address,
             @QueryParam("asset") @SymbolOrId @Nullable String asset,
@@ -144,14 +137,9 @@ public class AccountBooksResource {
         return statements.balance(address, asset, at, height, zone);
     }
 
-    /**
-     * The statement of an account for a period, in coins or in one asset.
-     *
-     * @param after {@code next} of the previous page
-     * @param limit transactions and rewards per page. A page ends with a whole block, so it may have more
-     */
     @GET
     @Path("address/{address}/statement")
+    @Operation(summary = "The statement of an account for a period, in coins or in one asset")
     public AccountStatementInfo getAccountStatement(
             @PathParam("address") @AddressText String address,
             @QueryParam("asset") @SymbolOrId @Nullable String asset,
@@ -163,9 +151,9 @@ public class AccountBooksResource {
         return statements.statement(address, EntryChoice.period(asset, from, to, zone), after, limit);
     }
 
-    /** The whole statement for a spreadsheet, with amounts as people write them. */
     @GET
     @Path("address/{address}/statement.csv")
+    @Operation(summary = "The whole statement for a spreadsheet, with amounts as people write them")
     @APIResponseSchema(String.class)
     @Produces(CsvTable.MEDIA_TYPE)
     public Response exportAccountStatement(

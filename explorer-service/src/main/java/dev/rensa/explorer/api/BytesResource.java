@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import java.util.HexFormat;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -31,18 +32,18 @@ public class BytesResource {
         this.bytes = bytes;
     }
 
-    /** A header's 160 bytes in hexadecimal, as plain text. */
     @GET
     @Path("block/{hash}/header")
+    @Operation(summary = "A header's 160 bytes in hexadecimal, as plain text")
     @APIResponseSchema(String.class)
     @Produces(MediaType.TEXT_PLAIN)
     public Response getBlockHeader(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
         return Cached.immutable(request, hash.toHex() + "-header", () -> bytes.header(hash));
     }
 
-    /** A block's canonical bytes. */
     @GET
     @Path("block/{hash}/raw")
+    @Operation(summary = "A block's canonical bytes")
     @APIResponse(
             responseCode = "200",
             description = "The canonical bytes",
@@ -55,26 +56,26 @@ public class BytesResource {
         return Cached.immutable(request, hash.toHex(), () -> bytes.block(hash).toBytes());
     }
 
-    /** The ids of all transactions of a block, in their order. */
     @GET
     @Path("block/{hash}/txids")
+    @Operation(summary = "The ids of all transactions of a block, in their order")
     @APIResponseSchema(String[].class)
     @Produces(MediaType.APPLICATION_JSON)
     public Response listBlockTransactionIds(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
         return Cached.immutable(request, hash.toHex() + "-txids", () -> bytes.transactionIds(hash));
     }
 
-    /** Whether a block is on the canonical chain, and what follows it. */
     @GET
     @Path("block/{hash}/status")
+    @Operation(summary = "Whether a block is on the canonical chain, and what follows it")
     @Produces(MediaType.APPLICATION_JSON)
     public BlockStatusInfo getBlockStatus(@PathParam("hash") @HexHash BlockHash hash) {
         return bytes.status(hash);
     }
 
-    /** A mined transaction's canonical bytes. */
     @GET
     @Path("tx/{id}/raw")
+    @Operation(summary = "A mined transaction's canonical bytes")
     @APIResponse(
             responseCode = "200",
             description = "The canonical bytes",
@@ -87,9 +88,9 @@ public class BytesResource {
         return Cached.immutable(request, id.toHex(), () -> bytes.transaction(id));
     }
 
-    /** The same in hexadecimal, as plain text. */
     @GET
     @Path("tx/{id}/hex")
+    @Operation(summary = "A mined transaction's canonical bytes in hexadecimal")
     @APIResponseSchema(String.class)
     @Produces(MediaType.TEXT_PLAIN)
     public Response getTransactionHex(@PathParam("id") @HexHash TransactionId id, @Context Request request) {
@@ -97,9 +98,9 @@ public class BytesResource {
                 request, id.toHex() + "-hex", () -> HexFormat.of().formatHex(bytes.transaction(id)));
     }
 
-    /** Proof (RFC 6962) that a block of the canonical chain holds a transaction. */
     @GET
     @Path("tx/{id}/merkle-proof")
+    @Operation(summary = "Proof (RFC 6962) that a block of the canonical chain holds a transaction")
     @Produces(MediaType.APPLICATION_JSON)
     public TransactionProofView getTransactionProof(@PathParam("id") @HexHash TransactionId id) {
         return bytes.proof(id);

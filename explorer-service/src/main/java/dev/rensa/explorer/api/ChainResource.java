@@ -27,6 +27,7 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
@@ -43,63 +44,63 @@ public class ChainResource {
         this.accounts = accounts;
     }
 
-    /** The 10 newest blocks, newest first. */
     @GET
     @Path("blocks")
+    @Operation(summary = "The 10 newest blocks, newest first")
     public List<BlockInfo> listBlocks() {
         return chain.blocks();
     }
 
-    /** Ten blocks from a height downwards. */
     @GET
     @Path("blocks/{startHeight}")
+    @Operation(summary = "Ten blocks from a height downwards")
     public List<BlockInfo> listBlocksFrom(@PathParam("startHeight") @Height long startHeight) {
         return chain.blocksFrom(startHeight);
     }
 
-    /** Height of the tip, as plain text. */
     @GET
     @Path("blocks/tip/height")
+    @Operation(summary = "Height of the tip, as plain text")
     @Produces(MediaType.TEXT_PLAIN)
     public String getTipHeight() {
         return Long.toString(chain.tipHeight());
     }
 
-    /** Hash of the tip, as plain text. */
     @GET
     @Path("blocks/tip/hash")
+    @Operation(summary = "Hash of the tip, as plain text")
     @Produces(MediaType.TEXT_PLAIN)
     public String getTipHash() {
         return chain.tipHash();
     }
 
-    /** Hash of the canonical block at a height, as plain text. */
     @GET
     @Path("block-height/{height}")
+    @Operation(summary = "Hash of the canonical block at a height, as plain text")
     @Produces(MediaType.TEXT_PLAIN)
     public String getBlockHash(@PathParam("height") @Height long height) {
         return chain.blockAt(height).hash();
     }
 
-    /** A canonical block, or a recent one on any branch. */
     @GET
     @Path("block/{hash}")
+    @Operation(summary = "A canonical block, or a recent one on any branch")
     @APIResponseSchema(BlockInfo.class)
     public Response getBlock(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
         return Cached.untilTipChanges(request, chain.tipHash(), () -> chain.block(hash));
     }
 
-    /** The first 25 transactions of a block. */
     @GET
     @Path("block/{hash}/txs")
+    @Operation(summary = "The first 25 transactions of a block")
     @APIResponseSchema(TransactionInfo[].class)
     public Response listBlockTransactions(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
         return Cached.untilTipChanges(request, chain.tipHash(), () -> chain.transactionsIn(hash, 0));
     }
 
-    /** 25 transactions of a block from a position on. */
     @GET
     @Path("block/{hash}/txs/{start}")
+    @Operation(summary = "25 transactions of a block from a position on")
     @APIResponseSchema(TransactionInfo[].class)
     public Response listBlockTransactionsFrom(
             @PathParam("hash") @HexHash BlockHash hash,
@@ -108,23 +109,23 @@ public class ChainResource {
         return Cached.untilTipChanges(request, chain.tipHash(), () -> chain.transactionsIn(hash, start));
     }
 
-    /** A transaction, mined or waiting. */
     @GET
     @Path("tx/{id}")
+    @Operation(summary = "A transaction, mined or waiting")
     public TransactionInfo getTransaction(@PathParam("id") @HexHash TransactionId id) {
         return chain.transaction(id);
     }
 
-    /** The status of a transaction. */
     @GET
     @Path("tx/{id}/status")
+    @Operation(summary = "The status of a transaction")
     public TransactionInfo.TransactionStatus getTransactionStatus(@PathParam("id") @HexHash TransactionId id) {
         return chain.transaction(id).status();
     }
 
-    /** An account. */
     @GET
     @Path("address/{address}")
+    @Operation(summary = "Balance and totals of an account")
     public AccountInfo getAccount(
             @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address, @Context UriInfo uri) {
         // Today's balance would look like an answer to these parameters.
@@ -136,26 +137,26 @@ public class ChainResource {
         return chain.account(address);
     }
 
-    /** The 25 newest mined transactions of an account, newest first. */
     @GET
     @Path("address/{address}/txs")
+    @Operation(summary = "The 25 newest mined transactions of an account, newest first")
     public List<TransactionInfo> listTransactions(
             @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
         return chain.transactionsOf(address, null);
     }
 
-    /** The next 25, after the last one of the previous page. */
     @GET
     @Path("address/{address}/txs/chain/{last}")
+    @Operation(summary = "The next 25 mined transactions of an account")
     public List<TransactionInfo> listOlderTransactions(
             @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address,
             @PathParam("last") @HexHash TransactionId last) {
         return chain.transactionsOf(address, last);
     }
 
-    /** The balance history of an account, over its 5,000 newest transactions and rewards. */
     @GET
     @Path("address/{address}/balances")
+    @Operation(summary = "The balance history of an account, over its 5,000 newest transactions and rewards")
     public BalancesInfo getBalances(
             @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address,
             @QueryParam("points") @DefaultValue("200") @Min(2) @Max(1_000) int points) {

@@ -22,6 +22,7 @@ import jakarta.ws.rs.sse.Sse;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -41,19 +42,8 @@ public class EventsResource {
         this.live = live;
     }
 
-    /**
-     * Server-sent events: {@code block} (the first node has it), {@code head} (a node has another one), {@code tip}
-     * (the index has advanced), {@code reorganisation}, {@code agreement} and {@code node}. A client that reconnects
-     * with {@code Last-Event-ID} gets what was missed, or a {@code gap}.
-     *
-     * <p>Two more types are sent only on request and are not replayed: {@code arrival} (one node has a block now) and
-     * {@code transaction} (one node admitted or mined a transaction; sampled under load).
-     *
-     * <p>Proxies are told not to hold events back ({@code X-Accel-Buffering}).
-     *
-     * @param types names of those that are wanted, separated by commas; the first six if absent
-     */
     @GET
+    @Operation(summary = "Server-sent events about blocks and nodes")
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @APIResponse(
             responseCode = "200",

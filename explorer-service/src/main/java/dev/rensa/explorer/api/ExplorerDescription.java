@@ -33,6 +33,7 @@ public final class ExplorerDescription implements OASFilter {
             CommonErrors.add(operation, 413, "The body is too large.");
             CommonErrors.add(operation, 415, "This path does not support the media type of the body.");
         }
+        CommonErrors.add(operation, 403, "The Host header of a local call is not a name of this machine.");
         CommonErrors.add(operation, 406, "This path cannot respond with a media type in the Accept header.");
         CommonErrors.add(operation, 503, "The nodes or the index are unavailable: try again later.");
     }

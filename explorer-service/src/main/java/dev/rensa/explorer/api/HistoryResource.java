@@ -15,6 +15,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -33,38 +34,34 @@ public class HistoryResource {
         this.series = series;
     }
 
-    /**
-     * Reorganisations of all nodes, newest first.
-     *
-     * @param after {@code next} of the previous page
-     */
     @GET
     @Path("reorganisations")
+    @Operation(summary = "Reorganisations of all nodes, newest first")
     public ReorganisationInfo.ReorganisationPage listReorganisations(
             @QueryParam("after") @Schema(pattern = ReorganisationReader.CURSOR) @Nullable String after,
             @QueryParam("limit") @DefaultValue("25") @Min(1) @Max(100) int limit) {
         return reorganisations.page(after, limit);
     }
 
-    /** Figures over the newest blocks. */
     @GET
     @Path("stats")
+    @Operation(summary = "Figures over the newest blocks")
     public StatsInfo getStatistics(
             @QueryParam("blocks") @DefaultValue("1000") @Min(1) @Max(Statistics.MAX_BLOCKS) int blocks) {
         return statistics.over(blocks);
     }
 
-    /** Statistics of the newest blocks over time, in at most 60 groups. */
     @GET
     @Path("series")
+    @Operation(summary = "Statistics of the newest blocks over time, in at most 60 groups")
     public SeriesInfo getSeries(
             @QueryParam("blocks") @DefaultValue("120") @Min(1) @Max(Statistics.MAX_BLOCKS) int blocks) {
         return series.over(blocks);
     }
 
-    /** Who mined the newest blocks, most first; at most 100. */
     @GET
     @Path("miners")
+    @Operation(summary = "Who mined the newest blocks, most first; at most 100")
     public List<StatsInfo.MinerInfo> listMiners(
             @QueryParam("blocks") @DefaultValue("1000") @Min(1) @Max(Statistics.MAX_BLOCKS) int blocks) {
         return statistics.miners(blocks);

@@ -12,6 +12,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
@@ -28,15 +29,15 @@ public class IndexResource {
         this.indexer = indexer;
     }
 
-    /** How far the index is, and how fast it advances. */
     @GET
+    @Operation(summary = "How far the index is, and how fast it advances")
     public StatusInfo.IndexInfo getIndex() {
         return network.index();
     }
 
-    /** Throws the index away and rebuilds it from the nodes. */
     @POST
     @Path("rebuild")
+    @Operation(summary = "Throws the index away and rebuilds it from the nodes")
     @APIResponseSchema(value = StatusInfo.IndexInfo.class, responseCode = "202")
     @Administrative
     public Response rebuildIndex(

@@ -24,6 +24,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.jspecify.annotations.Nullable;
@@ -51,13 +52,9 @@ public class IssuedAssetsResource {
     @Schema(pattern = AssetReader.MONTH, description = "A month such as `2027-03`, instead of `from` and `to`")
     @interface AssetMonth {}
 
-    /**
-     * The assets by symbol; none on a network without assets.
-     *
-     * @param after {@code next} of the previous page
-     */
     @GET
     @Path("assets")
+    @Operation(summary = "The assets by symbol; none on a network without assets")
     public AssetInfo.AssetListInfo listAssets(
             @QueryParam("after")
                     @Pattern(regexp = AssetDefinition.SYMBOL_PATTERN, message = "must be a symbol")
@@ -67,16 +64,16 @@ public class IssuedAssetsResource {
         return assets.list(after, limit);
     }
 
-    /** An asset with its totals now. */
     @GET
     @Path("asset/{asset}")
+    @Operation(summary = "An asset with its totals now")
     public AssetInfo getAsset(@PathParam("asset") @SymbolOrId String asset) {
         return assets.asset(asset);
     }
 
-    /** What is issued, redeemed and due on each day; by default all days, also future ones. */
     @GET
     @Path("asset/{asset}/days")
+    @Operation(summary = "What is issued, redeemed and due on each day; by default all days, also future ones")
     public AssetDaysView getAssetDays(
             @PathParam("asset") @SymbolOrId String asset,
             @QueryParam("from") @AssetDay @Nullable String from,
@@ -84,31 +81,28 @@ public class IssuedAssetsResource {
         return assets.days(asset, from, to);
     }
 
-    /** The number of holders and the largest ones, without expired lots. */
     @GET
     @Path("asset/{asset}/holders")
+    @Operation(summary = "The number of holders and the largest ones, without expired lots")
     public AssetInfo.HoldersInfo listHolders(
             @PathParam("asset") @SymbolOrId String asset,
             @QueryParam("limit") @DefaultValue("25") @Min(1) @Max(1_000) int limit) {
         return assets.holders(asset, limit);
     }
 
-    /**
-     * Transactions with operations on an asset, newest first, 25 per page.
-     *
-     * @param after {@code next} of the previous page
-     */
     @GET
     @Path("asset/{asset}/txs")
+    @Operation(summary = "Transactions with operations on an asset, newest first, 25 per page")
     public AssetInfo.AssetHistoryInfo listAssetTransactions(
             @PathParam("asset") @SymbolOrId String asset,
             @QueryParam("after") @Schema(pattern = "^[0-9]{1,18}$") @Nullable String after) {
         return assets.history(asset, after, AccountReader.PAGE);
     }
 
-    /** A page of the redemptions per shop in a period, or those of one shop; by default of this month. */
     @GET
     @Path("asset/{asset}/shops")
+    @Operation(
+            summary = "A page of the redemptions per shop in a period, or those of one shop; by default of this month")
     public ShopsPage listAssetShops(
             @PathParam("asset") @SymbolOrId String asset,
             @QueryParam("from") @AssetDay @Nullable String from,
@@ -119,9 +113,9 @@ public class IssuedAssetsResource {
         return assets.shops(asset, from, to, shop, after, limit);
     }
 
-    /** The statement of a period with the redemptions per shop; by default of this month. */
     @GET
     @Path("asset/{asset}/statement")
+    @Operation(summary = "The statement of a period with the redemptions per shop; by default of this month")
     public StatementView getAssetStatement(
             @PathParam("asset") @SymbolOrId String asset,
             @QueryParam("month") @AssetMonth @Nullable String month,
@@ -130,9 +124,9 @@ public class IssuedAssetsResource {
         return assets.statement(asset, month, from, to);
     }
 
-    /** The same for a spreadsheet. */
     @GET
     @Path("asset/{asset}/statement.csv")
+    @Operation(summary = "An asset's statement as a table for spreadsheets")
     @APIResponseSchema(String.class)
     @Produces(CsvTable.MEDIA_TYPE)
     public Response exportAssetStatement(

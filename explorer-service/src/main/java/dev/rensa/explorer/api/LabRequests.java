@@ -28,27 +28,13 @@ public final class LabRequests {
 
     private LabRequests() {}
 
-    /**
-     * Partitions two groups of nodes.
-     *
-     * @param forSeconds after what time the cuts heal by themselves, 1 to 86,400; never when left out
-     */
+    /** Partitions two groups of nodes. */
     public record SplitRequest(
             @NodeKeys @Nullable List<String> left,
             @NodeKeys @Nullable List<String> right,
             @Min(1) @Max(MAX_SECONDS) @Nullable Long forSeconds) {}
 
-    /**
-     * Disturb, or heal, the link between two nodes, on both of its sides.
-     *
-     * @param heal whether to heal it; then nothing else is looked at
-     * @param cut whether to close it and make none; stands alone
-     * @param delayMillis how long to hold back each message, 0 to 10,000
-     * @param jitterMillis how much longer at most, 0 to 10,000
-     * @param lossPercent of how many messages in a hundred not to send, 0 to 100
-     * @param seed of the draws; the nodes choose one when left out
-     * @param forSeconds after what time it heals by itself, 1 to 86,400; never when left out
-     */
+    /** Disturb, or heal, the link between two nodes, on both of its sides. */
     public record LinkRequest(
             @Schema(required = true, pattern = KEY) @Nullable
             String a,
@@ -64,13 +50,7 @@ public final class LabRequests {
             @Nullable Long seed,
             @Min(1) @Max(MAX_SECONDS) @Nullable Long forSeconds) {}
 
-    /**
-     * Command miners.
-     *
-     * @param action {@code start}, {@code stop} or {@code mine}
-     * @param blocks how many {@code mine} is to find on each node, 1 to 20; 1 when left out
-     * @param forSeconds time after which miners resume after {@code stop}, 1 to 86,400; never when left out
-     */
+    /** Command miners. */
     public record MiningRequest(
             @NodeKeys @Nullable List<String> nodes,
 
@@ -80,13 +60,7 @@ public final class LabRequests {
             @Min(1) @Max(StoryPlan.MAX_BLOCKS) @Nullable Integer blocks,
             @Min(1) @Max(MAX_SECONDS) @Nullable Long forSeconds) {}
 
-    /**
-     * Let a validator lie, or end that.
-     *
-     * @param node key of a validator with a lab
-     * @param behaviour {@code honest}, {@code silent} (it neither proposes nor votes) or {@code two-faced} (it proposes two
-     *     blocks at a time and votes for both)
-     */
+    /** Let a validator lie, or end that. */
     public record BehaviourOrder(
             @Schema(required = true, pattern = KEY) @Nullable
             String node,
@@ -94,27 +68,14 @@ public final class LabRequests {
             @Schema(required = true, pattern = "honest|silent|two-faced") @Nullable
             String behaviour) {}
 
-    /**
-     * Begin the story of a double spend.
-     *
-     * @param honest nodes on the merchant's side
-     * @param attackers nodes on the attacker's side; together all nodes of the network
-     * @param confirmations that the merchant waits for, 1 to 20; 2 when left out
-     * @param attackerBlocks that the attacker mines meanwhile, 1 to 20; one more than {@code confirmations} when left out
-     */
+    /** Begin the story of a double spend. */
     public record StoryRequest(
             @NodeKeys @Nullable List<String> honest,
             @NodeKeys @Nullable List<String> attackers,
             @Min(1) @Max(StoryPlan.MAX_BLOCKS) @Nullable Integer confirmations,
             @Min(1) @Max(StoryPlan.MAX_BLOCKS) @Nullable Integer attackerBlocks) {}
 
-    /**
-     * Move the ledger's clock forward. Exactly one field is given.
-     *
-     * @param days by this many days
-     * @param months by this many months, in UTC
-     * @param timeMillis to this time, milliseconds since 1970-01-01 UTC
-     */
+    /** Move the ledger's clock forward. Exactly one field is given. */
     public record ClockOrder(
             @Min(1) @Max(3_650) @Nullable Integer days,
             @Min(1) @Max(120) @Nullable Integer months,

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
@@ -63,21 +64,16 @@ public class LabResource {
         this.reader = reader;
     }
 
-    /** Which nodes have a lab, and what disturbs their links. */
     @GET
+    @Operation(summary = "Which nodes have a lab, and what disturbs their links")
     @Consumes(MediaType.WILDCARD)
     public LabInfo getLab() {
         return reader.lab();
     }
 
-    /**
-     * What an attacker can do.
-     *
-     * @param share of all hashes, 0 to 1
-     * @param attackers keys of nodes, separated by commas, whose share is calculated instead
-     */
     @GET
     @Path("odds")
+    @Operation(summary = "What an attacker can do")
     @Consumes(MediaType.WILDCARD)
     public OddsInfo getOdds(
             @QueryParam("share") @Min(0) @Max(1) @Nullable Double share,
@@ -93,9 +89,9 @@ public class LabResource {
         return OddsInfo.of(new HashShare(share, "given"));
     }
 
-    /** Splits the network in two. */
     @POST
     @Path("split")
+    @Operation(summary = "Splits the network in two")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "409", description = CONFLICT)
     @Administrative
@@ -107,9 +103,9 @@ public class LabResource {
         return done(orders.split(left, right, Optional.ofNullable(body.forSeconds())), reader.bridges(left, right));
     }
 
-    /** Heals every link. */
     @POST
     @Path("heal")
+    @Operation(summary = "Heals every link")
     @Consumes(MediaType.WILDCARD)
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "409", description = CONFLICT)
@@ -121,9 +117,9 @@ public class LabResource {
         return done(orders.heal(), List.of());
     }
 
-    /** Disturbs or heals the link between two nodes, in both directions. */
     @POST
     @Path("links")
+    @Operation(summary = "Disturbs or heals the link between two nodes, in both directions")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "409", description = CONFLICT)
     @Administrative
@@ -157,9 +153,9 @@ public class LabResource {
         }
     }
 
-    /** Starts and stops miners, and mines blocks at once. */
     @POST
     @Path("mining")
+    @Operation(summary = "Starts and stops miners, and mines blocks at once")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "409", description = CONFLICT)
     @Administrative
@@ -179,9 +175,9 @@ public class LabResource {
         return done(orders.sendAll(nodes, order), List.of());
     }
 
-    /** Lets a validator of a quorum network lie, or ends that. */
     @POST
     @Path("validators")
+    @Operation(summary = "Lets a validator of a quorum network lie, or ends that")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "409", description = CONFLICT)
     @Administrative
@@ -196,9 +192,9 @@ public class LabResource {
         return done(orders.sendAll(List.of(node), it -> it.behave(behaviour)), List.of());
     }
 
-    /** Moves the ledger's clock of all validators with a lab forward. It cannot be moved back. */
     @POST
     @Path("clock")
+    @Operation(summary = "Moves the ledger's clock forward")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "409", description = CONFLICT)
     @Administrative

@@ -20,6 +20,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -42,30 +43,30 @@ public class NetworkResource {
         this.peers = peers;
     }
 
-    /** Every node known, reachable or not and why. */
     @GET
     @Path("nodes")
+    @Operation(summary = "Every node known, reachable or not and why")
     public List<NodeInfo> listNodes() {
         return network.nodes();
     }
 
-    /** The other nodes, as the asked nodes report them. */
     @GET
     @Path("peers")
+    @Operation(summary = "The other nodes, as the asked nodes report them")
     public List<OtherNodeInfo> listPeers() {
         return peers.others();
     }
 
-    /** Who is connected to whom, as the nodes say; each connection once. */
     @GET
     @Path("links")
+    @Operation(summary = "Who is connected to whom, as the nodes say; each connection once")
     public List<Link> listLinks() {
         return links.links();
     }
 
-    /** The recent blocks of all nodes, on all branches. */
     @GET
     @Path("tree")
+    @Operation(summary = "The recent blocks of all nodes, on all branches")
     public TreeInfo getTree(
             @Parameter(description = "Number of newest heights; all if absent")
                     @QueryParam("heights")
@@ -76,23 +77,23 @@ public class NetworkResource {
         return heights == null ? network.tree() : network.tree(heights);
     }
 
-    /** Whether the nodes agree on one chain, and where they part. */
     @GET
     @Path("agreement")
+    @Operation(summary = "Whether the nodes agree on one chain, and where they part")
     public AgreementInfo getAgreement() {
         return network.agreement();
     }
 
-    /** Returns the mempool. */
     @GET
     @Path("mempool")
+    @Operation(summary = "The waiting transactions of the best node")
     public MempoolInfo getMempool() {
         return network.mempool();
     }
 
-    /** Looks for a height, a hash or its beginning, a transaction id, an address, a node. */
     @GET
     @Path("search")
+    @Operation(summary = "Finds blocks, transactions, accounts, assets and nodes")
     public SearchInfo search(
             @Parameter(required = true, schema = @Schema(type = SchemaType.STRING, minLength = 1, maxLength = 200))
                     @QueryParam("q")
@@ -101,9 +102,9 @@ public class NetworkResource {
         return search.search(query);
     }
 
-    /** The explorer itself: which network, how far the index is. */
     @GET
     @Path("status")
+    @Operation(summary = "The explorer itself: which network, how far the index is")
     public StatusInfo getStatus() {
         return network.status();
     }

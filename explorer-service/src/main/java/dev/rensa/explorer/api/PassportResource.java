@@ -9,6 +9,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** The transaction passport. */
 @Path("/api")
@@ -21,9 +22,11 @@ public class PassportResource {
         this.passports = passports;
     }
 
-    /** When each node admitted, mined, lost and dropped a transaction, with reasons; and what nodes say of it now. */
     @GET
     @Path("tx/{id}/passport")
+    @Operation(
+            summary =
+                    "When each node admitted, mined, lost and dropped a transaction, with reasons; and what nodes say of it now")
     public PassportInfo getPassport(@PathParam("id") @HexHash TransactionId id) {
         return passports.passport(id);
     }

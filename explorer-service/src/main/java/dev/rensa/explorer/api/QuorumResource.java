@@ -19,6 +19,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
@@ -37,25 +38,25 @@ public class QuorumResource {
         this.chain = chain;
     }
 
-    /** The validators and their participation, merged from all nodes. */
     @GET
     @Path("validators")
+    @Operation(summary = "The validators and their participation, merged from all nodes")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "404", description = "Blocks are mined on this network: it has no validators.")
     public ValidatorsInfo getValidators() {
         return validators.validators();
     }
 
-    /** Who proposed a block and who voted for it. */
     @GET
     @Path("block/{hash}/finality")
+    @Operation(summary = "Who proposed a block and who voted for it")
     public FinalityInfo getFinality(@PathParam("hash") @HexHash BlockHash hash) {
         return finality.finality(hash);
     }
 
-    /** A document that proves offline that a transaction is final. */
     @GET
     @Path("tx/{id}/receipt")
+    @Operation(summary = "A document that proves offline that a transaction is final")
     @APIResponseSchema(ReceiptDocument.class)
     public Response getReceipt(@PathParam("id") @HexHash TransactionId id) {
         // A receipt has one form, which another JSON writer might change.
@@ -65,9 +66,9 @@ public class QuorumResource {
                 .build();
     }
 
-    /** The genesis document of the network that is followed. */
     @GET
     @Path("genesis")
+    @Operation(summary = "The genesis document of the network that is followed")
     @APIResponseSchema(GenesisDocument.class)
     public Response getGenesis(@Context Request request) {
         return Cached.untilTipChanges(

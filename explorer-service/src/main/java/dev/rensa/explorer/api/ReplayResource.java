@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -51,16 +52,11 @@ public class ReplayResource {
         this.directory = directory;
     }
 
-    /**
-     * The events between two times, in publication order. The first page starts with a snapshot of all heads and the
-     * events since that snapshot.
-     *
-     * @param from milliseconds since 1970-01-01 UTC; an hour ago if absent
-     * @param to included; now if absent
-     * @param after {@code next} of the previous page
-     */
     @GET
     @Path("replay")
+    @Operation(
+            summary = "The events between two times, in publication order",
+            description = "The first page starts with a snapshot of all heads and the events since that snapshot.")
     public ReplayInfo getReplay(
             @QueryParam("from") @Min(0) @Max(Inputs.MAX_NUMBER) @Nullable Long from,
             @QueryParam("to") @Min(0) @Max(Inputs.MAX_NUMBER) @Nullable Long to,
@@ -104,9 +100,9 @@ public class ReplayResource {
         return new ReplayEvent(told.timeMillis(), told.name(), told.json());
     }
 
-    /** When each node that was watched took a block, on whatever branch, for its tip. */
     @GET
     @Path("block/{hash}/arrivals")
+    @Operation(summary = "When each node that was watched took a block, on whatever branch, for its tip")
     public ArrivalsInfo getArrivals(@PathParam("hash") @HexHash BlockHash hash) {
 
         TreeBlock block = tree.snapshot()

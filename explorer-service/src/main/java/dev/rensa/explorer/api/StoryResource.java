@@ -26,6 +26,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** The guided story of a double spend across a partition. What changes something is administrative. */
@@ -46,8 +47,8 @@ public class StoryResource {
         this.directory = directory;
     }
 
-    /** The last story as it stands. */
     @GET
+    @Operation(summary = "The state of the last demonstration of a double spend")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "404", description = NO_STORY)
     public StoryView getStory() {
@@ -56,8 +57,8 @@ public class StoryResource {
                         ExplorerProblem.NO_STORY, "No story has been started since the explorer started."));
     }
 
-    /** Creates a story without running a step. */
     @POST
+    @Operation(summary = "Begins the demonstration of a double spend, without running a step")
     @Consumes(MediaType.APPLICATION_JSON)
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "409", description = LabResource.CONFLICT)
@@ -104,9 +105,9 @@ public class StoryResource {
         throw new ProblemException(ExplorerProblem.NO_NODE_ANSWERS, "No node provides the genesis document.");
     }
 
-    /** Takes the next step; {@code GET} tells when it is done. */
     @POST
     @Path("next")
+    @Operation(summary = "Takes the next step; `GET` tells when it is done")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "404", description = NO_STORY)
     @APIResponse(responseCode = "409", description = LabResource.CONFLICT)
@@ -120,8 +121,8 @@ public class StoryResource {
         return getStory();
     }
 
-    /** Ends the story: links are healed, and the miners that it stopped go on. */
     @DELETE
+    @Operation(summary = "Ends the story: links are healed, and the miners that it stopped go on")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "404", description = NO_STORY)
     @APIResponse(responseCode = "409", description = LabResource.CONFLICT)

@@ -11,6 +11,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** Sample payments on a network with test coins. */
@@ -24,14 +25,14 @@ public class TrafficResource {
         this.traffic = traffic;
     }
 
-    /** Whether sample payments are available and being sent. */
     @GET
+    @Operation(summary = "Whether sample payments are available and being sent")
     public TrafficInfo getTraffic() {
         return traffic.info();
     }
 
-    /** Sends sample payments for the next minute. */
     @POST
+    @Operation(summary = "Sends sample payments for the next minute")
     @APIResponse(responseCode = "200")
     @APIResponse(responseCode = "409", description = "This network has no test coins.")
     @Administrative
@@ -44,8 +45,8 @@ public class TrafficResource {
         return traffic.info();
     }
 
-    /** Stops the sample payments. */
     @DELETE
+    @Operation(summary = "Stops the sample payments")
     @Administrative
     public TrafficInfo stopTraffic() {
         traffic.stop();

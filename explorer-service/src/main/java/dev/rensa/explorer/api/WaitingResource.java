@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
@@ -39,42 +40,46 @@ public class WaitingResource {
         this.chain = chain;
     }
 
-    /** Ids of the first 1,000 waiting transactions, highest fee rate first. */
     @GET
     @Path("mempool/txids")
+    @Operation(summary = "Ids of the first 1,000 waiting transactions, highest fee rate first")
     public List<String> listMempoolIds() {
         return nodes.waiting("fee").stream().map(TransactionInfo::id).toList();
     }
 
-    /** The 10 transactions that came last, newest first. */
     @GET
     @Path("mempool/recent")
+    @Operation(summary = "The 10 transactions that came last, newest first")
     public List<TransactionInfo> listRecentTransactions() {
         List<TransactionInfo> waiting = nodes.waiting("arrival");
         return waiting.subList(Math.max(0, waiting.size() - RECENT), waiting.size())
                 .reversed();
     }
 
-    /** Waiting transactions of an account: its own by nonce, then incoming ones among the 1,000 with the highest fees. */
     @GET
     @Path("address/{address}/txs/mempool")
+    @Operation(
+            summary =
+                    "Waiting transactions of an account: its own by nonce, then incoming ones among the 1,000 with the highest fees")
     public List<TransactionInfo> listWaitingTransactions(
             @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
         return nodes.waitingOf(chain.requireAddress(address));
     }
 
-    /** What to pay in mon per 1,024 bytes, by the number of blocks within which it should be mined. */
     @GET
     @Path("fee-estimates")
+    @Operation(summary = "What to pay in mon per 1,024 bytes, by the number of blocks within which it should be mined")
     public Map<Integer, Long> getFeeEstimates() {
         Map<Integer, Long> estimates = new TreeMap<>();
         nodes.fees().estimates().forEach(estimate -> estimates.put(estimate.blocks(), estimate.feePerKib()));
         return estimates;
     }
 
-    /** Submits a signed transaction, given as canonical bytes in hexadecimal. Returns its id as plain text. */
     @POST
     @Path("tx")
+    @Operation(
+            summary = "Submits a signed transaction, given as canonical bytes in hexadecimal",
+            description = "Returns its id as plain text.")
     @Consumes(MediaType.TEXT_PLAIN)
     @Produces(MediaType.TEXT_PLAIN)
     @APIResponse(responseCode = "200")

@@ -4,24 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The story of a double spend as it stands.
- *
- * @param state {@code ready} for the next step, {@code running} one, {@code done}, {@code failed} or {@code ended} (by an order, or because nobody
- *     took the next step for ten minutes)
- * @param step that runs or comes next: {@code fund}, {@code split}, {@code pay}, {@code mine}, {@code heal}; absent at the end
- * @param done completed steps
- * @param honest names of the nodes on the merchant's side
- * @param attackers names of the nodes on the attacker's side
- * @param confirmations that the merchant waits for
- * @param attackerBlocks that the attacker mines meanwhile
- * @param share of all hashes that is the attackers', 0 to 1
- * @param shareBasis {@code measured} or {@code caps}
- * @param nakamoto probability of success by Nakamoto's formula, confirmations taken for its z
- * @param rosenfeld the same by Rosenfeld's
- * @param facts what became known so far
- * @param problem why it failed, why it ended by itself, or what it could not put in order; a sentence
- */
+/** The story of a double spend as it stands. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record StoryView(
         String state,
@@ -62,20 +45,7 @@ public record StoryView(
         return state.equals("ready") ? "next" : state;
     }
 
-    /**
-     * What became known so far; what is not known yet is absent.
-     *
-     * @param attackerAddress account whose coins are spent twice
-     * @param merchantAddress who is paid on the honest side
-     * @param secondAddress the attacker's other account, paid on the other side
-     * @param amount mon
-     * @param forkHeight height of the last block that both sides have
-     * @param payment id of the transaction to the merchant
-     * @param doubleSpend id of that to the attacker's other account
-     * @param merchantSaw confirmations of the payment before the network was healed
-     * @param stands {@code payment} or {@code double-spend}
-     * @param tip hash of the block on which all agree in the end
-     */
+    /** What became known so far; what is not known yet is absent. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Facts(
             @Nullable String attackerAddress,

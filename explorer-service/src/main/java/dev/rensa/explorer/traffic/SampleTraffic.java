@@ -41,13 +41,7 @@ public final class SampleTraffic {
         this.random = random;
     }
 
-    /**
-     * The state of the sample payments.
-     *
-     * @param available whether this network has test coins
-     * @param running whether payments are being sent
-     * @param problem why the last payments failed; absent if they succeeded
-     */
+    /** The state of the sample payments. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record TrafficInfo(
             boolean available, boolean running, @Nullable String problem) {}

@@ -3,7 +3,6 @@ package dev.rensa.node.api;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.service.description.CommonErrors;
 import dev.rensa.service.description.ContractFilter;
-import dev.rensa.service.description.FieldRules;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.math.BigDecimal;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
 import org.eclipse.microprofile.openapi.models.Operation;
@@ -50,12 +48,10 @@ public final class NodeDescription implements OASFilter {
                 .map(Schema::getProperties)
                 .filter(Objects::nonNull)
                 .forEach(fields -> fields.forEach(NodeDescription::describeField));
-        describeFault(
-                Objects.requireNonNull(document.getComponents().getSchemas().get("LinkFaultRequest")));
+
         Paths paths = document.getPaths();
         paths.getPathItems().values().forEach(item -> item.getOperations().forEach(NodeDescription::describeErrors));
-        json(paths.getPathItem("/lab/links").getPUT()).getSchema().setNot(FieldRules.without("nodeKeys"));
-        json(paths.getPathItem("/lab/links/{nodeKey}").getPUT()).getSchema().setNot(FieldRules.with("nodeKeys"));
+
         MediaType mine = json(paths.getPathItem("/mine").getPOST());
         mine.setSchema(ContractFilter.orNull(mine.getSchema()));
     }
@@ -97,27 +93,6 @@ public final class NodeDescription implements OASFilter {
         }
         statuses.forEach(status -> CommonErrors.add(operation, status, Objects.requireNonNull(ERRORS.get(status))));
         CommonErrors.addRetryAfter(operation.getResponses().getAPIResponse("503"));
-    }
-
-    /** At least one fault must be set, and a link that is cut has neither delay nor loss. */
-    private static void describeFault(Schema fault) {
-        Schema cut = OASFactory.createSchema().constValue(true);
-        FieldRules.refuse(
-                fault,
-                carrying().addProperty("cut", OASFactory.createSchema().not(cut)),
-                OASFactory.createSchema()
-                        .required(List.of("cut"))
-                        .addProperty("cut", cut)
-                        .not(carrying()));
-    }
-
-    /** Faults without delay or loss. A numeric bound also accepts null. */
-    private static Schema carrying() {
-        Schema schema = OASFactory.createSchema();
-        for (String field : List.of("delayMillis", "jitterMillis", "lossPercent")) {
-            schema.addProperty(field, OASFactory.createSchema().maximum(BigDecimal.ZERO));
-        }
-        return schema;
     }
 
     private static MediaType json(Operation operation) {

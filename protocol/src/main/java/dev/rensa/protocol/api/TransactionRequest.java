@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param signature 64 bytes in hexadecimal
  */
 @JsonIgnoreProperties({"id", "size", "state", "block", "height", "index", "confirmations", "missingNonce", "final"})
+// Generators call the parameters of the operation `transaction` TransactionRequest too.
+@Schema(name = "SignedTransaction")
 public record TransactionRequest(
         @Schema(pattern = "^([0-9a-fA-F]{2}){167,423}$|^02[0-9a-fA-F]{252,}$") @Nullable
         String raw,

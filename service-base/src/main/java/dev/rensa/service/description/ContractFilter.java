@@ -3,10 +3,13 @@ package dev.rensa.service.description;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.rensa.protocol.api.route.Administrative;
+import dev.rensa.protocol.api.route.NodeApi;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.OASFactory;
@@ -23,6 +27,7 @@ import org.eclipse.microprofile.openapi.models.Operation;
 import org.eclipse.microprofile.openapi.models.media.Content;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
+import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.ClassInfo;
@@ -45,6 +50,7 @@ public final class ContractFilter implements OASFilter {
 
     private static final String OURS = "dev.rensa.";
     private static final String PROBLEM = "Problem";
+    private static final String ADMIN_KEY = "AdminKey";
     private static final String PROBLEM_TYPE = "application/problem+json";
     private static final String EVENTS_TYPE = "text/event-stream";
     private static final String REFERENCE = "#/components/schemas/";
@@ -53,10 +59,12 @@ public final class ContractFilter implements OASFilter {
     private static final DotName RENAMED = DotName.createSimple(JsonProperty.class);
     private static final DotName IGNORED = DotName.createSimple(JsonIgnoreProperties.class);
 
+    private final IndexView index;
     private final Map<String, List<ClassInfo>> records;
 
     /** The build passes the classes that it has indexed. */
     public ContractFilter(IndexView index) {
+        this.index = index;
         this.records = index.getKnownClasses().stream()
                 .filter(type -> type.isRecord() && type.name().toString().startsWith(OURS))
                 .collect(Collectors.groupingBy(ContractFilter::schemaName));
@@ -75,9 +83,51 @@ public final class ContractFilter implements OASFilter {
         Set<String> requests = reachable(operations, schemas);
         schemas.forEach((name, schema) ->
                 recordOf(name, schema).ifPresent(type -> describe(schema, type, requests.contains(name))));
-        document.getComponents().addSchema(PROBLEM, problem());
+        document.getComponents().addSchema(PROBLEM, ProblemSchema.of(index));
         operations.forEach(ContractFilter::describeErrors);
         operations.forEach(ContractFilter::describeEvents);
+        operations.forEach(ContractFilter::putTheUsualFirst);
+        describeSecurity(document, operations);
+        // A fixed address would be wrong behind a forwarded port.
+        document.setServers(List.of(OASFactory.createServer().url("/")));
+    }
+
+    /** Generators use the first media type of a body, and ask for the first one among the responses. */
+    private static void putTheUsualFirst(Operation operation) {
+        var responses = OASFactory.createAPIResponses();
+        new TreeMap<>(operation.getResponses().getAPIResponses()).forEach(responses::addAPIResponse);
+        operation.setResponses(responses);
+        if (operation.getRequestBody() != null) {
+            Content sorted = OASFactory.createContent();
+            operation.getRequestBody().getContent().getMediaTypes().entrySet().stream()
+                    .sorted(Comparator.comparing(type -> !type.getKey().equals("application/json")))
+                    .forEach(type -> sorted.addMediaType(type.getKey(), type.getValue()));
+            operation.getRequestBody().setContent(sorted);
+        }
+    }
+
+    /** A call without roles is public, unless it is administrative. An operation's id is the name of its method. */
+    private void describeSecurity(OpenAPI document, List<Operation> operations) {
+        Set<String> administrative = index.getAnnotations(Administrative.class).stream()
+                .map(mark -> mark.target().asMethod().name())
+                .collect(Collectors.toSet());
+        document.setSecurity(List.of(OASFactory.createSecurityRequirement()));
+        for (Operation operation : operations) {
+            if (operation.getSecurity() == null && administrative.contains(operation.getOperationId())) {
+                operation.addSecurityRequirement(
+                        OASFactory.createSecurityRequirement().addScheme(ADMIN_KEY));
+                // Local calls need no key while none is set.
+                operation.addSecurityRequirement(OASFactory.createSecurityRequirement());
+                document.getComponents()
+                        .addSecurityScheme(
+                                ADMIN_KEY,
+                                OASFactory.createSecurityScheme()
+                                        .type(SecurityScheme.Type.APIKEY)
+                                        .in(SecurityScheme.In.HEADER)
+                                        .name(NodeApi.ADMIN_KEY_HEADER)
+                                        .description("The admin key. If none is set, direct local calls need none"));
+            }
+        }
     }
 
     /** Names of the schemas that requests consist of. */
@@ -131,6 +181,11 @@ public final class ContractFilter implements OASFilter {
                 continue;
             }
             boolean nullable = component.type().hasAnnotation(NULLABLE);
+            if (!request && property.getEnumeration() != null) {
+                // A generated client would fail on a value of a later release.
+                property.addExtension(ReferenceFilter.KNOWN_VALUES, List.copyOf(property.getEnumeration()));
+                property.setEnumeration(null);
+            }
             if (!nullable || (!request && !omitsNull(component))) {
                 required.add(name);
             }
@@ -211,38 +266,19 @@ public final class ContractFilter implements OASFilter {
     }
 
     private static Schema event(Schema data) {
+        data.addAnyOf(OASFactory.createSchema()
+                .addType(Schema.SchemaType.OBJECT)
+                .maxProperties(0)
+                .description("The data of the event `position`"));
         return OASFactory.createSchema()
                 .addType(Schema.SchemaType.OBJECT)
                 .description("A server-sent event")
-                .addProperty("event", text("The event type"))
+                .addProperty("event", text("The name of the event"))
                 .addProperty("id", text("The event id, for the header `Last-Event-ID`"))
                 .addProperty(
                         "data",
                         text("JSON").contentMediaType("application/json").contentSchema(data))
                 .required(List.of("data", "event", "id"));
-    }
-
-    private static Schema problem() {
-        return OASFactory.createSchema()
-                .addType(Schema.SchemaType.OBJECT)
-                .description("An error (RFC 9457)")
-                .addProperty("type", text("`urn:rensa:problem:` and the code"))
-                .addProperty("title", text("A human-readable form of the code"))
-                .addProperty(
-                        "status",
-                        OASFactory.createSchema()
-                                .addType(Schema.SchemaType.INTEGER)
-                                .format("int32")
-                                .description("The HTTP status"))
-                .addProperty("detail", text("What was wrong, which limit or setting applies, and what to do"))
-                .addProperty("code", text("The machine-readable reason"))
-                .addProperty(
-                        "operation",
-                        OASFactory.createSchema()
-                                .addType(Schema.SchemaType.INTEGER)
-                                .format("int32")
-                                .description("Position of the operation that caused it, from 0"))
-                .required(List.of("type", "title", "status", "code"));
     }
 
     private static Schema text(String description) {

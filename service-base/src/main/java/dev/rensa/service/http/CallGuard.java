@@ -36,7 +36,7 @@ public class CallGuard {
         if (!MethodGuard.reads(request) && !request.headers().contains(IDEMPOTENCY_KEY)) {
             request.headers().forEach((name, _) -> refuseMisspeltKey(name));
         }
-        if (request.query() != null && rules.isApi(route.template()) ) {
+        if (request.query() != null && rules.isApi(route.template())) {
             rules.queries().check(route.query().keySet(), context.queryParams(), route.call());
             IgnoredParameters.report(route.query().keySet(), context);
         }

@@ -13,7 +13,11 @@ public interface ProblemCode {
 
     /** The code as clients see it, such as {@code unknown-wallet}. */
     default String code() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return codeOf(name());
+    }
+
+    static String codeOf(String constant) {
+        return constant.toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** A problem document with this code. */

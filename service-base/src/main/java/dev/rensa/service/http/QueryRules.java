@@ -24,17 +24,17 @@ public record QueryRules(boolean exact, BiPredicate<String, String> isEmpty, Pro
         LIST,
         /** Any other read. A client that pages through it would get the same answer for ever. */
         READ,
-/** Links to a page collect all kinds of parameters. */
-PAGE;
+        /** Links to a page collect all kinds of parameters. */
+        PAGE;
 
-boolean refuses(String name) {
-return switch (this) {
-case CHANGE -> LIST.refuses(name) || InputNames.isField(name);
-case LIST -> READ.refuses(name) || InputNames.isParameter(name);
-case READ -> InputNames.isCursor(name);
-case PAGE -> false;
-};
-}
+        boolean refuses(String name) {
+            return switch (this) {
+                case CHANGE -> LIST.refuses(name) || InputNames.isField(name);
+                case LIST -> READ.refuses(name) || InputNames.isParameter(name);
+                case READ -> InputNames.isCursor(name);
+                case PAGE -> false;
+            };
+        }
     }
 
     /**

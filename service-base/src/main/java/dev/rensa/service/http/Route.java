@@ -51,16 +51,14 @@ public record Route(
             return QueryRules.Call.CHANGE;
         }
         if (produces.contains(MediaType.TEXT_HTML)) {
-return QueryRules.Call.PAGE;
-}
-boolean isList = query.containsKey("limit")
+            return QueryRules.Call.PAGE;
+        }
+        boolean isList = query.containsKey("limit")
                 || query.containsKey("after")
                 || query.containsKey("from")
                 || produces.contains(MediaType.SERVER_SENT_EVENTS);
         return isList ? QueryRules.Call.LIST : QueryRules.Call.READ;
     }
-
-
 
     long variables() {
         return template.chars().filter(character -> character == '{').count();

@@ -1,7 +1,6 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.service.description.CommonErrors;
-import dev.rensa.service.description.FieldRules;
 import dev.rensa.service.http.PreferHeader;
 import dev.rensa.wallet.api.caller.AccessSettings;
 import dev.rensa.wallet.transfer.NoticeType;
@@ -9,8 +8,6 @@ import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.OASFactory;
@@ -65,7 +62,8 @@ public final class WalletDescription implements OASFilter {
             operation.addParameter(OASFactory.createParameter()
                     .name(PreferHeader.NAME)
                     .in(Parameter.In.HEADER)
-                    .description("`wait=10` answers when the payment is final or has ended, at the latest after 10 s")
+                    .description("`wait=10` answers when the payment is final or has ended, at the latest after 10 s."
+                            + " The limit is 50. The status does not show the result, so read `state`")
                     .schema(OASFactory.createSchema().addType(SchemaType.STRING).pattern("^[ -~]*$")));
         }
     }
@@ -93,34 +91,6 @@ public final class WalletDescription implements OASFilter {
                 schema.getProperties().values().forEach(property -> describeText(property, PLAIN));
             }
         });
-        Function<String, Schema> named = name -> Objects.requireNonNull(schemas.get(name), name);
-        Schema noCoins = OASFactory.createSchema()
-                .required(List.of("coins"))
-                .addProperty(
-                        "coins",
-                        OASFactory.createSchema().addType(SchemaType.STRING).pattern("^[0.]+$"));
-        FieldRules.refuse(
-                named.apply("NewTransfer"),
-                FieldRules.with("amount", "coins"),
-                FieldRules.without("amount", "coins"),
-                FieldRules.with("fee", "urgency"),
-                noCoins);
-        FieldRules.refuse(
-                named.apply("NewDrip"),
-                FieldRules.with("amount", "coins"),
-                FieldRules.without("amount", "coins"),
-                noCoins);
-        FieldRules.refuse(
-                Objects.requireNonNull(named.apply("NewPayout").getProperties().get("lines"))
-                        .getItems(),
-                FieldRules.with("account"),
-                FieldRules.with("validUntil"));
-        FieldRules.refuse(
-                named.apply("NewWallet"),
-                FieldRules.with("mnemonic", "words"),
-                FieldRules.with("addresses", "mnemonic"),
-                FieldRules.with("addresses", "words"),
-                FieldRules.with("addresses", "passphrase"));
     }
 
     /** Text uses the encoding that its media type names. All fields of a form are required. */
@@ -201,7 +171,7 @@ public final class WalletDescription implements OASFilter {
 
     private static String types() {
         String type = Stream.concat(
-                        Stream.of("transfer", "received", "asset-transfer", "asset-received"),
+                        Stream.of("transfer", "received", "asset-transfer", "asset-received", "chain"),
                         Stream.of(NoticeType.values()).map(NoticeType::code))
                 .map(name -> name.replace(".", "[.]"))
                 .collect(Collectors.joining("|", "(", ")"));

@@ -52,6 +52,8 @@ public enum WalletProblem implements ProblemCode {
     LAST_ADMIN_KEY(409),
     NAME_TAKEN(409),
     NO_ASSETS(409),
+    /** {@code StatementShops} gives it in the name of an older node. */
+    NODE_TOO_OLD(409),
     NOT_A_CUSTOMER(409),
     NO_RECEIPT(409),
     NOT_CHANGEABLE(409),

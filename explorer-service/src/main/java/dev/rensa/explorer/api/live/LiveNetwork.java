@@ -43,11 +43,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
         this.directory = directory;
     }
 
-    /**
-     * A block that no watched node had for its tip before.
-     *
-     * @param firstSeenBy key of the node that has it now
-     */
+    /** A block that no watched node had for its tip before. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record BlockEvent(
             String hash,
@@ -59,21 +55,10 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
             @Nullable String firstSeenBy,
             @Nullable Long firstSeenMillis) {}
 
-    /**
-     * A node has another head.
-     *
-     * @param node its key
-     * @param timeMillis when it took it, by this explorer's clock, approximately
-     */
+    /** A node has another head. */
     public record HeadEvent(String node, long height, String hash, long timeMillis) {}
 
-    /**
-     * A node came or went.
-     *
-     * @param state {@code reachable}, {@code restarted}, {@code moved} (it answers at another address), {@code reset} (its
-     *     chain began again) or {@code lost}
-     * @param trouble why it cannot be reached
-     */
+    /** A node came or went. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "NodeEvent")
     public record NodeChangeEvent(

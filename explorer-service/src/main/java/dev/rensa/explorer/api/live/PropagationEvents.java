@@ -24,21 +24,12 @@ public final class PropagationEvents implements ObservationListener {
         this.events = events;
     }
 
-    /**
-     * A node has a block now.
-     *
-     * @param from key of the peer that sent it, absent when the node mined it, or when that is not known
-     * @param timeMillis when, by this explorer's clock, approximately
-     */
+    /** A node has a block now. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ArrivalEvent(
             String node, String hash, long height, @Nullable String from, long timeMillis) {}
 
-    /**
-     * A transaction changed its state on a node.
-     *
-     * @param state as in its passport
-     */
+    /** A transaction changed its state on a node. */
     @Schema(name = "TransactionEvent")
     public record TransactionSeenEvent(String node, String id, String state, long timeMillis) {}
 

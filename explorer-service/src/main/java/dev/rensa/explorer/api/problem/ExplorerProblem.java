@@ -40,6 +40,8 @@ public enum ExplorerProblem implements ProblemCode {
     UNKNOWN_TRANSACTION(404),
 
     LAB_OFF(409),
+    /** {@code StatementShops} gives it in the name of an older node. */
+    NODE_TOO_OLD(409),
     NO_STEP(409),
     NO_TEST_COINS(409),
     STORY_UNDER_WAY(409),

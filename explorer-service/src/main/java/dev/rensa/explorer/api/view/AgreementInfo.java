@@ -8,16 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whether the nodes agree on one chain.
- *
- * @param state {@code none} (no node can be reached), {@code one}, {@code lagging} (one chain, not all have its last
- *     blocks) or {@code split} (chains that exclude each other)
- * @param sinceMillis since when, milliseconds since 1970-01-01 UTC
- * @param lastCommon the highest block on every node's chain, absent when no node says where it is
- * @param depth blocks of the best chain after the last common one
- * @param branches best first by the fork choice
- */
+/** Whether the nodes agree on one chain. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AgreementInfo(
         String state, long sinceMillis, @Nullable CommonBlock lastCommon, long depth, List<BranchInfo> branches) {
@@ -25,21 +16,12 @@ public record AgreementInfo(
     /** Identifies a block. */
     public record CommonBlock(String hash, long height, long timestampMillis) {}
 
-    /**
-     * A chain that at least one node has.
-     *
-     * @param work cumulative, a decimal number
-     * @param workSinceCommon work of its blocks after the last common one; absent when that is not known
-     */
+    /** A chain that at least one node has. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record BranchInfo(
             String tip, long height, String work, @Nullable String workSinceCommon, List<BranchNode> nodes) {}
 
-    /**
-     * A node on a branch.
-     *
-     * @param behind blocks from its tip to the branch's
-     */
+    /** A node on a branch. */
     public record BranchNode(String nodeKey, String name, long behind) {}
 
     public static AgreementInfo of(Agreement agreement) {

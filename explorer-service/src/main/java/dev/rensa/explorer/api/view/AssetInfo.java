@@ -9,17 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An asset and its totals now. Amounts are in its smallest unit.
- *
- * @param issuer address of the present issuer
- * @param holders accounts with lots that have not expired; absent until the index has the asset
- * @param definedHeight of the block that defined it, 0 for the genesis; absent like {@code holders}
- * @param today the asset's day at {@code timeMillis}
- * @param height of the block at which a node read the totals
- * @param timeMillis the ledger time at which it read them
- * @param guardian address of the account that can replace the issuer; absent if there is none
- */
+/** An asset and its totals now. Amounts are in its smallest unit. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AssetInfo(
         String id,
@@ -49,35 +39,18 @@ public record AssetInfo(
                 view.guardian());
     }
 
-    /**
-     * Assets in the order of their symbols.
-     *
-     * @param next {@code after} of the next page; absent on the last one
-     */
+    /** Assets in the order of their symbols. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record AssetListInfo(
             List<AssetInfo> assets, @Nullable String next) {}
 
-    /**
-     * Who holds an asset at the index's tip, without expired lots.
-     *
-     * @param count of all holders
-     */
+    /** Who holds an asset at the index's tip, without expired lots. */
     public record HoldersInfo(String asset, long height, long count, List<HolderInfo> largest) {}
 
-    /**
-     * One holder.
-     *
-     * @param amount in the asset's smallest unit
-     * @param quantity the same as a decimal number
-     */
+    /** One holder. */
     public record HolderInfo(String address, long amount, String quantity) {}
 
-    /**
-     * Transactions with operations on an asset, newest first.
-     *
-     * @param next {@code after} of the next page; absent on the last one
-     */
+    /** Transactions with operations on an asset, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record AssetHistoryInfo(
             List<TransactionInfo> transactions, @Nullable String next) {}

@@ -2,18 +2,7 @@ package dev.rensa.explorer.api.view;
 
 import java.util.List;
 
-/**
- * The mempool of the node with the best chain, and the mempool size of every node.
- *
- * @param nodeKey the node whose mempool this is
- * @param count pending and queued together
- * @param pending transactions that can be mined now
- * @param queued transactions that wait for an earlier nonce
- * @param bytes size of all of them
- * @param minimumFee least fee, in mon, that the node accepts at the moment
- * @param nodes each reachable node's count
- * @param transactions the first 100, highest fee first
- */
+/** The mempool of the node with the best chain, and the mempool size of every node. */
 public record MempoolInfo(
         String nodeKey,
         String name,

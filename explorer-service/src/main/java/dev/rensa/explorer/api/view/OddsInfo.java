@@ -8,19 +8,7 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an attacker with a share of all hashes can do.
- *
- * @param share 0 to 1
- * @param basis {@code given}, {@code measured} by the nodes or calculated from their {@code caps}
- * @param majority whether every double spend succeeds in the end ("51 %")
- * @param confirmations probabilities by the number of confirmations that a merchant waits for
- * @param safeConfirmations fewest confirmations with a risk of a thousandth at most, by Rosenfeld; absent if no number
- *     is enough
- * @param selfishRevenue share of all rewards that selfish mining gets, by Eyal and Sirer, where the lower hash decides
- *     between two tips (γ = ½)
- * @param selfishThreshold the share from which that pays
- */
+/** What an attacker with a share of all hashes can do. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OddsInfo(
         double share,
@@ -35,13 +23,7 @@ public record OddsInfo(
     private static final double RISK = 0.001;
     private static final double HALF = 0.5;
 
-    /**
-     * Probabilities that a double spend succeeds.
-     *
-     * @param confirmations that the merchant waits for
-     * @param nakamoto by the formula of Nakamoto's paper, confirmations taken for its z
-     * @param rosenfeld by Rosenfeld's exact one
-     */
+    /** Probabilities that a double spend succeeds. */
     public record AtConfirmations(int confirmations, double nakamoto, double rosenfeld) {}
 
     public static OddsInfo of(HashShare share) {

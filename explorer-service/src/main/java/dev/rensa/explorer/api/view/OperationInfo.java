@@ -13,21 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One operation of a transaction. Only the fields of its kind are present.
- *
- * @param kind define, issue, transfer, redeem, admit, freeze, unfreeze, reclaim, hand-over, clear, certify, refund,
- *     revoke or appoint
- * @param symbol of the asset; absent, like {@code decimals} and {@code quantity}, until the index has its definition
- * @param holder whose lot is reclaimed, revoked or cleared, or whose standing changes
- * @param recipient who receives the amount, the shop of a redemption, the new issuer, or the guardian
- * @param lastDay of the lot; absent if it never expires
- * @param amount in the asset's smallest unit
- * @param quantity the same as a decimal number
- * @param day whose end the totals describe
- * @param shop whose redemption a refund undoes
- * @param sale id of the transaction that a refund or a revocation undoes; absent if it names none
- */
+/** One operation of a transaction. Only the fields of its kind are present. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OperationInfo(
         String kind,

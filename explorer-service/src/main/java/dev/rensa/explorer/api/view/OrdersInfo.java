@@ -3,13 +3,7 @@ package dev.rensa.explorer.api.view;
 import dev.rensa.explorer.lab.OrderReport;
 import java.util.List;
 
-/**
- * The result of a command.
- *
- * @param done whether every node did it
- * @param orders each node's report
- * @param bridges names of reachable nodes that a split left out: what passes through them joins the two sides
- */
+/** The result of a command. */
 public record OrdersInfo(boolean done, List<OrderReport> orders, List<String> bridges) {
 
     static OrdersInfo of(List<OrderReport> orders) {

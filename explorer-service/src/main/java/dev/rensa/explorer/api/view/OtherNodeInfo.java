@@ -4,13 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node that this explorer does not ask. Everything here is second-hand, and counts for no verdict and no alert.
- *
- * @param connectedTo the asked nodes that have a link to it; empty for a member without one, which may still run
- * @param height the height that it has announced; absent without a link
- * @param latencyMillis the shortest round trip of these links
- */
+/** A node that this explorer does not ask. Everything here is second-hand, and counts for no verdict and no alert. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OtherNodeInfo(
         NodeRef node,

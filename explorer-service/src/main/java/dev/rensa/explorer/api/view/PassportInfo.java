@@ -5,34 +5,15 @@ import dev.rensa.protocol.api.ExplanationView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What became of a transaction, node by node.
- *
- * @param firstSeenMillis when the first node reported it, milliseconds since 1970-01-01 UTC; absent if none did
- * @param nodes who reported it, the first one first
- * @param explanations why it is not mined, or where it is, by each of up to four nodes that were asked now
- */
+/** What became of a transaction, node by node. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PassportInfo(
         String id, @Nullable Long firstSeenMillis, List<NodePages> nodes, List<NodeExplanation> explanations) {
 
-    /**
-     * A node's stamps.
-     *
-     * @param delayMillis from the first node's first stamp to this one's
-     */
+    /** A node's stamps. */
     public record NodePages(String nodeKey, String name, long delayMillis, List<StampInfo> stamps) {}
 
-    /**
-     * A stamp.
-     *
-     * @param timeMillis by this explorer's clock, approximately
-     * @param state {@code pending}, {@code queued}, {@code mined}, {@code returned} (its block was abandoned), {@code
-     *     replaced}, {@code expired} or {@code evicted}
-     * @param code reason code, when it left without being mined
-     * @param successor id of the transaction that took its nonce
-     * @param block hash of the block that it is mined in
-     */
+    /** A stamp. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StampInfo(
             long timeMillis,

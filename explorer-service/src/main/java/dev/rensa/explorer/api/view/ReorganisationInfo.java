@@ -6,16 +6,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node left a branch for another one.
- *
- * @param timeMillis milliseconds since 1970-01-01 UTC
- * @param fork hash of the last block that both branches share
- * @param from tip that was left
- * @param to tip that the node has instead
- * @param depth blocks that were taken back
- * @param returnedTransactions transactions of those that wait again; absent if only polling showed the change
- */
+/** A node left a branch for another one. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ReorganisationInfo(
         String nodeKey,
@@ -30,11 +21,7 @@ public record ReorganisationInfo(
         int depth,
         @Nullable Integer returnedTransactions) {
 
-    /**
-     * A page, newest first.
-     *
-     * @param next {@code after} of the next page; absent on the last one
-     */
+    /** A page, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "Page")
     public record ReorganisationPage(

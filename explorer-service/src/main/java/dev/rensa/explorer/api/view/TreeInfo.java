@@ -5,25 +5,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The recent blocks of all nodes on all branches.
- *
- * @param lowestHeight where the tree ends: lower blocks are no longer held in it
- * @param best hash of the best head by the fork choice, absent while no node can be reached
- * @param blocks highest first
- */
+/** The recent blocks of all nodes on all branches. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TreeInfo(long lowestHeight, @Nullable String best, List<TreeBlockInfo> blocks) {
 
-    /**
-     * A block that some node has.
-     *
-     * @param canonical whether it is on the best head's chain
-     * @param heads the reachable nodes that have it for their tip
-     * @param firstSeenMillis when the first watched node took it for its tip, absent if nobody was watching
-     * @param firstSeenBy key of that node
-     * @param arrivals when each watched node took it for its tip, by node key, milliseconds since 1970-01-01 UTC
-     */
+    /** A block that some node has. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record TreeBlockInfo(
             String hash,

@@ -24,12 +24,7 @@ public final class AdminBodies {
 
     private AdminBodies() {}
 
-    /**
-     * An unlocking.
-     *
-     * @param passphrase left out where the service's configuration holds the secret
-     * @param seconds after which it locks by itself, 1 to 86,400; never when left out
-     */
+    /** An unlocking. */
     public record Unlock(
             @Size(max = Vault.MAX_PASSPHRASE_LENGTH) @Schema(examples = "correct horse battery staple") @Nullable
             String passphrase,
@@ -42,12 +37,7 @@ public final class AdminBodies {
         }
     }
 
-    /**
-     * A change of passphrase.
-     *
-     * @param former the current one; left out where the service's configuration holds the secret
-     * @param passphrase the new one, 8 to 1,024 characters
-     */
+    /** A change of passphrase. */
     public record NewPassphrase(
             @Size(max = Vault.MAX_PASSPHRASE_LENGTH) @Nullable
             String former,
@@ -62,16 +52,7 @@ public final class AdminBodies {
         }
     }
 
-    /**
-     * A key to be made.
-     *
-     * @param name for people and logs, 1 to 100 characters
-     * @param role {@code reader}, {@code spender}, {@code approver}, {@code till}, {@code enroller} or {@code admin}
-     * @param wallets ids of the only wallets that it may see and spend from; left out, all
-     * @param shop for a till: the id of the wallet whose first account is its shop
-     * @param assets for a till: those that it may charge and give
-     * @param admits for an enroller: the assets for members to which it admits its customers
-     */
+    /** A key to be made. */
     public record NewKey(
             @DisplayName
             @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "payout service")
@@ -89,12 +70,7 @@ public final class AdminBodies {
             @Size(min = 1, max = Till.MAX_ASSETS) @Nullable
             List<@NotNull @Pattern(regexp = WalletInputs.ASSET, message = WalletInputs.ASSET_RULE) String> admits) {}
 
-    /**
-     * An asset of a till, with the limits for one of its days.
-     *
-     * @param maxCharge 100,000 when left out
-     * @param maxEarn 10,000 when left out
-     */
+    /** An asset of a till, with the limits for one of its days. */
     public record NewTillAsset(
             @NotNull
             @Pattern(regexp = WalletInputs.ASSET, message = WalletInputs.ASSET_RULE)
@@ -107,11 +83,7 @@ public final class AdminBodies {
             @Schema(pattern = WalletInputs.QUANTITY, examples = "10000") @Nullable
             String maxEarn) {}
 
-    /**
-     * A backup to be made.
-     *
-     * @param passphrase encrypts the file, 8 to 1,024 characters; anyone who has both can spend the funds
-     */
+    /** A backup to be made. */
     public record NewBackup(
             @NotNull
             @Size(min = Vault.MIN_PASSPHRASE_LENGTH, max = Vault.MAX_PASSPHRASE_LENGTH)
@@ -125,8 +97,6 @@ public final class AdminBodies {
 
     /** The decision to follow another ledger. */
     public record NewLedger(
-            @NotNull
-            @JsonDeserialize(using = ExactBoolean.class)
-            @Schema(description = "Whether the final transfers that the ledger lacks are paid again on it")
+            @NotNull @JsonDeserialize(using = ExactBoolean.class)
             Boolean payAgain) {}
 }

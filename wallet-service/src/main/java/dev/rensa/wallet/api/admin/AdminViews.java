@@ -15,12 +15,7 @@ public final class AdminViews {
 
     private AdminViews() {}
 
-    /**
-     * A key.
-     *
-     * @param secret shown once, when it was made: send it in the header {@code X-Rensa-Api-Key}
-     * @param tillUrl the page at which a till enters its key, if the wallet knows its public URL
-     */
+    /** A key. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record KeyView(
             String id,
@@ -75,49 +70,24 @@ public final class AdminViews {
         }
     }
 
-    /**
-     * A page of the log, newest first.
-     *
-     * @param next give it as {@code before} to get the next page; absent on the last page
-     */
+    /** A page of the log, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record AuditPage(
             List<AuditView> entries, @Nullable String next) {}
 
-    /**
-     * The vault's state.
-     *
-     * @param locked whether the vault must be unlocked before transfers are signed
-     * @param wantsPassphrase whether a passphrase, and not a file, opens it
-     * @param lockAtMillis when it locks by itself
-     */
+    /** The vault's state. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record VaultView(
             boolean locked,
             boolean wantsPassphrase,
             @Nullable Long lockAtMillis) {}
 
-    /**
-     * A summary of the restored data.
-     *
-     * @param heldTransfers transfers that were not signed in the backup: they wait to be found on the chain, released
-     *     or cancelled
-     * @param openTransfers transfers that were signed and not final: they are looked up on the chain and go on
-     * @param warning what the operator must do next
-     */
+    /** A summary of the restored data. */
     public record RestoredView(int wallets, int transfers, int heldTransfers, int openTransfers, String warning) {}
 
-    /**
-     * The result of releasing held transfers.
-     *
-     * @param held those that stay held: nodes have transactions of their accounts that this wallet does not know
-     */
+    /** The result of releasing held transfers. */
     public record ReleasedView(int released, int held) {}
 
-    /**
-     * The result of a request to follow another ledger.
-     *
-     * @param adopted false if a node has the wallet's own ledger, which it then keeps
-     */
+    /** The result of a request to follow another ledger. */
     public record AdoptionView(boolean adopted) {}
 }

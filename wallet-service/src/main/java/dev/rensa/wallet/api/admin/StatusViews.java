@@ -19,22 +19,7 @@ public final class StatusViews {
 
     private StatusViews() {}
 
-    /**
-     * The wallet at a glance.
-     *
-     * @param ready whether a transfer could be accepted now
-     * @param openTransfers transfers that are not final yet
-     * @param followedHeight height up to which the wallet has read the chain, absent before its first poll
-     * @param access {@code loopback} as long as there is no API key and this machine alone is served, else {@code keys}
-     * @param caller the client, as approvals and the audit log name it
-     * @param reconciliation how far the wallet and the chain agree
-     * @param rules the version of the network's rules; assets exist from 2 on
-     * @param ledgerTimeMillis the ledger time at the last check of the nodes
-     * @param standstill why no block of a quorum network becomes final; absent if blocks follow
-     * @param limited present if the caller's key is limited to some wallets
-     * @param recovery present while the wallet does not know its past
-     * @param lastRestore absent if no backup was restored into this database
-     */
+    /** The wallet at a glance. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "StatusView")
     public record WalletStatusView(
@@ -56,14 +41,7 @@ public final class StatusViews {
             @Nullable RecoveryPhaseView recovery,
             @Nullable LostPeriodView lastRestore) {}
 
-    /**
-     * What the wallet waits for until it knows its past.
-     *
-     * @param sinceMillis when the phase began
-     * @param waitsFor some of {@code blocks}, {@code old-blocks}, {@code new-block}, {@code sales}, {@code node} and
-     *     {@code repayments}
-     * @param detail the same as a sentence
-     */
+    /** What the wallet waits for until it knows its past. */
     public record RecoveryPhaseView(long sinceMillis, List<String> waitsFor, String detail) {
 
         static @Nullable RecoveryPhaseView of(RecoveryPhase.State state) {
@@ -75,13 +53,7 @@ public final class StatusViews {
         }
     }
 
-    /**
-     * The time whose changes a restore has lost.
-     *
-     * @param lostFromMillis when the backup was made
-     * @param lostUntilMillis when it was restored
-     * @param step what the operator must repeat
-     */
+    /** The time whose changes a restore has lost. */
     public record LostPeriodView(long lostFromMillis, long lostUntilMillis, String step) {
 
         static LostPeriodView of(LostPeriod lost) {
@@ -89,15 +61,7 @@ public final class StatusViews {
         }
     }
 
-    /**
-     * How far the wallet and the chain agree.
-     *
-     * @param heldTransfers transfers of this replica that wait because an unknown transaction may pay them
-     * @param missingBlocks blocks that the wallet has read and the best node lacks
-     * @param lastDivergence the latest event {@code chain}, absent if there never was one
-     * @param problem why the wallet waits for its operator, if it does
-     * @param stuckTransfers ids of up to 20 transfers that have held up their accounts for too long; absent without any
-     */
+    /** How far the wallet and the chain agree. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReconciliationView(
             int heldTransfers,
@@ -119,31 +83,14 @@ public final class StatusViews {
         }
     }
 
-    /**
-     * Why the wallet waits for its operator.
-     *
-     * @param code {@code other-ledger}, {@code other-network}, {@code history-missing},
-     *     {@code unexplained-nonces}, {@code recovery-stuck} or {@code transfer-stuck}
-     * @param step what ends it
-     */
+    /** Why the wallet waits for its operator. */
     public record TrackingProblemView(String code, String detail, String step) {}
 
     /** The network that the nodes belong to. */
     public record NetworkView(
             String name, String hash, String addressPrefix, String coinSymbol, boolean development, long minimumFee) {}
 
-    /**
-     * A node as the wallet sees it.
-     *
-     * @param usable whether requests go to it
-     * @param state {@code in-use}, {@code lagging}, {@code other-branch}, {@code other-ledger}, {@code other-network},
-     *     {@code same-node}, {@code unproven} or {@code unreachable}
-     * @param reason why no request goes to it
-     * @param work cumulative work of its chain, a decimal number: what nodes are compared by
-     * @param miner address that receives its mining rewards
-     * @param seenAtMillis when it answered last
-     * @param standstill why it gets no final block
-     */
+    /** A node as the wallet sees it. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "NodeView")
     public record NodeHealthView(

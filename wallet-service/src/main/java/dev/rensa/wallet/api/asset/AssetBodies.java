@@ -18,14 +18,7 @@ public final class AssetBodies {
 
     private AssetBodies() {}
 
-    /**
-     * Operations of one account that succeed together or not at all.
-     *
-     * @param account index of the sending account; 0 when left out
-     * @param memo of the request, and of each operation without its own
-     * @param fee in mon; by the nodes' advice when left out, with one coin more for each definition
-     * @param validUntilMillis the latest ledger time at which it may be mined, 0 for always; in an hour when left out
-     */
+    /** Operations of one account that succeed together or not at all. */
     public record NewOperations(
             @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
             JsonNode account,
@@ -63,87 +56,47 @@ public final class AssetBodies {
             @Nullable
             String kind,
 
-            @Schema(
-                    description = "Symbol or id; for every kind except define",
-                    pattern = WalletInputs.ASSET,
-                    examples = "POINT")
-            @Nullable
+            @Schema(pattern = WalletInputs.ASSET, examples = "POINT") @Nullable
             String asset,
 
-            @Schema(
-                    description =
-                            "Who receives, the shop of a redemption, the new issuer, or the guardian. A refund goes to its sale's payer when left out",
-                    pattern = TextFormats.ADDRESS)
-            @Nullable
-            String recipient,
+            @Schema(pattern = TextFormats.ADDRESS) @Nullable String recipient,
 
-            @Schema(description = "For admit, freeze, unfreeze, reclaim and revoke", pattern = TextFormats.ADDRESS)
-            @Nullable
-            String holder,
+            @Schema(pattern = TextFormats.ADDRESS) @Nullable String holder,
 
-            @Schema(
-                    description =
-                            "In the smallest unit. A reclaim without it takes everything, and a refund the whole sale",
-                    implementation = Long.class,
-                    minimum = "1",
-                    maximum = WalletInputs.MOST)
-            @Nullable
+            @Schema(implementation = Long.class, minimum = "1", maximum = WalletInputs.MOST) @Nullable
             JsonNode amount,
 
-            @Schema(
-                    description = "A decimal text, instead of `amount`",
-                    implementation = String.class,
-                    pattern = "^[0-9]{1,19}([.][0-9]{1,8})?$",
-                    examples = "120")
+            @Schema(implementation = String.class, pattern = "^[0-9]{1,19}([.][0-9]{1,8})?$", examples = "120")
             @Nullable
             JsonNode quantity,
 
-            @Schema(
-                    description = "For issue; by the asset's default validity when left out. For revoke: the lot",
-                    pattern = WalletInputs.LAST_DAY,
-                    examples = "2027-03-31")
-            @Nullable
+            @Schema(pattern = WalletInputs.LAST_DAY, examples = "2027-03-31") @Nullable
             String lastDay,
 
-            @Schema(description = "For certify: the day whose totals are stated", format = "date") @Nullable
-            String day,
+            @Schema(format = "date") @Nullable String day,
 
             @Schema(maxLength = Memo.MAX_BYTES) @Nullable String memo,
             @Nullable NewDefinition definition,
             @Nullable NewValidity validity,
 
-            @Schema(
-                    description =
-                            "The id of the transaction that is undone: a redemption for refund, and optionally an issue for revoke",
-                    pattern = TextFormats.HASH)
-            @Nullable
-            String sale) {}
+            @Schema(pattern = TextFormats.HASH) @Nullable String sale) {}
 
     /** What never changes about an asset. */
     public record NewDefinition(
             @Schema(required = true, pattern = AssetDefinition.SYMBOL_PATTERN, examples = "POINT") @Nullable
             String symbol,
 
-            @Schema(description = "The symbol when left out", minLength = 1, maxLength = AssetDefinition.MAX_NAME_BYTES)
-            @Nullable
+            @Schema(minLength = 1, maxLength = AssetDefinition.MAX_NAME_BYTES) @Nullable
             String name,
 
-            @Schema(description = "0 when left out", minimum = "0", maximum = "8") @Nullable
-            Integer decimals,
+            @Schema(minimum = "0", maximum = "8") @Nullable Integer decimals,
 
-            @Schema(
-                    description = "Its days begin at midnight in this offset; 0 when left out",
-                    minimum = "-720",
-                    maximum = "840",
-                    examples = "540")
-            @Nullable
+            @Schema(minimum = "-720", maximum = "840", examples = "540") @Nullable
             Integer utcOffsetMinutes,
 
-            @Schema(description = "Limit of the outstanding amount, in the smallest unit", minimum = "1") @Nullable
-            Long cap,
+            @Schema(minimum = "1") @Nullable Long cap,
 
-            @Schema(description = "True when left out") @Nullable
-            Boolean transferable,
+            @Nullable Boolean transferable,
 
             @Nullable Boolean membersOnly,
             @Nullable Boolean controllable) {}
@@ -153,11 +106,10 @@ public final class AssetBodies {
             @Schema(minimum = "1", maximum = "240", examples = "6") @Nullable
             Integer months,
 
-            @Schema(description = "Instead of `months`", minimum = "1", maximum = "7305") @Nullable
+            @Schema(minimum = "1", maximum = "7305") @Nullable
             Integer days,
 
-            @Schema(description = "With `months`: rounds the expiry date down to the end of a month") @Nullable
-            Boolean monthEnd) {
+            @Nullable Boolean monthEnd) {
 
         /** Checks the fields. */
         public Validity toValidity() {

@@ -13,20 +13,7 @@ public final class AssetViews {
 
     private AssetViews() {}
 
-    /**
-     * An operation of a transfer or of a received payment. Only the fields of its kind are present.
-     *
-     * @param asset its id
-     * @param holder whose lots are reclaimed or revoked, or whose standing changes
-     * @param recipient who receives the amount, the shop of a redemption, the new issuer, or the guardian
-     * @param change what it adds to the account of the transfer or the payment; negative if it takes, and 0 for a shop
-     * @param lastDay of an issue, a revocation or a received lot; absent if it never expires
-     * @param lots from which it takes the amount, or to which a refund adds it
-     * @param line its number in a payout
-     * @param reasonCode why it is left out
-     * @param shop whose redemption a refund undoes
-     * @param sale id of the transaction that a refund or a revocation undoes
-     */
+    /** An operation of a transfer or of a received payment. Only the fields of its kind are present. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletOperationView(
             @Schema(examples = "redeem") String kind,
@@ -50,22 +37,12 @@ public final class AssetViews {
             @Nullable String shop,
             @Nullable String sale) {}
 
-    /**
-     * An amount with one last day.
-     *
-     * @param lastDay absent if it never expires
-     */
+    /** An amount with one last day. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletLotView(
             @Schema(examples = "2027-03-31") @Nullable String lastDay, long amount, String quantity) {}
 
-    /**
-     * What an account has of one asset.
-     *
-     * @param amount of all lots that have not expired
-     * @param available the amount that open transfers have not reserved; 0 while the account is frozen
-     * @param lots those that expire first come first
-     */
+    /** What an account has of one asset. */
     public record HoldingView(
             int account,
             String asset,
@@ -79,11 +56,7 @@ public final class AssetViews {
             boolean member,
             List<WalletLotView> lots) {}
 
-    /**
-     * The assets of a wallet, by account and symbol.
-     *
-     * @param complete false if an account has more assets or lots than one answer holds; ask for one asset then
-     */
+    /** The assets of a wallet, by account and symbol. */
     public record HoldingList(List<HoldingView> assets, boolean complete) {}
 
     /** How long issued lots last by default. Without any field they never expire. */
@@ -102,15 +75,7 @@ public final class AssetViews {
         }
     }
 
-    /**
-     * An asset and its totals now.
-     *
-     * @param issuer address of the present issuer
-     * @param today the asset's day at the ledger time {@code timeMillis}
-     * @param validity what this wallet service gives to an issue without a last day
-     * @param issuerWalletId present if the issuer is an account here
-     * @param guardian address of the account that can replace the issuer; absent if there is none
-     */
+    /** An asset and its totals now. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletAssetView(
             String id,
@@ -125,11 +90,7 @@ public final class AssetViews {
             @Nullable Integer issuerAccount,
             @Nullable String guardian) {}
 
-    /**
-     * Assets in the order of their symbols.
-     *
-     * @param next give it as {@code after} for the following page; absent on the last one
-     */
+    /** Assets in the order of their symbols. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletAssetPage(
             List<WalletAssetView> assets, @Nullable String next) {}

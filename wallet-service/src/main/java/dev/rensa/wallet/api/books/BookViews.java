@@ -10,14 +10,7 @@ public final class BookViews {
 
     private BookViews() {}
 
-    /**
-     * The balance of a wallet or one of its accounts.
-     *
-     * @param asset its id; absent for coins
-     * @param height the last block that counts; absent for a past time
-     * @param timeMillis the moment of the balance; earlier than the requested one if that has not come yet
-     * @param settled whether the figure can no longer change
-     */
+    /** The balance of a wallet or one of its accounts. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletBalanceView(
             String walletId,
@@ -31,15 +24,7 @@ public final class BookViews {
             long timeMillis,
             boolean settled) {}
 
-    /**
-     * A page of a statement. The opening balance and the rows of all pages add up to the closing balance.
-     *
-     * @param fromMillis the start of the period; absent if it begins with the network
-     * @param untilMillis its end, or the present if the end has not come yet
-     * @param settled whether the statement can no longer change
-     * @param rows oldest first
-     * @param next give it as {@code after} to get the next page; absent on the last page
-     */
+    /** A page of a statement. The opening balance and the rows of all pages add up to the closing balance. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletStatementView(
             String walletId,
@@ -58,13 +43,7 @@ public final class BookViews {
 
     public record BookAmountView(long amount, String quantity) {}
 
-    /**
-     * One change of the balance.
-     *
-     * @param balance after this row
-     * @param lastDay of the lot; absent if it does not expire
-     * @param height absent for an expiry
-     */
+    /** One change of the balance. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StatementRowView(
             long atMillis,

@@ -65,18 +65,18 @@ public final class WalletInputs {
     @Schema(description = "`next` of the previous page", minLength = 1)
     public @interface PageCursor {}
 
-/** A cursor that is compared as text. A word such as {@code undefined} would give the first page for ever. */
-@Retention(RetentionPolicy.RUNTIME)
-@Constraint(validatedBy = {})
-@Pattern(regexp = "^[0-9a-f][0-9a-f-]*$", message = "must be `next` of the previous page")
-@Schema(description = "`next` of the previous page", minLength = 1)
-public @interface IdCursor {
-    String message() default "";
+    /** A cursor that is compared as text. A word such as {@code undefined} would give the first page for ever. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Constraint(validatedBy = {})
+    @Pattern(regexp = "^[0-9a-f][0-9a-f-]*$", message = "must be `next` of the previous page")
+    @Schema(description = "`next` of the previous page", minLength = 1)
+    public @interface IdCursor {
+        String message() default "";
 
-    Class<?>[] groups() default {};
+        Class<?>[] groups() default {};
 
-    Class<? extends Payload>[] payload() default {};
-}
+        Class<? extends Payload>[] payload() default {};
+    }
 
     /** The index of an account in a query. No account has the highest value, but the released API permits it. */
     @Retention(RetentionPolicy.RUNTIME)
@@ -99,8 +99,10 @@ public @interface IdCursor {
             regexp = KEY_PATTERN,
             message = "`Idempotency-Key` must have 1 to 255 visible ASCII characters without spaces")
     @Schema(
-            description = "Identifies the request. Repeating it with the same key returns the first response and "
-                    + "does not pay again",
+            description =
+                    "Identifies the request within its wallet, such as an order number. A repetition with the same key "
+                            + "does not pay again, also after a restart. Another body with that key gets "
+                            + "`idempotency-key-reused`. Without a key, each request pays",
             minLength = 1)
     public @interface RequestKey {
         String message() default "";

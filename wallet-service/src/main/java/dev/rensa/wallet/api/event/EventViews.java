@@ -30,18 +30,6 @@ public final class EventViews {
     /**
      * An immutable event of a received payment. {@code GET /wallets/{walletId}/received/{id}} returns the current
      * state.
-     *
-     * @param sequence its sequence number
-     * @param type {@code received.mined}, {@code received.final} or {@code received.orphaned}
-     * @param id the transaction's id; for a reward, the block hash
-     * @param kind {@code payment} or {@code reward}
-     * @param sender absent for a reward
-     * @param version steps of this payment so far
-     * @param blockAtMillis the block's own time
-     * @param transactionId of assets, whose {@code id} differs from it
-     * @param operations of assets: those that pay the account, take from it, or name it as the shop
-     * @param requestId if this service sent it too: the same for each payment of one request to one account, also after a
-     *     restore of the ledger
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReceivedStepView(
@@ -68,16 +56,7 @@ public final class EventViews {
             @Nullable String requestId)
             implements WalletEvent {}
 
-    /**
-     * An immutable event of a transfer. {@code GET /transfers/{id}} returns the current state.
-     *
-     * @param sequence its sequence number
-     * @param type {@code transfer.} and the state that it came to
-     * @param version steps of this transfer before it
-     * @param cause a sentence of the audit log
-     * @param operations of assets, with the lots of the mined transaction from {@code mined} on
-     * @param leftOut the lines of a payout that the mined transaction does not pay
-     */
+    /** An immutable event of a transfer. {@code GET /transfers/{id}} returns the current state. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "StepView")
     public record TransferStepView(
@@ -104,15 +83,7 @@ public final class EventViews {
             @Nullable List<AssetViews.WalletOperationView> leftOut)
             implements WalletEvent {}
 
-    /**
-     * A disagreement between the chain and the wallet's database.
-     *
-     * @param sequence its sequence number
-     * @param type {@code chain.ahead}: the chain has transactions of this wallet's accounts that the database does not
-     *     know; {@code chain.behind}: the chain lost final blocks
-     * @param height of the first block with unknown transactions, or of the highest lost block
-     * @param detail sentences for the operator
-     */
+    /** A disagreement between the chain and the wallet's database. */
     public record DivergenceView(
             long sequence,
             @Schema(examples = "chain.ahead") String type,

@@ -2,13 +2,9 @@ package dev.rensa.wallet.api.event;
 
 import dev.rensa.service.http.event.SseMessage;
 import dev.rensa.wallet.api.caller.Caller;
-import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.TransferFeed;
-import dev.rensa.wallet.transfer.TransferId;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Multi;
-import java.util.regex.Pattern;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -16,9 +12,11 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -31,10 +29,8 @@ import org.jspecify.annotations.Nullable;
 @Path("/events")
 @Tag(name = "events")
 public class EventsResource {
-/** The Java library sends this. Up to 0.5 it takes all data for a payment's event, so its heartbeats are comments. */
-private static final Pattern LIBRARY_ACCEPT = Pattern.compile("text/event-stream, ?application/problem\\+json");
-
-
+    /** The Java library sends this. Up to 0.5 it takes all data for a payment's event, so its heartbeats are comments. */
+    private static final Pattern LIBRARY_ACCEPT = Pattern.compile("text/event-stream, ?application/problem\\+json");
 
     private final StreamFilters filters;
     private final TransferStreams streams;
@@ -53,20 +49,10 @@ private static final Pattern LIBRARY_ACCEPT = Pattern.compile("text/event-stream
     @RolesAllowed("reader")
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @ResponseHeader(name = "X-Accel-Buffering", value = "no")
-    @Operation(
-            summary = "Streams all changes of transfers and received payments as server-sent events",
-            description = "An event `transfer` is an entry of a transfer's audit log. An event `received` is a "
-                    + "change of a received payment. The id of an event ends with its `sequence`. `types` "
-                    + "filters events: `transfer`, `received`, or a single type such as `received.final`. An "
-                    + "event `chain` is a disagreement between chain and database, and is sent only if `types` names it. "
-                    + "So are the events of assets, `asset-transfer` and `asset-received`. To "
-                    + "resume on any replica, send the last id in the header `Last-Event-ID` or in `after`; 0"
-                    + " is the beginning. An event `gap` means that the id is unknown or that the database went "
-                    + "back, and that the stream starts from now. The event `position` keeps an idle stream open and "
- + "carries the current id. The stream ends when its key is revoked or its token expires.")
+    @Operation(summary = "Streams all changes of transfers and received payments as server-sent events")
     @APIResponse(
             responseCode = "200",
-            description = "Events `transfer`, `received`, `chain` and `gap`",
+            description = "Events `transfer`, `received`, `chain`, `gap` and `position`",
             content =
                     @Content(
                             mediaType = MediaType.SERVER_SENT_EVENTS,
@@ -79,36 +65,47 @@ private static final Pattern LIBRARY_ACCEPT = Pattern.compile("text/event-stream
                                                 EventViews.GapView.class
                                             })))
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-transfer")
-@APIResponse(responseCode = "503", description = "too-many-listeners")
+    @APIResponse(responseCode = "503", description = "too-many-listeners")
     public Multi<OutboundSseEvent> streamEvents(
-            @Context Sse sse, @Context HttpHeaders headers,
+            @Context Sse sse,
+            @Context HttpHeaders headers,
             @QueryParam("wallet") @Nullable String wallet,
             @QueryParam("transfer") @Nullable String transfer,
             @QueryParam("types")
                     @Schema(
-                            description = "Comma-separated event types to include",
+                            description =
+                                    "Names or types of events, separated by commas. The default is `transfer,received`, which has no assets",
                             minLength = 1,
                             examples = "received.final,transfer.failed")
                     @Nullable
                     String types,
-            @QueryParam("after") @Schema(description = "The last id that was seen", minLength = 1) @Nullable
+            @QueryParam("after")
+                    @Schema(
+                            description =
+                                    "The whole id of the last processed event, or 0 for the beginning. `Last-Event-ID` takes precedence. Without both, the stream begins now",
+                            minLength = 1)
+                    @Nullable
                     String after,
             @HeaderParam("Last-Event-ID") @Nullable String lastId) {
         TransferFeed.Filter filter = filters.read(wallet, transfer, types);
         String place = lastId == null ? after : lastId;
-        boolean isLibrary = LIBRARY_ACCEPT.matcher(String.valueOf(headers.getHeaderString(HttpHeaders.ACCEPT))).matches();
-return streams.open(filter, place == null ? null : EventPosition.of(place), caller.session())
+        boolean isLibrary = LIBRARY_ACCEPT
+                .matcher(String.valueOf(headers.getHeaderString(HttpHeaders.ACCEPT)))
+                .matches();
+        return streams.open(filter, place == null ? null : EventPosition.of(place), caller.session())
                 .map(line -> write(sse, line, isLibrary));
     }
 
     private OutboundSseEvent write(Sse sse, TransferStreams.Line line, boolean isLibrary) {
         String id = line.place().toString();
         if (line.gap()) {
- return SseMessage.gap(id, EventViews.GAP).toEvent(sse);
-}
-if (line.notice() == null) {
- return isLibrary ? sse.newEventBuilder().id(id).comment("events follow").build() : SseMessage.heartbeat(id).toEvent(sse);
-}
+            return SseMessage.gap(id, EventViews.GAP).toEvent(sse);
+        }
+        if (line.notice() == null) {
+            return isLibrary
+                    ? sse.newEventBuilder().id(id).comment("events follow").build()
+                    : SseMessage.heartbeat(id).toEvent(sse);
+        }
         return sse.newEventBuilder()
                 .id(id)
                 .name(line.notice().type().subject())

@@ -47,7 +47,8 @@ final class StreamFilters {
     }
 
     private TransferId transfer(String id, @Nullable String wallet, Set<NoticeType> types) {
-        Transfer transfer = transfers.transfer(id, owner -> caller.scope().permits(owner) && (wallet == null || wallet.equals(owner)));
+        Transfer transfer = transfers.transfer(
+                id, owner -> caller.scope().permits(owner) && (wallet == null || wallet.equals(owner)));
         String subject = transfer.request().order() instanceof Order.Assets ? "asset-transfer" : "transfer";
         if (!types.isEmpty() && Collections.disjoint(types, NoticeType.named(subject))) {
             throw ProblemException.malformed(

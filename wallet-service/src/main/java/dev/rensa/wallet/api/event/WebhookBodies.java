@@ -14,15 +14,7 @@ public final class WebhookBodies {
 
     private WebhookBodies() {}
 
-    /**
-     * A webhook to be made.
-     *
-     * @param label display name, 1 to 100 characters
-     * @param url http or https, at most 2,000 characters, of a host that the operator allows
-     * @param types event types to send, such as {@code received.final} or {@code received}; if omitted, all about
-     *     transfers and received payments
-     * @param walletId sends only the events of this wallet
-     */
+    /** A webhook to be made. */
     public record NewWebhook(
             @DisplayName @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "shop")
             String label,

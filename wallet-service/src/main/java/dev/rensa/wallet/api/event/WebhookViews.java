@@ -11,13 +11,7 @@ public final class WebhookViews {
 
     private WebhookViews() {}
 
-    /**
-     * A webhook.
-     *
-     * @param secret shown once, when it was made: requests are signed with it
-     * @param waiting deliveries that are to be made
-     * @param last how the last attempt went
-     */
+    /** A webhook. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WebhookView(
             String id,
@@ -46,12 +40,7 @@ public final class WebhookViews {
     /** All webhooks. */
     public record WebhookList(List<WebhookView> webhooks) {}
 
-    /**
-     * A delivery that is waiting or has failed.
-     *
-     * @param state {@code waiting} or {@code dead}
-     * @param nextAtMillis when it is tried next, if it waits
-     */
+    /** A delivery that is waiting or has failed. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record DeliveryView(
             long sequence,
@@ -71,11 +60,7 @@ public final class WebhookViews {
         }
     }
 
-    /**
-     * A page of deliveries, lowest sequence first.
-     *
-     * @param next give it as {@code after} to get the next page; absent on the last page
-     */
+    /** A page of deliveries, lowest sequence first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record DeliveryPage(
             List<DeliveryView> deliveries, @Nullable Long next) {}

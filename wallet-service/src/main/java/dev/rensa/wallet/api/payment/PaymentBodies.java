@@ -21,20 +21,7 @@ public final class PaymentBodies {
     /** A decimal text of coins, up to the same amount. */
     static final String COINS = "^([0-9]{1,10}|[1-8][0-9]{10})([.][0-9]{1,8})?$";
 
-    /**
-     * A transfer to be made; exactly one of {@code amount} and {@code coins}.
-     *
-     * @param recipient address
-     * @param amount in mon
-     * @param coins decimal text
-     * @param fee in mon; by urgency when left out
-     * @param urgency {@code next}, {@code soon} or {@code relaxed}, instead of a fee; {@code soon} when both are left out
-     * @param memo at most 256 bytes of UTF-8
-     * @param validUntil last height at which it may be mined, 0 for always; the wallet's default when left out
-     * @param account index of the sending account; 0 when left out
-     * @param quantity decimal text, only in a line of an asset. The released schema demands {@code amount} or {@code coins}, so it does not show this field
-     * @param lastDay only in a line that issues an asset, instead of the payout's. The schema does not show it either
-     */
+    /** A transfer to be made. Only the line of a payout has {@code quantity} and {@code lastDay}. */
     @Schema(description = "A transfer to be made; exactly one of `amount` (mon) and `coins` (decimal text)")
     public record NewTransfer(
             @RequiredAddress @Nullable String recipient,
@@ -84,12 +71,7 @@ public final class PaymentBodies {
         }
     }
 
-    /**
-     * Many transfers of one account, accepted as one.
-     *
-     * @param account index of the sending account; 0 when left out
-     * @param lines 1 to 10,000 transfers, without an account of their own
-     */
+    /** Many transfers of one account, accepted as one. */
     public record NewPayout(
             @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
             JsonNode account,
@@ -97,30 +79,15 @@ public final class PaymentBodies {
             @Schema(required = true, minItems = 1, maxItems = Payout.MAX_LINES) @Nullable
             List<@Nullable NewTransfer> lines,
 
-            @Schema(
-                    description =
-                            "Symbol or id; coins when left out. A line may then have `quantity`, a decimal text, instead of `amount`. A line of an issue may have its own `lastDay`",
-                    pattern = WalletInputs.ASSET)
-            @Nullable
-            String asset,
+            @Schema(pattern = WalletInputs.ASSET) @Nullable String asset,
 
-            @Schema(
-                    description = "With `asset`; transfer when left out",
-                    enumeration = {"transfer", "issue"})
-            @Nullable
+            @Schema(enumeration = {"transfer", "issue"}) @Nullable
             String kind,
 
-            @Schema(
-                    description = "Of an issue; by the asset's default validity when left out",
-                    pattern = WalletInputs.LAST_DAY)
-            @Nullable
+            @Schema(pattern = WalletInputs.LAST_DAY) @Nullable
             String lastDay) {}
 
-    /**
-     * A higher fee for a transfer that is not mined yet.
-     *
-     * @param fee in mon, a tenth more than before
-     */
+    /** A higher fee for a transfer that is not mined yet. */
     public record NewFee(
             @Schema(implementation = Long.class, required = true, minimum = "0", maximum = WalletInputs.MOST_FEE)
             @Nullable

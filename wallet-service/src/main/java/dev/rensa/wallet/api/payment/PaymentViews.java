@@ -14,27 +14,7 @@ public final class PaymentViews {
 
     private PaymentViews() {}
 
-    /**
-     * A transfer.
-     *
-     * @param kind {@code payment}, {@code assets}, or {@code mend} for one that the wallet made to fill a missing nonce
-     * @param state {@code requested}, {@code reserved}, {@code signed}, {@code submitted}, {@code mined},
-     *     {@code final}, {@code failed}, {@code replaced} or {@code expired}
-     * @param formerChain whether it ended on a chain that is gone because the network was reset: the current one holds
-     *     nothing of it, whatever its state
-     * @param offeredFee what its current transaction pays, from {@code signed} on; above {@code fee} when it was raised
-     * @param cancelling whether a payment to its own account competes for its nonce
-     * @param transactionId from {@code signed} on
-     * @param confirmations blocks from the one that holds it to the tip, itself included; when mined or final
-     * @param reasonCode why it ended or waits
-     * @param history the audit log, when one transfer was asked for
-     * @param validUntilMillis of assets: the latest ledger time at which it may be mined; 0 for always
-     * @param expiresAtMillis of coins with the default deadline of a quorum network: when the wallet cancels it
-     * @param operations of assets. Such a transfer has the amount 0, and its sender as the recipient
-     * @param leftOut the lines of a payout that its transaction does not pay
-     * @param blockAtMillis the time of its block, as in statements. Lists of transfers have it, and a single one that is
-     *     read without a wait, once the books have read that block
-     */
+    /** A transfer. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record TransferView(
             String id,
@@ -70,18 +50,7 @@ public final class PaymentViews {
             @Nullable List<AssetViews.WalletOperationView> leftOut,
             @Nullable Long blockAtMillis) {}
 
-    /**
-     * A payout.
-     *
-     * @param lines how many transfers it is made of
-     * @param total mon of all amounts and fees together
-     * @param states how many of its transfers are in which state
-     * @param formerChain whether the network was reset since: the current chain does not hold what {@code states} calls
-     *     final
-     * @param asset id of the asset that it pays; absent for coins
-     * @param kind of an asset: {@code transfer} or {@code issue}
-     * @param amount of an asset: the sum of all lines. {@code total} then has only the fees
-     */
+    /** A payout. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record PayoutView(
             String id,
@@ -99,21 +68,12 @@ public final class PaymentViews {
             @Nullable Long amount,
             @Nullable String quantity) {}
 
-    /**
-     * A page of payouts, newest first.
-     *
-     * @param next give it as {@code before} to get the next page; absent on the last page
-     */
+    /** A page of payouts, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record PayoutList(
             List<PayoutView> payouts, @Nullable String next) {}
 
-    /**
-     * A page of a payout's report, in the order of its lines.
-     *
-     * @param from number of the first line here, counted from 0
-     * @param next give it as {@code from} to get the next page; absent on the last page
-     */
+    /** A page of a payout's report, in the order of its lines. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record PayoutPage(
             PayoutView payout,
@@ -124,25 +84,12 @@ public final class PaymentViews {
     /** A line of a transfer's audit log. */
     record EventView(int version, long atMillis, String state, String actor, String cause) {}
 
-    /**
-     * A page of transfers, newest first.
-     *
-     * @param next give it as {@code before} to get the next page; absent on the last page
-     */
+    /** A page of transfers, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record TransferPage(
             List<TransferView> transfers, @Nullable String next) {}
 
-    /**
-     * A request for another person's approval of a transfer.
-     *
-     * @param network block 0 of the network that it is to be paid on, in hexadecimal
-     * @param state {@code awaiting-approval}, {@code approved} or {@code refused}
-     * @param transfer what was asked for. For assets it has 0 coins, and only its account, fee and memo apply
-     * @param transferId the transfer that it became
-     * @param kind {@code assets} if it has operations; absent for coins
-     * @param validUntilMillis the deadline of the operations, if the requester gave one
-     */
+    /** A request for another person's approval of a transfer. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ApprovalView(
             String id,
@@ -160,11 +107,7 @@ public final class PaymentViews {
             @Nullable List<AssetViews.WalletOperationView> operations,
             @Nullable Long validUntilMillis) {}
 
-    /**
-     * Approvals, newest first.
-     *
-     * @param next what {@code before} must be for the next page; absent on the last
-     */
+    /** Approvals, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ApprovalList(
             List<ApprovalView> approvals, @Nullable String next) {}

@@ -28,17 +28,7 @@ public final class PolicyViews {
 
     private PolicyViews() {}
 
-    /**
-     * What a wallet may spend. Sums are in mon, fees included; what is left out is not limited.
-     *
-     * @param maxTransfer limit per transfer
-     * @param maxDay limit within any 24 hours
-     * @param approvalAbove larger transfers need another person's approval
-     * @param recipients addresses that may be paid, at most 1,000; anybody when left out. An empty list means the same,
-     *     and is refused where it would remove the last recipient
-     * @param assets the assets that the wallet may use if it has any limit, at most 100. A request that leaves it out
-     *     keeps the present ones
-     */
+    /** What a wallet may spend. Sums are in mon, fees included; what is left out is not limited. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record PolicyView(
             @Min(value = 0, message = NEGATIVE) @Schema(maximum = WalletInputs.MOST, examples = "1000000000") @Nullable
@@ -58,13 +48,6 @@ public final class PolicyViews {
     /**
      * What a wallet may issue, transfer, redeem, reclaim, refund and revoke of one asset, as decimal texts. What is left out is not
      * limited.
-     *
-     * @param asset a symbol or an id in a request; the id in a response
-     * @param symbol ignored in a request
-     * @param decimals ignored in a request
-     * @param maxTransfer limit per request
-     * @param maxDay limit within any 24 hours
-     * @param approvalAbove larger requests need another person's approval
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record AssetLimitsView(

@@ -24,16 +24,7 @@ public final class WalletBodies {
 
     private WalletBodies() {}
 
-    /**
-     * A request to create a wallet from a new mnemonic, an existing mnemonic or watch-only addresses.
-     *
-     * @param label display name, 1 to 100 characters
-     * @param reference the client's own unique name for the wallet; a request that repeats it creates nothing
-     * @param mnemonic BIP-39 words to import; fresh ones are made without
-     * @param words how many fresh words, 12 or 24; 12 when left out
-     * @param passphrase optional BIP-39 passphrase of up to 256 characters; it is needed to restore the wallet
-     * @param addresses 1 to 1,000 addresses to watch, instead of all that
-     */
+    /** A request to create a wallet from a new mnemonic, an existing mnemonic or watch-only addresses. */
     public record NewWallet(
             @DisplayName
             @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "till 3")
@@ -73,11 +64,7 @@ public final class WalletBodies {
             @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "shop in Kyoto")
             String label) {}
 
-    /**
-     * An entry of the address book to be written.
-     *
-     * @param note at most 500 characters
-     */
+    /** An entry of the address book to be written. */
     public record NewContact(
             @RequiredAddress @Nullable String address,
 

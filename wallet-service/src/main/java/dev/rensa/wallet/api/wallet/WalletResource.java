@@ -110,7 +110,7 @@ public class WalletResource {
                     @Schema(description = "Show no words, and derive the keys from `reference`, as for an enroller")
                     boolean customer,
             @NotNull @Valid WalletBodies.NewWallet body,
-            HttpServerRequest request) {
+            @Context HttpServerRequest request) {
         names.checkNewWallet(request, body.label().strip(), body.reference());
         if (customer || !caller.has(Role.ADMIN)) {
             return customers.answer(body);
@@ -210,7 +210,9 @@ public class WalletResource {
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     public WalletViews.WalletView renameWallet(
-            @PathParam("id") String id, @NotNull @Valid WalletBodies.NewLabel body, HttpServerRequest request) {
+            @PathParam("id") String id,
+            @NotNull @Valid WalletBodies.NewLabel body,
+            @Context HttpServerRequest request) {
         Wallet wallet = lookup.wallet(id);
         names.checkLabel(request, wallet, body.label().strip());
         wallets.rename(wallet.id(), body.label().strip());

@@ -10,18 +10,7 @@ public final class WalletViews {
 
     private WalletViews() {}
 
-    /**
-     * A wallet.
-     *
-     * @param reference the client's own unique name for it
-     * @param watchOnly whether it shows balances and cannot pay
-     * @param address of its first account
-     * @param mnemonic shown once, when the wallet was made with a fresh one
-     * @param balance sum over its accounts at the tip, when one wallet was asked for and a node answers
-     * @param pendingBalance the same once everything that is pending has been mined
-     * @param balanceProblem why there is no balance
-     * @param returned true in the answer that brings back a customer whom the database had lost
-     */
+    /** A wallet. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletView(
             String id,
@@ -61,13 +50,7 @@ public final class WalletViews {
         }
     }
 
-    /**
-     * An account of a wallet.
-     *
-     * @param label display name
-     * @param path BIP-32 path below the mnemonic, where there is one
-     * @param publicKey x-only key in hexadecimal
-     */
+    /** An account of a wallet. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "AccountView")
     public record WalletAccountView(
@@ -82,11 +65,7 @@ public final class WalletViews {
             @Nullable Long pendingBalance,
             @Nullable Long nextNonce) {}
 
-    /**
-     * A page of wallets.
-     *
-     * @param next give it as {@code after} to get the next page; absent on the last page
-     */
+    /** A page of wallets. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record WalletPage(
             List<WalletView> wallets, @Nullable String next) {}

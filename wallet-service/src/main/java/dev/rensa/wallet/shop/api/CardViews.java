@@ -30,14 +30,7 @@ public final class CardViews {
     /** Up to 100 cards, the valid ones first. */
     public record CardList(List<CardView> cards) {}
 
-    /**
-     * A new card. Its code and its link are shown only once.
-     *
-     * @param link to the card's page, relative to the wallet's URL
-     * @param qr the code as an image in SVG
-     * @param revoked the number of cards that it replaces
-     * @param publicLink the whole link, if the wallet knows its public URL
-     */
+    /** A new card. Its code and its link are shown only once. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record IssuedCard(
             String id,

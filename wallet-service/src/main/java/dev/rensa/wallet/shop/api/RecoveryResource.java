@@ -22,6 +22,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -61,7 +62,7 @@ public class RecoveryResource {
     public Response createRecovery(
             @PathParam("asset") @NodeParameters.AssetName String asset,
             @NotNull TillBodies.NewRecovery body,
-            HttpServerRequest request) {
+            @Context HttpServerRequest request) {
         AssetDefinition definition = lookup.definition(asset);
         Recoveries.Progress started = recoveries.start(
                 definition,
@@ -80,7 +81,7 @@ public class RecoveryResource {
     public SaleViews.RecoveryView getRecovery(
             @PathParam("asset") @NodeParameters.AssetName String asset,
             @PathParam("recoveryId") String recoveryId,
-            HttpServerRequest request) {
+            @Context HttpServerRequest request) {
         AssetDefinition definition = lookup.definition(asset);
         Recoveries.Progress found = recoveries
                 .find(recoveryId)

@@ -44,6 +44,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Objects;
@@ -105,7 +106,8 @@ public class SaleResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Accepts a sale in which a card spends points, earns points, or both",
-            description = "The order number identifies the request. Only the state `final` means success.")
+            description =
+                    "The order number identifies the request. After a lost response or a status from 500 on, send the same request again, except after `standstill`. Only the state `final` means success.")
     @APIResponseSchema(value = SaleViews.SaleView.class, responseCode = "202", responseDescription = "The sale")
     @APIResponse(responseCode = "400", description = "card-mistyped, too-many-decimals or malformed-request")
     @APIResponse(responseCode = "404", description = "unknown-card, unknown-wallet or unknown-asset")
@@ -122,7 +124,7 @@ public class SaleResource {
     public Response createSale(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @NotNull @Valid TillBodies.NewSale body,
-            HttpServerRequest request) {
+            @Context HttpServerRequest request) {
         Seller seller = sellers.seller(shop);
         AssetDefinition asset = sellers.asset(body.asset());
         long spent = Objects.requireNonNullElse(units(body.amount(), body.quantity(), "", asset), 0L);
@@ -178,7 +180,7 @@ public class SaleResource {
     public SaleViews.SaleView getSale(
             @PathParam("order") String order,
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
-            HttpServerRequest request) {
+            @Context HttpServerRequest request) {
         return presenter.sale(follow(request, sales.find(sellers.reader(shop), order)), false);
     }
 
@@ -228,7 +230,7 @@ public class SaleResource {
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull TillBodies.NewRefund body,
-            HttpServerRequest request) {
+            @Context HttpServerRequest request) {
         Seller seller = sellers.seller(shop);
         Sale found = sales.find(seller, order);
         AssetDefinition asset = assets.definition(found.terms().asset());

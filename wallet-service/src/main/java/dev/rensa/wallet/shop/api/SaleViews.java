@@ -23,19 +23,7 @@ public final class SaleViews {
     /** What a till's key is for. */
     public record TillView(String name, String shop, String shopName, List<TillAssetView> assets) {}
 
-    /**
-     * A sale as it is now.
-     *
-     * @param till absent if an administrator made it
-     * @param day of the block that made it final; until then, the day that accepted it
-     * @param repeated whether an earlier request made it
-     * @param earlierDay whether this request repeats the order of an earlier day, and so pays no new purchase
-     * @param cancelled whether it was undone while it waited. It then never becomes final
-     * @param state that of the spending, or of the earning if nothing is spent
-     * @param earnState absent if nothing is earned
-     * @param owed earned points that the card's next credits have to pay back
-     * @param undone whether refunds have left nothing of it
-     */
+    /** A sale as it is now. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SaleView(
             String order,
@@ -65,15 +53,7 @@ public final class SaleViews {
             boolean undone,
             List<SaleRefundView> refunds) {}
 
-    /**
-     * One undoing of a sale, or of a part of it.
-     *
-     * @param kept earned points that could not be taken back
-     * @param owed the part of {@code kept} that later credits settle
-     * @param settled what the card has lost at the same time for the debts of other sales
-     * @param expired the part of {@code refunded} that the card does not get, because its last day has passed
-     * @param recipient who got the refunded points; absent if the card did
-     */
+    /** One undoing of a sale, or of a part of it. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SaleRefundView(
             String id,
@@ -96,15 +76,7 @@ public final class SaleViews {
     /** A refund with its sale. */
     public record UndoneSale(boolean repeated, SaleRefundView refund, SaleView sale) {}
 
-    /**
-     * What is final of a whole day. Each amount counts at the time of its block.
-     *
-     * @param pending sales and refunds whose result is not known yet
-     * @param net what was spent, minus what was refunded
-     * @param kept earned points that refunds could not take back, less the debts that were settled
-     * @param owed what cards still owe, from sales of any day
-     * @param promised points that paid sales of any day have not given yet
-     */
+    /** What is final of a whole day. Each amount counts at the time of its block. */
     public record SaleTotals(
             int sales,
             int pending,
@@ -118,12 +90,7 @@ public final class SaleViews {
             Figure owed,
             Figure promised) {}
 
-    /**
-     * The sales of one day, newest first.
-     *
-     * @param untilMillis the first millisecond after the day
-     * @param next give it as {@code before} to get the next page; absent on the last page
-     */
+    /** The sales of one day, newest first. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SalePage(
             String day,

@@ -25,32 +25,20 @@ public final class TillBodies {
 
     /** The code of a card as it was typed. */
     @Retention(RetentionPolicy.RUNTIME)
-    @Schema(description = "The code, as it was scanned or typed", examples = "ZQRZ-HYMS-3N5E-2DVK")
+    @Schema(examples = "ZQRZ-HYMS-3N5E-2DVK")
     @interface TypedCode {}
 
     /** An amount that may be 0. */
     @Retention(RetentionPolicy.RUNTIME)
-    @Schema(
-            description = "In the smallest unit",
-            implementation = Long.class,
-            minimum = "0",
-            maximum = WalletInputs.MOST)
+    @Schema(implementation = Long.class, minimum = "0", maximum = WalletInputs.MOST)
     @interface Units {}
 
     /** The same as a decimal text. */
     @Retention(RetentionPolicy.RUNTIME)
-    @Schema(
-            description = "A decimal text, instead of the amount",
-            implementation = String.class,
-            pattern = WalletInputs.QUANTITY,
-            examples = "120")
+    @Schema(implementation = String.class, pattern = WalletInputs.QUANTITY, examples = "120")
     @interface Decimal {}
 
-    /**
-     * A sale. It spends {@code quantity}, earns {@code earnQuantity}, or both.
-     *
-     * @param asset may be left out if the till has only one
-     */
+    /** A sale. It spends {@code quantity}, earns {@code earnQuantity}, or both. */
     public record NewSale(
             @NotNull @Pattern(regexp = ORDER, message = ORDER_RULE) @Schema(examples = "4712")
             String order,
@@ -80,11 +68,7 @@ public final class TillBodies {
             @Units @Nullable JsonNode earnAmount,
             @Decimal @Nullable JsonNode earnQuantity) {}
 
-    /**
-     * A presented card.
-     *
-     * @param asset all assets of the till when left out
-     */
+    /** A presented card. */
     public record NewCardLook(
             @NotNull @Size(max = MAX_TYPED) @TypedCode String card,
 
@@ -101,8 +85,7 @@ public final class TillBodies {
 
     /** A customer's link. */
     public record NewCardVisit(
-            @NotNull @Size(max = MAX_TYPED) @Schema(description = "The part of the link after #")
-            String secret) {
+            @NotNull @Size(max = MAX_TYPED) String secret) {
 
         @Override
         public String toString() {
