@@ -20,6 +20,7 @@ updates:
   - package-ecosystem: npm
     directories:
       - /examples/typescript
+      - /network-tests/src/test/clients/npm
       - /explorer-service/src/libraries
       - /wallet-service/src/libraries
       - /service-base/src/test/browsers

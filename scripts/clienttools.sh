@@ -4,16 +4,18 @@
 # Sets clienttools to the folder that holds them; installs them once. Fails, having said why, where that cannot be.
 clienttools_find() {
     local wanted=$root/network-tests/src/test/clients example=$root/examples/typescript partial=$home/tools/partial.$$ version
-    version=$(cat "$wanted/requirements.txt" "$example/package-lock.json" | cksum | cut -d ' ' -f 1)
+    version=$(cat "$wanted/requirements.txt" "$wanted/npm/package-lock.json" "$example/package-lock.json" | cksum | cut -d ' ' -f 1)
     clienttools=$home/tools/clients-$version
     [ ! -d "$clienttools" ] || return 0
     clienttools_require python3 -m pip --version && clienttools_require npm --version || return 1
     say "Installing the generators of clients …" >&2
     rm -rf "$partial"
-    mkdir -p "$partial"
+    mkdir -p "$partial/npm"
+    cp "$wanted/npm/package.json" "$wanted/npm/package-lock.json" "$partial/npm"
     cp "$example/package.json" "$example/package-lock.json" "$partial"
     if clienttools_run "$partial" python3 -m pip install --quiet --no-deps --target "$partial/python" \
         --requirement "$wanted/requirements.txt" \
+        && clienttools_run "$partial" npm ci --silent --no-audit --no-fund --ignore-scripts --prefix "$partial/npm" \
         && clienttools_run "$partial" npm ci --silent --no-audit --no-fund --prefix "$partial"; then
         # Of two that install at once the second one's copy is deleted.
         [ -d "$clienttools" ] || mv "$partial" "$clienttools"

@@ -50,6 +50,7 @@ final class ClientTools {
                 copyFiles(ROOT.resolve(folder), work);
             }
             Files.createSymbolicLink(work.resolve("node_modules"), tools.resolve("node_modules"));
+            Files.createSymbolicLink(work.resolve("npm"), tools.resolve("npm"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -57,7 +58,7 @@ final class ClientTools {
     }
 
     /** Folders are left out, because trying an example leaves its packages and generated clients there. */
-    private static void copyFiles(Path folder, Path work) throws IOException {
+    static void copyFiles(Path folder, Path work) throws IOException {
         try (Stream<Path> sources = Files.list(folder)) {
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
                 Files.copy(source, work.resolve(source.getFileName()));
@@ -108,6 +109,8 @@ final class ClientTools {
                 .redirectOutput(output.toFile());
         builder.environment().put("PYTHONPATH", tools.resolve("python") + ":" + work);
         builder.environment().put("NO_PROXY", "127.0.0.1");
+        builder.environment().put("REDOCLY_TELEMETRY", "off");
+        builder.environment().put("REDOCLY_SUPPRESS_UPDATE_NOTICE", "true");
         builder.environment().putAll(environment);
         try {
             Process process = builder.start();

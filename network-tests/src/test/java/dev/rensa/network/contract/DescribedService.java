@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -33,8 +35,44 @@ record DescribedService(String name, URI url, Path document) {
         return new DescribedService(name, url, document);
     }
 
+    /** A service with its file of docs/openapi. */
+    static DescribedService published(String name, URI url) {
+        return new DescribedService(
+                name, url, Path.of(System.getProperty("rensa.root"), "docs/openapi", name + ".json"));
+    }
+
     /** An operation, named by method and path. */
     record Operation(String name, JsonNode description) {
+        String id() {
+            return description.path("operationId").asText();
+        }
+
+        String method() {
+            return name.substring(0, name.indexOf(' ')).toUpperCase(Locale.ROOT);
+        }
+
+        String path() {
+            return name.substring(name.indexOf(' ') + 1);
+        }
+
+        /** The names of its parameters in the query or in the path. */
+        List<String> parameters(String place) {
+            return description
+                    .path("parameters")
+                    .valueStream()
+                    .filter(parameter -> parameter.path("in").asText().equals(place))
+                    .map(parameter -> parameter.path("name").asText())
+                    .toList();
+        }
+
+        List<String> bodyTypes() {
+            return description
+                    .at("/requestBody/content")
+                    .propertyStream()
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+
         @Override
         public String toString() {
             return name;
@@ -56,7 +94,7 @@ record DescribedService(String name, URI url, Path document) {
         return json().at("/components/schemas");
     }
 
-    private JsonNode json() {
+    JsonNode json() {
         try {
             return JSON.readTree(Files.readAllBytes(document));
         } catch (IOException e) {
