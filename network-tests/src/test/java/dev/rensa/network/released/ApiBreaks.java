@@ -27,6 +27,20 @@ final class ApiBreaks {
     /** A group without a quantifier, and its first alternative. */
     private static final Pattern GROUP_OF_ALTERNATIVES = Pattern.compile("\\(([^|()]+)\\|[^()]+\\)(?![*+?{])");
 
+    /** Where the documents up to 0.5 were wrong, or unusable for generators. The JSON of valid calls is unchanged. */
+    private static final List<String> CORRECTIONS = List.of(
+            // These calls never read a body.
+            "(/sales/.order.|/assets/.asset./recoveries/.recoveryId.) get (application/json|413|415) is gone",
+            // A text that is no id was never the `next` of a page.
+            "(/approvals|/audit|/transfers|/wallets/.id./(transfers|payouts)) get before has another pattern",
+            // A line has always refused these two fields.
+            "NewPayout lines items has another .ref",
+            "NewPayoutLine (account|validUntil) is gone",
+            // TransferOrApproval has the fields of both alternatives.
+            "/wallets/.id./(transfers|operations) post 202 application/json has lost an alternative",
+            // The former name collided with a generated type.
+            "/transactions post application/json has another .ref");
+
     private enum Side {
         REQUEST,
         RESPONSE
@@ -59,6 +73,7 @@ final class ApiBreaks {
                 present.at(schemes),
                 (scheme, was, is) -> List.of("type", "scheme", "in", "name")
                         .forEach(keyword -> check.same(scheme, keyword, was, is)));
+        check.breaks.removeIf(found -> CORRECTIONS.stream().anyMatch(found::matches));
         return check.breaks;
     }
 
@@ -67,7 +82,8 @@ final class ApiBreaks {
         require(
                 was.has("security")
                         ? !is.has("security") || values(is.path("security")).containsAll(values(was.path("security")))
-                        : !is.has("security"),
+                        : !is.has("security")
+                                || is.get("security").valueStream().anyMatch(JsonNode::isEmpty),
                 where,
                 "needs other credentials");
         parameters(where, was.path("parameters"), is.path("parameters"));
@@ -118,9 +134,10 @@ final class ApiBreaks {
 
     private void schema(String where, JsonNode was, JsonNode is, Side side) {
         FIXED.stream().filter(was::has).forEach(keyword -> same(where, keyword, was, is));
-        if (was.has("$ref") && compared.add(side + was.get("$ref").asText())) {
-            String pointer = was.get("$ref").asText().substring(1);
-            schema(pointer.substring(pointer.lastIndexOf('/') + 1), released.at(pointer), present.at(pointer), side);
+        if (was.has("$ref") && is.has("$ref") && compared.add(side + " " + was.get("$ref") + is.get("$ref"))) {
+            JsonNode before = released.at(was.get("$ref").asText().substring(1));
+            String pointer = is.get("$ref").asText().substring(1);
+            schema(pointer.substring(pointer.lastIndexOf('/') + 1), before, present.at(pointer), side);
         }
         require(
                 !is.has("enum") || values(is.path("enum")).containsAll(values(was.path("enum"))),
