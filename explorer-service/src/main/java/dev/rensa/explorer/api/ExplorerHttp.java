@@ -54,8 +54,11 @@ class ExplorerHttp implements HttpRules {
         this.admin = admin;
     }
 
-    /** Checks the Host of direct calls. A proxy on this machine may pass on any name, and needs no setting for it. */
+    /** Checks the Host of direct calls. A proxy may pass on any name. It adds a header, or its operator has set the key. */
     void guardAgainstRebinding(@Observes Router router) {
+        if (admin.get().key().isPresent()) {
+            return;
+        }
         BrowserGuard guard = new BrowserGuard(admin.get().allowedHosts(), "rensa.explorer.allowed-hosts", true);
         router.route().order(MethodGuard.ORDER + 1).handler(context -> {
             RequestOrigin origin = RequestOrigin.of(context.request());

@@ -44,9 +44,10 @@ public class CallGuard {
 
     /** A client that sends {@code X-Idempotency-Key} would pay again with each repetition. */
     private static void refuseMisspeltKey(String header) {
-        if (InputNames.resembles(header, IDEMPOTENCY_KEY)) {
+        // Most headers are shorter, and each sale passes here.
+        if (header.length() >= IDEMPOTENCY_KEY.length() - 2 && InputNames.resembles(header, IDEMPOTENCY_KEY)) {
             throw ProblemException.malformed("the header `" + JsonProblems.printable(header)
-                    + "` has no effect: write `" + IDEMPOTENCY_KEY + "`");
+                    + "` has no effect: write `" + IDEMPOTENCY_KEY + "` if this call takes a key");
         }
     }
 

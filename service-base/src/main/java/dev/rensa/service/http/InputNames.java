@@ -42,16 +42,21 @@ final class InputNames {
 
     /** Whether a name is a parameter of some call, or a misspelling of one. */
     static boolean isParameter(String name) {
-        String given = plain(name);
-        return PARAMETERS.stream().anyMatch(known -> isNear(given, known));
+        return isAmong(name, PARAMETERS);
     }
 
     static boolean isField(String name) {
-        return FIELDS.contains(plain(name));
+        return isAmong(name, FIELDS);
     }
 
     static boolean isCursor(String name) {
-        return CURSORS.contains(plain(name));
+        return isAmong(name, CURSORS);
+    }
+
+    /** An underscore begins the names of cache busters, such as {@code _time}. */
+    private static boolean isAmong(String name, Set<String> names) {
+        String given = plain(name);
+        return !name.startsWith("_") && names.stream().anyMatch(known -> isNear(given, known));
     }
 
     /** Whether two names differ at most in case, in punctuation and by one typing error. */

@@ -4,6 +4,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 
 /**
  * A resource method, as its annotations declare it.
@@ -22,6 +23,9 @@ public record Route(
         List<String> produces,
         SortedMap<String, Parameter> query,
         boolean administrative) {
+
+    /** The explorer has the lists of Esplora, whose cursors are part of the path. */
+    private static final Pattern PAGED_BY_PATH = Pattern.compile("/api/(blocks|.*/txs)(/chain|/mempool)?(/\\{\\w+})?");
 
     /** A query parameter with its Java type, and its annotations. */
     public record Parameter(Class<?> type, List<Annotation> annotations) {}
@@ -56,6 +60,7 @@ public record Route(
         boolean isList = query.containsKey("limit")
                 || query.containsKey("after")
                 || query.containsKey("from")
+                || PAGED_BY_PATH.matcher(template).matches()
                 || produces.contains(MediaType.SERVER_SENT_EVENTS);
         return isList ? QueryRules.Call.LIST : QueryRules.Call.READ;
     }

@@ -374,4 +374,11 @@ class ExplorerApiTest {
                 .then()
                 .statusCode(200);
     }
+
+    @Test
+    void shouldRefuseFiltersAndMisspeltCursorsOfAListThatPagesByItsPath() {
+        given().get("/api/blocks?height=1").then().statusCode(400);
+        given().get("/api/blocks?cursr=1").then().statusCode(400);
+        given().get("/api/blocks?_time=1").then().statusCode(200);
+    }
 }

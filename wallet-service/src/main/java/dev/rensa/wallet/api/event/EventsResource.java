@@ -52,7 +52,8 @@ public class EventsResource {
     @Operation(summary = "Streams all changes of transfers and received payments as server-sent events")
     @APIResponse(
             responseCode = "200",
-            description = "Events `transfer`, `received`, `chain`, `gap` and `position`",
+            description = "The events that `types` selects, and always `gap` and `position`. A position is that of"
+                    + " this listener, so it skips no event",
             content =
                     @Content(
                             mediaType = MediaType.SERVER_SENT_EVENTS,

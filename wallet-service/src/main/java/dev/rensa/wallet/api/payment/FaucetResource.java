@@ -55,7 +55,9 @@ public class FaucetResource {
             responseCode = "202",
             responseDescription = "The transfer as it was accepted")
     @APIResponse(responseCode = "404", description = "faucet-off")
-    @APIResponse(responseCode = "422", description = "insufficient-funds, transfer-limit, day-limit, approval-needed")
+    @APIResponse(
+            responseCode = "422",
+            description = "insufficient-funds, transfer-limit, day-limit, approval-needed, idempotency-key-reused")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "429", description = "faucet-client-limit or faucet-recipient-limit")
     public Response requestCoins(

@@ -99,7 +99,7 @@ public class WalletTransferResource {
     @POST
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(summary = "Accepts a transfer. An accepted transfer is never lost or paid twice")
+    @Operation(summary = "Accepts a transfer. Its key is paid once, under the conditions of docs/guarantees.md")
     @APIResponse(
             responseCode = "202",
             description = "The accepted transfer. If the policy requires approval, the approval with `state` "

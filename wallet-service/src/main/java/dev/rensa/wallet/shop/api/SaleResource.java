@@ -107,7 +107,11 @@ public class SaleResource {
     @Operation(
             summary = "Accepts a sale in which a card spends points, earns points, or both",
             description =
-                    "The order number identifies the request. After a lost response or a status from 500 on, send the same request again, except after `standstill`. Only the state `final` means success.")
+                    "The order number identifies the request. After a lost response or a status from 500 on,"
+                            + " send the same request again, except after `standstill`. A sale that has failed needs a new"
+                            + " order number. `order-taken` means that another sale has the number. `order-undone` and"
+                            + " `order-paid` mean that this sale was carried out earlier: do not charge it again."
+                            + " A 404 of a look-up does not cover a request that is still on its way. Only the state `final` means success.")
     @APIResponseSchema(value = SaleViews.SaleView.class, responseCode = "202", responseDescription = "The sale")
     @APIResponse(responseCode = "400", description = "card-mistyped, too-many-decimals or malformed-request")
     @APIResponse(responseCode = "404", description = "unknown-card, unknown-wallet or unknown-asset")
@@ -120,7 +124,10 @@ public class SaleResource {
             description = "insufficient-funds, till-limit, asset-not-allowed, account-frozen, …")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "429", description = "too-many-guesses or too-many-requests")
-    @APIResponse(responseCode = "503", description = "standstill, no-node or busy: nothing was charged")
+    @APIResponse(
+            responseCode = "503",
+            description = "no-node or busy: an earlier attempt may be paid, so repeat the request."
+                    + " standstill: this order is not charged, so take another payment")
     public Response createSale(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @NotNull @Valid TillBodies.NewSale body,
