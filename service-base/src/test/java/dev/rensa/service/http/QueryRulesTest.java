@@ -13,7 +13,7 @@ class QueryRulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        true  | LIST   | limit=1&_=5            |
+            true  | LIST   | limit=1&_=5            |
             true  | CHANGE | limit=1&_=5            | takes only `limit`
             true  | LIST   | Limit=1                | write `limit`
             true  | LIST   | limit=1&limit=2        | `limit` is given 2 times
