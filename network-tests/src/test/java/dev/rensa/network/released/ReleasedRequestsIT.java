@@ -75,7 +75,7 @@ class ReleasedRequestsIT {
                 + " transfer_event transfer_operation transfer received_event received_operation received_payment";
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database);
                 Statement statement = connection.createStatement()) {
-            for (String table : tables.split(" ")) {
+            for (String table : tables.split(" ", -1)) {
                 statement.execute("DELETE FROM " + table);
             }
             statement.execute("DELETE FROM followed_block WHERE height > 1");
