@@ -38,6 +38,9 @@ final class InputNames {
     private static final Set<String> CURSORS =
             names("after before cursor from next offset page pageToken skip start startingAfter");
 
+    /** These would count as misspellings. */
+    private static final Set<String> CACHE_BUSTERS = Set.of("_hash", "_time", "_version");
+
     private InputNames() {}
 
     /** Whether a name is a parameter of some call, or a misspelling of one. */
@@ -53,10 +56,9 @@ final class InputNames {
         return isAmong(name, CURSORS);
     }
 
-    /** An underscore begins the names of cache busters, such as {@code _time}. */
     private static boolean isAmong(String name, Set<String> names) {
         String given = plain(name);
-        return !name.startsWith("_") && names.stream().anyMatch(known -> isNear(given, known));
+        return !CACHE_BUSTERS.contains(name) && names.stream().anyMatch(known -> isNear(given, known));
     }
 
     /** Whether two names differ at most in case, in punctuation and by one typing error. */

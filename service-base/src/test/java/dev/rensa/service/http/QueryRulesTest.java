@@ -26,6 +26,8 @@ class QueryRulesTest {
             false | CHANGE | fee=1                  | `fee`
             false | LIST   | befor=1                | `befor`
             false | READ   | page=2                 | `page`
+            false | LIST   | _page=2                | `_page`
+            false | CHANGE | _time=2                |
             false | READ   | time=1&colour=red      |
             """)
     void shouldRefuseWhatIsAmbiguous(boolean exact, QueryRules.Call call, String query, @Nullable String fault) {

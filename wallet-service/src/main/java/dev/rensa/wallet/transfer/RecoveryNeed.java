@@ -21,9 +21,9 @@ public enum RecoveryNeed {
     NEXT_NONCE,
     /** Refusing a request for the state of its account. */
     REFUSAL,
-    /** Saying that a sale or a payment does not exist, and taking a sale for a new one. */
+    /** Saying that a sale, a refund or a payment does not exist, and taking a sale for a new one. */
     DENIAL,
-    /** Answering the repetition of a stored sale. */
+    /** Looking whether a request repeats a stored sale. */
     REPETITION,
     /** Planning refunds, debts and promised points. */
     EVERYTHING;

@@ -127,7 +127,8 @@ public class SaleResource {
     @APIResponse(
             responseCode = "503",
             description = "no-node or busy: an earlier attempt may be paid, so repeat the request."
-                    + " standstill: this order is not charged, so take another payment")
+                    + " standstill: this attempt charged nothing, so take another payment. If an earlier attempt got"
+                    + " no answer, repeat the sale until it is accepted, and then cancel it")
     public Response createSale(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @NotNull @Valid TillBodies.NewSale body,

@@ -123,6 +123,9 @@ public final class Sales {
 
     private Optional<Charged> earlier(String id, Charge charge) {
         return store.find(id).map(first -> {
+            // A stale node hides a forgotten refund.
+            trigger.require(
+                    RecoveryNeed.DENIAL, () -> orders.issuer(first.terms().asset()));
             forgotten.requireWhole(first.terms());
             // Its refunds may have returned since the first read.
             Sale sale = store.find(id).orElseThrow();
@@ -181,7 +184,9 @@ public final class Sales {
 
     private Charged accept(BlockHash network, String id, Charge charge) {
         standstill().ifPresent(reason -> {
-            phase.requireNow(phase.allows(RecoveryNeed.DENIAL));
+            phase.requireNow(forgotten
+                    .find(network, charge.seller().shop(), charge.order())
+                    .isEmpty());
             throw new ProblemException(
                     WalletProblem.STANDSTILL, reason.detail() + ", so nothing was charged: take another payment");
         });

@@ -166,6 +166,20 @@ class RecoveringShopTest {
     }
 
     @Test
+    void shouldNotConfirmAnUndoneSaleOnAStaleNode() {
+        cafe.sell("coat", 200, 0);
+        long height = cafe.chain.height();
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.undo("coat", null, null, null);
+
+        cafe.chain.goBackTo(height);
+        cafe.putBack(snapshot);
+        cafe.shop.wallet.round();
+
+        assertRefused("busy", () -> cafe.charge("coat", 200, 0));
+    }
+
+    @Test
     void shouldNameTheLostTimeAndFollowARecoveryThatIsRepeated() throws IOException {
         PublicKey next = account("new phone").key();
         cafe.sell("1", 120, 0);

@@ -2,6 +2,7 @@ package dev.rensa.wallet.shop.sale.model;
 
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.key.Account;
@@ -131,9 +132,12 @@ final class Cashiers {
         for (Purchase each : together) {
             boolean isPaid = each.answer == Purchase.Answer.PAID;
             town.require(BusinessRule.BALANCE_IS_SPENDABLE, isPaid || day.isBefore(town.today()), each, each.answer);
-            // A card gains one lot per visit, so clearing two lets the expired ones dwindle.
+            // A card gains one lot per visit, so clearing two lets the expired ones dwindle. A full transaction clears
+            // none.
             int left = expired.applyAsInt(each);
-            boolean isCleared = !isPaid || each.earned == 0 || left <= Math.max(0, before.getOrDefault(each, 0) - 2);
+            boolean isFull = town.ledger.of(each).size() >= AssetBody.MAX_OPERATIONS;
+            boolean isCleared =
+                    !isPaid || each.earned == 0 || isFull || left <= Math.max(0, before.getOrDefault(each, 0) - 2);
             town.require(BusinessRule.EXPIRED_LOTS_ARE_CLEARED, isCleared, each, "leaves", left, "expired lots");
         }
     }
