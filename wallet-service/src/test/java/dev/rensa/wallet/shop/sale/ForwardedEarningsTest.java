@@ -135,7 +135,7 @@ class ForwardedEarningsTest {
         sellHandOverAndRestore(0);
         cafe.shop.wallet.round();
         cafe.shop.wallet.database().update("UPDATE unknown_transaction SET due_at = NULL");
-        cafe.shop.wallet.round();
+        cafe.shop.recover();
 
         Cafe.assertRefused("order-paid", () -> cafe.charge("1", 0, 50));
     }

@@ -104,7 +104,8 @@ class SaleCallsTest {
         assertRefused("unknown-asset", () -> cafe.charge("1", 5_000, 0));
         cafe.putBack(cafe.database);
         cafe.shop.wallet.round();
-        assertRefused("unknown-asset", () -> cafe.charge("1", 5, 0));
+        // After a start, the blocks that the node lacks could hold a forgotten sale.
+        assertRefused("busy", () -> cafe.charge("1", 5, 0));
     }
 
     @Test

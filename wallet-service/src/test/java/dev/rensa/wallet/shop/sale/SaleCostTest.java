@@ -108,6 +108,7 @@ class SaleCostTest {
         try (CountingDatabase database = new CountingDatabase(directory);
                 ShopBench shop = withStoppedClock(database.database(), directory, chain)) {
             Bookkeeper books = new Bookkeeper(shop.wallet.nodes(), new JdbcBookStore(shop.wallet.database()));
+            shop.node.setHearsQuorum(true);
             shop.wallet.round();
             sell(shop, chain, books, charges.subList(0, 1));
             Cost before = Cost.soFar(database, shop.node);
