@@ -157,7 +157,7 @@ class SeededAssetFaultsTest {
             Transfer now = wallet.current(before);
             assertThat(trade.minedFor(before))
                     .as("%s with -Dseed=%d", now.status(), seed)
-                    .isEqualTo(listed.contains(before.id()) ? List.of() : List.of(before.paidOperations()));
+                    .isEqualTo(listed.contains(before.id()) ? List.of() : List.of(trade.repetitionOf(before, wallet)));
             assertThat(now.state() == TransferState.FINAL).isNotEqualTo(listed.contains(before.id()));
             assertThat(trade.salesOf(before))
                     .as("the sales of a refund with -Dseed=%d", seed)
