@@ -13,7 +13,6 @@ import java.util.Map;
  */
 public final class AuxiliaryCheck implements AutoCloseable {
 
-    private static final Secp256k1 LIBRARY = Secp256k1.get();
     private static final int LENGTH = 32;
 
     /** Negated if need be, so that its point has an even y. */
@@ -30,8 +29,8 @@ public final class AuxiliaryCheck implements AutoCloseable {
 
     public AuxiliaryCheck(PrivateKey key) {
         byte[] given = key.toBytes();
-        boolean isOdd = (LIBRARY.pubkeyCreate(given)[2 * LENGTH] & 1) == 1;
-        this.secret = isOdd ? LIBRARY.privKeyNegate(given) : given.clone();
+        boolean isOdd = (Secp256k1.get().pubkeyCreate(given)[2 * LENGTH] & 1) == 1;
+        this.secret = isOdd ? Secp256k1.get().privKeyNegate(given) : given.clone();
         this.publicKey = key.publicKey().toBytes();
         wipe(given);
     }
@@ -41,9 +40,9 @@ public final class AuxiliaryCheck implements AutoCloseable {
         byte[] r = Arrays.copyOf(signature.uncopied(), LENGTH);
         byte[] s = Arrays.copyOfRange(signature.uncopied(), LENGTH, 2 * LENGTH);
         byte[] challenge = Sha256.taggedHash("BIP0340/challenge", r, publicKey, message32);
-        byte[] product = LIBRARY.privKeyTweakMul(secret, LIBRARY.privKeyNegate(challenge));
-        byte[] nonce = LIBRARY.privKeyTweakAdd(product, s);
-        byte[] negated = LIBRARY.privKeyNegate(nonce);
+        byte[] product = Secp256k1.get().privKeyTweakMul(secret, Secp256k1.get().privKeyNegate(challenge));
+        byte[] nonce = Secp256k1.get().privKeyTweakAdd(product, s);
+        byte[] negated = Secp256k1.get().privKeyNegate(nonce);
         Fingerprint fingerprint =
                 new Fingerprint(Hash.of(message32), Hash.of(Sha256.hash(nonce)), Hash.of(Sha256.hash(negated)));
         wipe(product, nonce, negated);
