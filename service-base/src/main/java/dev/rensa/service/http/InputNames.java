@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The names that have a meaning in one of the three APIs. Whoever sends one expects an effect. A service does not have
+ * The names that have a meaning in one of the three APIs. A client expects them to work. A service does not have
  * the routes of the others, so the names are listed here. {@code RestToolsIT} compares them with the OpenAPI files.
  */
 final class InputNames {

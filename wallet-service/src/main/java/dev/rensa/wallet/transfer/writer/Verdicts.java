@@ -78,7 +78,7 @@ public final class Verdicts {
         return Fate.decide(new Evidence(transfer, finding, match, knowsPast(transfer), wasFinal, steps, journal.now()));
     }
 
-    /** Whoever cancels a held transfer of a backup answers for the transactions that the wallet cannot read. */
+    /** An operator who cancels a held transfer of a backup accepts that an unread transaction may have paid it. */
     private boolean knowsPast(Transfer transfer) {
         if (transfer.isHeld()) {
             return phase.allows(RecoveryNeed.PAST) || phase.state().waits().contains(RecoveryWait.OLD_BLOCKS);

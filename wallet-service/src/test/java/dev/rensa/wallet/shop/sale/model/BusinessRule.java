@@ -29,7 +29,7 @@ enum BusinessRule {
     KEY_PAYS_ONCE,
     /** A used key with other content is refused or fails, and the answer names that reason. */
     USED_KEY_IS_REPORTED,
-    /** A client that is told of a failure may pay again with a new key. */
+    /** A client that sees a failure may pay again with a new key. */
     FAILURE_MEANS_UNPAID,
     /** A covered payment is accepted, and is paid unless its deadline passes or its node is stale. */
     PAYMENT_ARRIVES,
