@@ -7,7 +7,7 @@ CLUSTER_RELEASED_QUORUM=a892541d
 # The last release whose links between nodes are not encrypted by default. ./rensa test upgrade replaces its validators too.
 CLUSTER_RELEASED_PLAIN=105ee3c9
 # The last release, which .ci/rehearsal and ./rensa test upgrade start from.
-CLUSTER_RELEASED_LAST=12932791
+CLUSTER_RELEASED_LAST=79968f20
 # The first release with tills. ./rensa test upgrade runs its wallet beside this one.
 CLUSTER_RELEASED_SALES=12932791
 CLUSTER_TAG=cluster-test
