@@ -95,13 +95,12 @@ public final class CanonicalChain {
      * transactions for a further block.
      */
     public OptionalLong heightOfQuorum() {
-        if (!best.hearsQuorum()) {
+        // The height is read last, so it includes a block that has just taken those transactions.
+        if (!best.hearsQuorum() || !best.pending(null).transactions().isEmpty()) {
             return OptionalLong.empty();
         }
         StatusView status = status();
-        return status.mempoolTransactions() > 0
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(status.height(), status.sync().targetHeight()));
+        return OptionalLong.of(Math.max(status.height(), status.sync().targetHeight()));
     }
 
     /** Whether another node proves a block, whatever the best one says. */

@@ -21,10 +21,9 @@ public enum RecoveryNeed {
     NEXT_NONCE,
     /** Refusing a request for the state of its account. */
     REFUSAL,
-    /** Saying that a sale, a refund or a payment does not exist, and taking a sale for a new one. */
+    /** Saying that a sale, a refund or a payment does not exist, and answering a request for a sale. */
     DENIAL,
-    /** Looking whether a request repeats a stored sale. */
-    REPETITION,
+
     /** Planning refunds, debts and promised points. */
     EVERYTHING;
 
@@ -39,7 +38,6 @@ public enum RecoveryNeed {
             case NEXT_NONCE -> EnumSet.of(BLOCKS, OLD_BLOCKS, NODE, REPAYMENTS);
             case REFUSAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, NODE, REPAYMENTS);
             case DENIAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, SALES);
-            case REPETITION -> EnumSet.of(BLOCKS, SALES);
 
             case EVERYTHING -> EnumSet.allOf(RecoveryWait.class);
         };

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 public enum RecoveryWait {
     BLOCKS("the blocks that it has not read"),
     OLD_BLOCKS("blocks that no usable node has"),
-    NEW_BLOCK("a new block, or an own node that is connected to a quorum of validators"),
+    NEW_BLOCK("a new block, or an idle own node that is connected to a quorum of validators"),
     SALES("the sales that the ledger has and the database lacks"),
     NODE("a ready node with all blocks that it has read"),
     REPAYMENTS("the payments that the ledger has lost");

@@ -97,6 +97,11 @@ public final class Cards {
         });
     }
 
+    /** The same without a limit on guesses, so no answer to a caller may contain the result. */
+    public Optional<Account> findHolder(CardCode code) {
+        return store.holder(code.hash());
+    }
+
     /** The valid card of a link. The rate limit for callers without a key slows guessing down. */
     public Card linked(CardSecret secret) {
         return valid(store.find(secret.code().hash()));

@@ -101,7 +101,8 @@ public final class Sales {
     /** Accepts a sale. A repetition is answered before anything else is checked, because that may have changed since. */
     public Charged charge(Charge charge) {
         BlockHash network = nodes.requireNetwork().hash();
-        phase.require(RecoveryNeed.REPETITION);
+        // A stale node hides a forgotten sale, and the forgotten refund of a stored one.
+        trigger.require(RecoveryNeed.DENIAL, () -> knownAccount(charge));
         String id = Sale.id(network, charge.seller().shop(), charge.order());
         return locks.holding(
                 id,
@@ -109,9 +110,12 @@ public final class Sales {
                     try {
                         return accept(network, id, charge);
                     } catch (TransferRefusedException | ProblemException e) {
-                        // Another replica may have accepted the same request meanwhile, which took the points or the
-                        // limit.
-                        return earlier(id, charge).orElseThrow(() -> isUsedKey(e) ? orderTaken(charge.order()) : e);
+                        // A refusal tells the till that nothing is paid. But the sale may still return from the ledger,
+                        // or another replica may just have accepted it.
+                        return forgotten
+                                .find(network, charge.seller().shop(), charge.order())
+                                .flatMap(_ -> earlier(id, charge))
+                                .orElseThrow(() -> isUsedKey(e) ? orderTaken(charge.order()) : e);
                     }
                 }));
     }
@@ -123,9 +127,6 @@ public final class Sales {
 
     private Optional<Charged> earlier(String id, Charge charge) {
         return store.find(id).map(first -> {
-            // A stale node hides a forgotten refund.
-            trigger.require(
-                    RecoveryNeed.DENIAL, () -> orders.issuer(first.terms().asset()));
             forgotten.requireWhole(first.terms());
             // Its refunds may have returned since the first read.
             Sale sale = store.find(id).orElseThrow();
@@ -184,16 +185,12 @@ public final class Sales {
 
     private Charged accept(BlockHash network, String id, Charge charge) {
         standstill().ifPresent(reason -> {
-            phase.requireNow(forgotten
-                    .find(network, charge.seller().shop(), charge.order())
-                    .isEmpty());
             throw new ProblemException(
                     WalletProblem.STANDSTILL, reason.detail() + ", so nothing was charged: take another payment");
         });
         Seller seller = charge.seller();
         Account holder = cards.holder(charge.card(), seller.guesser());
-        trigger.require(
-                RecoveryNeed.DENIAL, () -> knownAccount(holder, charge.asset().id()));
+
         phase.require(() -> forgotten.areExamined(network, holder.key()));
         // A cancellation needs this answer, also when no node can be asked.
         var _ = orders.couldRefund(charge.asset().id());
@@ -233,9 +230,10 @@ public final class Sales {
                 false);
     }
 
-    private Optional<Account> knownAccount(Account holder, AssetId asset) {
+    private Optional<Account> knownAccount(Charge charge) {
+        AssetId asset = charge.asset().id();
         return orders.issuer(asset)
-                .or(() -> Optional.of(holder)
+                .or(() -> cards.findHolder(charge.card())
                         .filter(it -> assets.lots(it.key(), asset).known()));
     }
 

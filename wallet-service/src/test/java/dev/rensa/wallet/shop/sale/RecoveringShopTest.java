@@ -10,6 +10,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation.HandOver;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -250,6 +252,73 @@ class RecoveringShopTest {
 
         assertRefused("busy", () -> cafe.sale("1"));
         assertRefused("busy", () -> cafe.charge("1", 120, 0));
+    }
+
+    /** The sale reaches its block only after the recovery phase, so only its own order number waits for it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"card-revoked", "standstill"})
+    void shouldRefuseNoSaleThatIsAboutToReturn(String refusal) {
+        TestDatabase snapshot = cafe.snapshot();
+        long height = cafe.chain.height();
+        cafe.charge("1", 120, 0);
+        cafe.shop.wallet.lookUntil(() -> cafe.chain.mempoolSize() == 1);
+        List<Transaction> forgotten = cafe.chain.mine().transactions();
+        cafe.chain.goBackTo(height);
+        cafe.putBack(snapshot);
+        cafe.shop.recover();
+        cafe.shop.node.submit(forgotten);
+        cafe.chain.mine();
+        if (refusal.equals("standstill")) {
+            cafe.shop.node.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "too few validators"));
+        } else {
+            cafe.shop.cards.replaceAll(cafe.hanako.wallet(), "admin");
+        }
+        cafe.shop.wallet.round();
+
+        assertRefused(refusal, () -> cafe.charge("2", 120, 0));
+        assertRefused("busy", () -> cafe.charge("1", 120, 0));
+
+        cafe.shop.recover();
+        assertThat(cafe.charge("1", 120, 0).repeated()).isTrue();
+        assertThat(cafe.balance()).isEqualTo(380);
+    }
+
+    @Test
+    void shouldNotWaitForATransactionThatNoBlockCanTake() {
+        TestDatabase snapshot = cafe.snapshot();
+        long height = cafe.chain.height();
+        cafe.charge("leaves a gap", 10, 0);
+        cafe.charge("waits behind it", 10, 0);
+        cafe.shop.wallet.lookUntil(() -> cafe.chain.mempoolSize() == 2);
+        Transaction second = cafe.chain.mine().transactions().getLast();
+        cafe.chain.goBackTo(height);
+        cafe.putBack(snapshot);
+        cafe.shop.node.submit(List.of(second));
+        cafe.shop.node.setHearsQuorum(true);
+        cafe.shop.wallet.round();
+
+        assertThat(cafe.chain.mempoolSize()).isOne();
+        assertRefused("unknown-order", () -> cafe.sale("1"));
+    }
+
+    @Test
+    void shouldReportARefundThatBothDatabaseAndLedgerHaveLost() {
+        cafe.sell("coat", 200, 0);
+        long height = cafe.chain.height();
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.undo("coat", null, null, "return");
+        cafe.putBack(snapshot);
+        cafe.shop.recover();
+
+        cafe.chain.restore(height, Duration.ofMinutes(10));
+        cafe.shop.recover();
+
+        assertThat(cafe.sale("coat").refunds())
+                .extracting(it -> it.step().reason().code())
+                .containsExactly("payment-lost");
+        cafe.undo("coat", null, null, null);
+        cafe.undo("coat", null, null, "return");
+        assertThat(cafe.balance()).isEqualTo(500);
     }
 
     /** The node deletes the blocks after the wallet has read them, so that no sale can return. */

@@ -75,9 +75,7 @@ final class WalletRestore {
         office.after(knownPayments).forEach(each -> early.add(() -> repetition.accept(each)));
         early.add(() -> office.pay().mayFail = isStale);
         early.add(() -> forgotten.forEach(cashiers::lookUp));
-        early.add(() -> forgotten.stream()
-                .filter(it -> (isLate || !it.hasReturns) && town.oneIn(2))
-                .forEach(cashiers::repeat));
+        early.add(() -> forgotten.stream().filter(_ -> town.oneIn(2)).forEach(cashiers::repeat));
         if (unanswered.isEmpty()) {
             early.addSaleAndUndo();
         }
