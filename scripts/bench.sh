@@ -28,8 +28,8 @@ Measures the named parts, by default all but soak, history, backup and up. docs/
   q  finality      four validators: rates of coins and assets, and time to finality
   r  history       joining, backing up and restoring on a young and an old chain
   s  backup        the wallet's backup and restore with a long history
-  t  sales         many tills that spend and earn points, in turn with release 0.4
-  u  up            ./rensa up and status, in turn with release 0.4
+  t  sales         many tills that spend and earn points, in turn with the last release
+  u  up            ./rensa up and status, in turn with the last release
 
 Options, with the parts that they apply to:
   --quick               small sizes, some minutes for everything
@@ -52,7 +52,7 @@ Options, with the parts that they apply to:
   --databases NAMES     k, t: databases of the wallet (default sqlite,postgresql)
   --rows NAMES          t: what is measured (default main,spend,latency,blocks); also redemption, replicas and long
   --sales N             t: sales of the row long (default 200000)
-  --against FOLDER      t, u: a packaged checkout of 0.4, or none (default: 0.4 is built once; none with --quick)
+  --against FOLDER      t, u: a packaged checkout, or none (default: the last release, built once; none with --quick)
   --checkout FOLDER     t, u: a packaged checkout to measure instead of this one
   --jfr FOLDER          t: write flight recordings of the wallet and a node, for each row
   --markdown FILE       also write the figures as a table; it replaces only such a table
@@ -68,19 +68,19 @@ bench_command() {
     local classes="$root/benchmarks/target/classes:$root/benchmarks/target/lib/*:$root/network-tests/target/classes"
     classes=$classes:$root/cli/target/classes:$root/client/target/classes
     commit=$(git -C "$root" rev-parse --short HEAD 2>/dev/null) || commit=unknown
-    if git -C "$root" cat-file -e "$CLUSTER_RELEASED_SALES^{commit}" 2>/dev/null; then
-        release=$home/released/$CLUSTER_RELEASED_SALES
+    if git -C "$root" cat-file -e "$CLUSTER_RELEASED_LAST^{commit}" 2>/dev/null; then
+        release=$home/released/$CLUSTER_RELEASED_LAST
     fi
     set -- -Dbench.commit="$commit" -Dbench.release="$release" \
         -cp "$classes:$node/app/*:$node/lib/main/*:$node/lib/boot/*" "$@"
     bench_java "$@" || status=$?
     # With this status the program asks for the release, before it measures anything.
     [ "$status" -eq 75 ] || return "$status"
-    say "Building release 0.4 for the comparison."
-    upgrade_build "$CLUSTER_RELEASED_SALES" node-service
-    upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
-    upgrade_build "$CLUSTER_RELEASED_SALES" explorer-service
-    upgrade_build "$CLUSTER_RELEASED_SALES" cli
+    say "Building the last release for the comparison."
+    upgrade_build "$CLUSTER_RELEASED_LAST" node-service
+    upgrade_build "$CLUSTER_RELEASED_LAST" wallet-service
+    upgrade_build "$CLUSTER_RELEASED_LAST" explorer-service
+    upgrade_build "$CLUSTER_RELEASED_LAST" cli
     bench_java "$@"
 }
 

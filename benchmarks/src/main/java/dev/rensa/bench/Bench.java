@@ -43,7 +43,7 @@ public final class Bench {
     /** Fifty nodes in this process have nothing to say; kept here, since a logger that nobody holds forgets its level. */
     private static final Logger NODES = Logger.getLogger("dev.rensa.node");
 
-    /** With this status scripts/bench.sh builds release 0.4, and starts the benchmark again. */
+    /** With this status scripts/bench.sh builds the last release, and starts the benchmark again. */
     private static final int NEEDS_RELEASE = 75;
 
     private Bench() {}

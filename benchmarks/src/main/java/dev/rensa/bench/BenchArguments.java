@@ -186,13 +186,14 @@ final class BenchArguments {
                 rows,
                 quick ? 300 : 2_000,
                 warmUp,
+                quick ? 1 : 60,
                 requireNonNullElse(sales, quick ? 5_000 : 200_000),
                 Optional.ofNullable(checkout).map(BenchArguments::packaged),
                 release(),
                 Optional.ofNullable(recordings));
     }
 
-    /** The script names the folder for release 0.4 if the repository has its commit. */
+    /** The script names the folder for the last release if the repository has its commit. */
     private Optional<Path> release() {
         if (against != null) {
             if (letters().contains("u") && !against.equals("none") && !UpBench.isPackaged(Path.of(against))) {

@@ -53,7 +53,10 @@ class BenchIT {
     void shouldMeasureSales() throws IOException {
         // This checkout stands in for the release.
         assertThat(bench("sales --databases sqlite --rows main,blocks --against ."))
-                .contains("| spend and earn, 256 tills, SQLite |", "per block of one sale, SQLite |", " of 0.4 |");
+                .contains(
+                        "| spend and earn, 256 tills, SQLite |",
+                        "per block of one sale, SQLite |",
+                        " of the baseline |");
         assertThat(bench("sales --databases postgresql --rows main,redemption,replicas"))
                 .contains("| spend and earn, 256 tills, PostgreSQL |", "two replicas against one |");
     }

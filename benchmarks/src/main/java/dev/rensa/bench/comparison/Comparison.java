@@ -23,15 +23,16 @@ public final class Comparison {
     /** Takes the warm rate of the node in the same run. */
     public void run(double nodePerSecond) {
         if (isInstalled(Anvil.COMMAND)) {
-            compare("node", nodePerSecond, new Anvil(directory.resolve(Anvil.COMMAND)));
+            compare("node", 1, nodePerSecond, new Anvil(directory.resolve(Anvil.COMMAND)));
         }
         if (isInstalled(Bitcoind.COMMAND)) {
-            compare("node", nodePerSecond, new Bitcoind(directory.resolve(Bitcoind.COMMAND)));
+            compare("node", 1, nodePerSecond, new Bitcoind(directory.resolve(Bitcoind.COMMAND)));
         }
         if (isInstalled(CometCoins.COMMAND)) {
             SingleRequestBench.Validators rensa = bench.measureValidators();
             compare(
                     "4 validators",
+                    SingleRequestBench.VALIDATORS,
                     rensa.perSecond(),
                     new CometCoins(directory.resolve(CometCoins.COMMAND), rensa.spacingMillis()));
         }
@@ -45,9 +46,9 @@ public final class Comparison {
         return installed;
     }
 
-    private void compare(String rensa, double rensaPerSecond, MeasuredProgram other) {
+    private void compare(String rensa, int nodes, double rensaPerSecond, MeasuredProgram other) {
         try (other) {
-            double ratio = rensaPerSecond / bench.measure(other);
+            double ratio = rensaPerSecond / bench.measure(other, nodes);
             String what = "single requests, " + rensa + " ÷ " + other.name();
             report.add(Figure.of("f", what, ratio, "×", "both warm; " + other.version()));
         }

@@ -24,6 +24,11 @@ record Processes(List<Long> ids) {
                 .sum();
     }
 
+    /** CPU time of the JIT compilers since the start; 0 on systems other than Linux. */
+    double compilersMillis() {
+        return ids.stream().mapToLong(Processes::compilerMillis).sum();
+    }
+
     /** Bytes of their calls to write, also to sockets; 0 on systems other than Linux. */
     double writtenBytes() {
         return ioCounter("wchar:");

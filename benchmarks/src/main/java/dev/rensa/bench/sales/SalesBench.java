@@ -18,12 +18,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** (t) Sales of many customers through the wallet and four validators, in turn with release 0.4. */
+/** (t) Sales of many customers through the wallet and four validators, in turn with the last release. */
 public final class SalesBench {
 
     private static final int FULL_LOAD = 256;
     private static final int BUSY_SHOP = 32;
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 7;
+    private static final int FIRST_ROUNDS = 6;
+
+    /** The compilers are quiet below this share of the services' CPU time. */
+    private static final double QUIET_SHARE = 0.1;
+
     private static final int TENTHS = 10;
 
     /** It gets only half of the requests, and its compilers share the cores with a replica that is already fast. */
@@ -64,7 +69,8 @@ public final class SalesBench {
                 plan.release().ifPresent(release -> turns.add(() -> start(Version.release(release), "release")));
             }
             SaleKind first = has(Row.MAIN) ? SaleKind.SPEND_AND_EARN : SaleKind.SPEND;
-            turns.each(network -> shown("warm-up", network, network.sell(first, FULL_LOAD, plan.warmUp())));
+            firstLoad(turns, first);
+            awaitQuietCompilers(turns, first);
             if (has(Row.MAIN)) {
                 atFullLoad("spend and earn", measure(turns, Row.MAIN, first, FULL_LOAD, plan.round()));
                 memoryAndBacklog(turns);
@@ -88,6 +94,34 @@ public final class SalesBench {
         return new ShopNetwork(version, database, directory.resolve(folder), plan.customers());
     }
 
+    private void firstLoad(Turns turns, SaleKind kind) {
+        List<Double> rates = turns
+                .rounds(
+                        FIRST_ROUNDS,
+                        network -> shown("first load", network, network.sell(kind, FULL_LOAD, plan.round())))
+                .stream()
+                .map(rounds -> rounds.all().stream()
+                                .mapToDouble(SalesRound::sales)
+                                .sum()
+                        / rounds.all().stream().mapToDouble(SalesRound::seconds).sum())
+                .toList();
+        add("the first " + plan.warmUp().toSeconds() + " s of load", "sales/s", rates);
+    }
+
+    private void awaitQuietCompilers(Turns turns, SaleKind kind) {
+        for (int round = 0; round < plan.maxWarmUpRounds(); round++) {
+            List<SalesRound> last =
+                    turns.each(network -> shown("warm-up", network, network.sell(kind, FULL_LOAD, plan.round())));
+            if (last.stream().allMatch(each -> isQuiet(each.compilersShare()))) {
+                return;
+            }
+        }
+    }
+
+    private static boolean isQuiet(double compilersShare) {
+        return Math.abs(compilersShare) < QUIET_SHARE;
+    }
+
     /** An uncounted turn comes first. It takes the change of load, and the timeouts after a long suspension. */
     private List<Rounds<SalesRound>> measure(Turns turns, Row row, SaleKind kind, int tills, Duration round) {
         String name = row.name().toLowerCase(Locale.ROOT);
@@ -99,7 +133,7 @@ public final class SalesBench {
         return rounds;
     }
 
-    /** Only the current version can pack the sales of the main row. That work must not count for this row. */
+    /** Packing the sales of the main row must not count for this row. */
     private void spendOnly(Turns turns) {
         turns.awaitPacking();
         List<Long> before = turns.each(ShopNetwork::unpacked);
@@ -114,7 +148,15 @@ public final class SalesBench {
     }
 
     private void atFullLoad(String kind, List<Rounds<SalesRound>> rounds) {
-        addMedian(kind + ", " + FULL_LOAD + " tills", "sales/s", rounds, SalesRound::perSecond);
+        boolean isSteady = rounds.stream().allMatch(version -> isQuiet(version.median(SalesRound::compilersShare)));
+        PairedRounds rate = new PairedRounds(rounds, SalesRound::perSecond);
+        report.add(Figure.of(
+                "t",
+                kind + ", " + FULL_LOAD + " tills, " + database.title(),
+                rate.median(),
+                "sales/s",
+                (isSteady ? "steady; " : "not steady: the compilers are busy; ") + rate.note()));
+        addMedian(kind + ", all services' CPU per sale", "ms", rounds, round -> round.perSale(Usage::servicesMillis));
         addMedian(kind + ", written per sale", "KB", rounds, round -> round.perSale(Usage::bytes) / 1e3);
         addMedian(kind + ", to the disk per sale", "KB", rounds, round -> round.perSale(Usage::diskBytes) / 1e3);
         addMedian(kind + ", wallet's CPU per sale", "ms", rounds, round -> round.perSale(Usage::walletMillis));
@@ -206,7 +248,7 @@ public final class SalesBench {
     }
 
     private String details(SalesRound round) {
-        return "p50 %,.0f ms; %.1f sales per block; per sale %,.0f KB, wallet %.2f ms, nodes %.2f ms%s"
+        return "p50 %,.0f ms; %.1f sales per block; per sale %,.0f KB, wallet %.2f ms, nodes %.2f ms%s; compilers %.0f %%"
                 .formatted(
                         round.p50Millis(),
                         1 / round.perSale(Usage::blocks),
@@ -215,19 +257,21 @@ public final class SalesBench {
                         round.perSale(Usage::nodesMillis),
                         database == Store.SQLITE
                                 ? ""
-                                : ", server %.2f ms".formatted(round.perSale(Usage::serverMillis)));
+                                : ", server %.2f ms".formatted(round.perSale(Usage::serverMillis)),
+                        100 * round.compilersShare());
     }
 
     private void addMedian(
             String what, String unit, List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRound> value) {
-        add(what, unit, versions.stream().map(rounds -> rounds.median(value)).toList());
+        PairedRounds paired = new PairedRounds(versions, value);
+        report.add(Figure.of("t", what + ", " + database.title(), paired.median(), unit, paired.note()));
     }
 
     /** Takes the figure of the current version, and then that of the release if it runs. */
     private void add(String what, String unit, List<Double> values) {
         String note = values.size() == 1
                 ? ""
-                : "%.2f × the %,.1f of 0.4".formatted(values.getFirst() / values.getLast(), values.getLast());
+                : "%.2f × the %,.1f of the baseline".formatted(values.getFirst() / values.getLast(), values.getLast());
         report.add(Figure.of("t", what + ", " + database.title(), values.getFirst(), unit, note));
     }
 }

@@ -10,10 +10,11 @@ import java.util.Optional;
 /**
  * What part t measures.
  *
- * @param warmUp of each version; a round takes a sixth of it
+ * @param warmUp the first load of each version, which is reported apart. A round takes a sixth of it
+ * @param maxWarmUpRounds how many further rounds may wait for the compilers
  * @param sales of the row {@code long}
  * @param checkout a packaged checkout that is measured instead of this one
- * @param release a packaged checkout of 0.4 to compare with
+ * @param release a packaged checkout to compare with
  * @param recordings a folder for files of the flight recorder
  */
 public record SalesPlan(
@@ -21,6 +22,7 @@ public record SalesPlan(
         List<Row> rows,
         int customers,
         Duration warmUp,
+        int maxWarmUpRounds,
         int sales,
         Optional<Path> checkout,
         Optional<Path> release,

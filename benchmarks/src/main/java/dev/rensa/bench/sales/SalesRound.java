@@ -15,9 +15,16 @@ record SalesRound(int sales, double seconds, double p50Millis, Usage before, Usa
             double walletMillis,
             double serverMillis,
             double nodesMillis,
+            double compilersMillis,
             double bytes,
             double diskBytes,
-            long blocks) {}
+            long blocks) {
+
+        /** The CPU time of all services, without their compilers. */
+        double servicesMillis() {
+            return walletMillis + serverMillis + nodesMillis;
+        }
+    }
 
     double perSecond() {
         return sales / seconds;
@@ -25,6 +32,11 @@ record SalesRound(int sales, double seconds, double p50Millis, Usage before, Usa
 
     double used(ToDoubleFunction<Usage> what) {
         return what.applyAsDouble(after) - what.applyAsDouble(before);
+    }
+
+    /** The compilers' share of the services' CPU time. It is negative if a compiler thread has ended. */
+    double compilersShare() {
+        return used(Usage::compilersMillis) / (used(Usage::compilersMillis) + used(Usage::servicesMillis));
     }
 
     double perSale(ToDoubleFunction<Usage> what) {

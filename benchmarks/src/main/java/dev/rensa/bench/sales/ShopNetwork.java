@@ -160,6 +160,7 @@ final class ShopNetwork implements AutoCloseable {
                 walletProcesses().cpuMillis(),
                 server.cpuMillis(),
                 nodeProcesses().cpuMillis(),
+                walletProcesses().compilersMillis() + nodeProcesses().compilersMillis(),
                 walletProcesses().writtenBytes() + server.writtenBytes(),
                 walletProcesses().diskBytes() + server.diskBytes(),
                 nodes().getFirst().client().status().height());

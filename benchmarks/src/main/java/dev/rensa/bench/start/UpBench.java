@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** (u) How long a user waits for {@code ./rensa up} and {@code ./rensa status}, in turn with release 0.4. */
+/** (u) How long a user waits for {@code ./rensa up} and {@code ./rensa status}, in turn with the last release. */
 public final class UpBench {
 
     private static final int ROUNDS = 3;
@@ -62,7 +62,7 @@ public final class UpBench {
             Rounds<Double> rounds = own.rounds(what);
             double median = rounds.median(it -> it);
             String comparison = other.map(version -> version.rounds(what).median(it -> it))
-                    .map(before -> "%.0f %% of 0.4's %,.0f ms; ".formatted(100 * median / before, before))
+                    .map(before -> "%.0f %% of the baseline's %,.0f ms; ".formatted(100 * median / before, before))
                     .orElse("");
             report.add(Figure.of("u", what, median, "ms", comparison + rounds.text(it -> it)));
         }

@@ -15,7 +15,8 @@ public final class SingleRequestBench {
     private static final int WARM_ROUNDS = 3;
     private static final Duration MINING_BOUND = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(10);
-    private static final int VALIDATORS = 4;
+
+    public static final int VALIDATORS = 4;
 
     private final Report report;
     private final Path directory;
@@ -42,19 +43,23 @@ public final class SingleRequestBench {
     /** Measures a new node and returns its warm rate. */
     public double measureNode() {
         try (MeasuredNode node = new MeasuredNode(directory.resolve("single"))) {
-            return measure(node);
+            return measure(node, 1);
         }
     }
 
     /** Measures four new validators, of which the first gets all requests. */
     public Validators measureValidators() {
         try (MeasuredNode validators = new MeasuredNode(directory.resolve("validators"), VALIDATORS)) {
-            return new Validators(measure(validators), validators.spacingMillis());
+            return new Validators(measure(validators, VALIDATORS), validators.spacingMillis());
         }
     }
 
-    /** Measures a program that has had no load yet, and returns its warm rate in transfers per second. */
-    public double measure(MeasuredProgram program) {
+    /**
+     * Measures a program that has had no load yet, and returns its warm rate in transfers per second.
+     *
+     * @param nodes how many of its processes check each signature
+     */
+    public double measure(MeasuredProgram program, int nodes) {
         Round first = round(program);
         // The second round only warms up.
         round(program);
@@ -63,7 +68,7 @@ public final class SingleRequestBench {
         Round warm = new Round(
                 rounds.median(Round::perSecond), rounds.median(Round::cpuMicros), rounds.median(Round::wrkPercent));
 
-        double ceiling = report.ceilingAround();
+        double ceiling = report.ceilingAround() / nodes;
         String what = "single requests, " + program.name();
         add(what + ", first %,d".formatted(transfers), first, ceiling, Wrk.CONNECTIONS + " connections");
         add(what + ", warm", warm, ceiling, "median of " + rounds.text(Round::perSecond));
