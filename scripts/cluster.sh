@@ -71,10 +71,12 @@ upgrade_test() {
     test_prepare
     upgrade_build "$CLUSTER_RELEASED_PLAIN" node-service
     upgrade_build "$CLUSTER_RELEASED_LAST" node-service
+    upgrade_build "$CLUSTER_RELEASED_LAST" wallet-service
     upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
     test_named MixedReleasesIT -Dit.tags=cluster "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" \
         "-Dreleased.plain.checkout=$home/released/$CLUSTER_RELEASED_PLAIN" "$@"
-    test_named MixedReplicasIT -Dit.tags=cluster "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" "$@"
+    test_named MixedReplicasIT -Dit.tags=cluster "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" \
+        "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" "$@"
 }
 
 # Takes a commit and a module, and builds it once.

@@ -23,34 +23,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A wallet of release 0.4 and one of this version share the released shop on PostgreSQL. It needs a build of that
- * release, so only {@code ./rensa test upgrade} runs it.
+ * Wallets of a release and of this version share the released shop on PostgreSQL. It needs builds of the
+ * releases, so only {@code ./rensa test upgrade} runs it.
  */
 @Tag("cluster")
 class MixedReplicasIT {
 
     private static final Duration BOUND = ReleasedShop.BOUND;
 
-    private final Path checkout = Path.of(Objects.requireNonNull(
-            System.getProperty("released.sales.checkout"), "run this test with ./rensa test upgrade"));
-
     @TempDir
     Path home;
 
     @Test
     void shouldRepeatAndUndoEachOthersSales() throws IOException {
+        Path checkout = checkout("released.sales.checkout");
         try (PostgresServer postgres = PostgresServer.durable();
                 LocalNetwork network = ReleasedShop.DATA.validators(home, ReleasedShop.NODE)) {
-            Map<String, String> shared = new HashMap<>(postgres.settings("wallet"));
-            shared.put(
-                    "rensa.wallet.master-secret-file",
-                    home.resolve("wallet/master.secret").toString());
+            Map<String, String> shared = settingsFor(postgres);
             try (LocalWallet released = new LocalWallet(network, "released", shared);
                     LocalWallet present = new LocalWallet(network, "present", shared);
                     ReleasedShop older = new ReleasedShop(released);
                     ReleasedShop newer = new ReleasedShop(present)) {
-                runReleased("backup", new LocalWallet(network, "wallet", Map.of()));
-                runReleased("restore", released);
+                moveData(checkout, network, released);
                 network.start(network.nodes().size());
                 released.startFrom(checkout);
                 released.awaitReady();
@@ -65,8 +59,78 @@ class MixedReplicasIT {
         }
     }
 
+    /** Each replica of the last release is replaced, and then the first new one. A successor starts first, as in the chart. */
+    @Test
+    void shouldFailNoSaleDuringARollingUpdate() throws IOException, InterruptedException {
+        Path checkout = checkout("released.last.checkout");
+        try (PostgresServer postgres = PostgresServer.durable();
+                LocalNetwork network = ReleasedShop.DATA.validators(home, ReleasedShop.NODE)) {
+            Map<String, String> shared = settingsFor(postgres);
+            try (LocalWallet first = new LocalWallet(network, "first", shared);
+                    LocalWallet second = new LocalWallet(network, "second", shared);
+                    LocalWallet third = new LocalWallet(network, "third", shared);
+                    ReleasedShop shop = new ReleasedShop(first);
+                    BalancedTills tills = new BalancedTills(
+                            ReleasedShop.DATA.expected().path("tillKey").asText())) {
+                moveData(checkout, network, first);
+                network.start(network.nodes().size());
+                for (LocalWallet replica : List.of(first, second)) {
+                    replica.startFrom(checkout);
+                    tills.add(replica);
+                }
+                List<RensaWallet> customers = Stream.of("1001", "1002", "1003")
+                        .map(number -> keepSelling(number, shop, tills))
+                        .toList();
+                tills.awaitSales();
+
+                replace(first, third, tills);
+                replace(second, first, tills);
+                replace(third, second, tills);
+
+                int sales = tills.finish();
+                assertThat(customers.stream()
+                                .mapToLong(each -> each.balance("YEN").value().longValueExact())
+                                .sum())
+                        .isEqualTo(10L * customers.size() + sales);
+            }
+        }
+    }
+
+    private static RensaWallet keepSelling(String number, ReleasedShop shop, BalancedTills tills) {
+        RensaWallet customer = shop.admin().wallets().createCustomer("customer " + number, number);
+        String card = shop.admin().cards().create(customer.id()).code().orElseThrow();
+        shop.till().sale("welcome-" + number, card).earn(yen(10)).sendAndWait(BOUND);
+        tills.open(card);
+        return customer;
+    }
+
+    private static void replace(LocalWallet old, LocalWallet successor, BalancedTills tills) {
+        successor.start();
+        tills.add(successor);
+        tills.drain(old);
+        old.close();
+        tills.awaitSales();
+    }
+
+    private static Path checkout(String property) {
+        return Path.of(Objects.requireNonNull(System.getProperty(property), "run this test with ./rensa test upgrade"));
+    }
+
+    private Map<String, String> settingsFor(PostgresServer postgres) {
+        Map<String, String> shared = new HashMap<>(postgres.settings("wallet"));
+        shared.put(
+                "rensa.wallet.master-secret-file",
+                home.resolve("wallet/master.secret").toString());
+        return shared;
+    }
+
     /** The release itself moves its data to PostgreSQL, so that the tables are its own. */
-    private void runReleased(String action, LocalWallet wallet) throws IOException {
+    private void moveData(Path checkout, LocalNetwork network, LocalWallet target) throws IOException {
+        runReleased(checkout, "backup", new LocalWallet(network, "wallet", Map.of()));
+        runReleased(checkout, "restore", target);
+    }
+
+    private void runReleased(Path checkout, String action, LocalWallet wallet) throws IOException {
         Path passphrase = Files.writeString(home.resolve("passphrase"), "a released backup");
         Path folder = Files.createDirectories(home.resolve("backups"));
         Path log = home.resolve(action + ".log");
