@@ -68,8 +68,7 @@ final class NodeLogic implements AutoCloseable {
                 NodeSettings.history(config, chain.genesis(), self.key()),
                 book::isProved,
                 events);
-        store.consensus.ifPresent(
-                votes -> core.pushAmong(() -> votes.state().validators().keys(), self.key()));
+
         this.quorum = store.consensus.map(votes -> new QuorumNode(
                 chain,
                 votes,
@@ -77,6 +76,7 @@ final class NodeLogic implements AutoCloseable {
                 mempool,
                 checks,
                 core,
+                core.relay(),
                 block -> core.mined(block, _ -> {}),
                 self,
                 new Clocks(ledgerClock, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), writer, stepLimit),

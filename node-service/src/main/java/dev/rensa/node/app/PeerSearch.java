@@ -22,6 +22,7 @@ import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.verdict.Rejection;
 import io.vertx.core.Vertx;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -71,11 +72,12 @@ final class PeerSearch implements AutoCloseable {
             // Healing a link during shutdown requests a search that is no longer needed.
             new ThreadPoolExecutor.DiscardPolicy());
     private final FirstPeer firstPeer;
+    private final Redial redial;
 
     /** Whether no peer has sent addresses since this node last had no peer. */
     private final AtomicBoolean joining = new AtomicBoolean(true);
 
-    /** Whether a slow source has a result that no run has dialled yet. */
+    /** Whether a slow source or a lost link has left an address that no run has dialled yet. */
     private final AtomicBoolean hasLateResult = new AtomicBoolean();
 
     /** These three belong to the thread of the schedule. */
@@ -122,11 +124,15 @@ final class PeerSearch implements AutoCloseable {
         this.pauses = new SearchPauses(intervalMillis);
         this.firstPeer = new FirstPeer(
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), this::isConnected, discovery::candidates);
-        discovery.onLateResult(() -> {
-            if (!hasLateResult.getAndSet(true)) {
-                schedule.execute(this::dialLateResults);
-            }
-        });
+        this.redial = new Redial(transport, schedule, this::dialKnown);
+        discovery.onLateResult(this::dialKnown);
+    }
+
+    /** Dials the addresses that are due, without asking the sources. */
+    private void dialKnown() {
+        if (!hasLateResult.getAndSet(true)) {
+            schedule.execute(this::dialLateResults);
+        }
     }
 
     private List<CandidateSource> sources(
@@ -274,6 +280,10 @@ final class PeerSearch implements AutoCloseable {
     void permissionsChanged() {
         discovery.retryUnpermitted();
         soon();
+    }
+
+    void linkEnded(PeerInfo peer, Rejection why) {
+        redial.linkEnded(peer, why);
     }
 
     List<Candidate> candidates() {

@@ -124,6 +124,7 @@ final class RunningNode {
         this.clock = clock;
         this.certificate = PeerCertificate.of(config.peer().tls(), vertx);
         events.whenAddressesLearned(peers.search::learned);
+        events.whenLinkEnded(peers.search::linkEnded);
         BlockMaker maker = new BlockMaker(writer, chain, logic.mempool, logic.core, this::progress, clock);
         this.miner = new MinerThread(maker, config.mining(), minerAccount);
         this.submissions = new SubmissionQueue(writer, logic.core::submit, logic.core::tryOut);

@@ -181,13 +181,13 @@ final class RunningValidatorControl implements ValidatorControl {
                 presence);
     }
 
-    /** Validators need links to each other. A follower may be permitted by only one, so it judges by the blocks. */
+    /** A validator judges by the votes. A follower may be permitted by only one, so it judges by the blocks. */
     private String presence(PublicKey key, Set<PublicKey> connected, Map<PublicKey, Boolean> signs) {
         if (key.equals(self) || connected.contains(key)) {
             return ValidatorView.CONNECTED;
         }
         if (isValidator()) {
-            return ValidatorView.ABSENT;
+            return quorum.heardThroughOthers().contains(key) ? ValidatorView.ACTIVE : ValidatorView.ABSENT;
         }
         return Optional.ofNullable(signs.get(key))
                 .map(tookPart -> tookPart ? ValidatorView.ACTIVE : ValidatorView.ABSENT)

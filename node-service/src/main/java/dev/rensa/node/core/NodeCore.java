@@ -35,7 +35,6 @@ import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -47,7 +46,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -137,9 +135,9 @@ public final class NodeCore implements PeerEvents {
         this.clockWatch = new ClockWatch(chain, clock);
     }
 
-    /** See {@link TransactionRelay#pushAmong}. Call it before {@link #start}. */
-    public void pushAmong(Supplier<List<PublicKey>> validators, PublicKey self) {
-        relay.pushAmong(validators, self);
+    /** The consensus of a quorum network shares it. */
+    public TransactionRelay relay() {
+        return relay;
     }
 
     /** Starts the periodic work. Call it once. */

@@ -212,7 +212,14 @@ public final class CompactBlocks {
         if (attempt.rebuild.isComplete()) {
             validate(attempt);
         } else {
-            ask(attempt);
+            relay.rebuilds().add(rebuild, () -> ask(attempt), () -> validate(attempt));
+        }
+    }
+
+    private void endAttempts(BlockHash hash) {
+        Map<NodeKey, Attempt> tried = attempts.remove(hash);
+        if (tried != null) {
+            tried.values().forEach(attempt -> relay.rebuilds().remove(attempt.rebuild));
         }
     }
 
@@ -220,7 +227,7 @@ public final class CompactBlocks {
     private Map<NodeKey, Attempt> firstAttempt(BlockHash hash) {
         Map<NodeKey, Attempt> tried = new LinkedHashMap<>();
         timers.after(TIMEOUT_MILLIS, () -> {
-            if (attempts.remove(hash, tried)) {
+            if (tried.equals(attempts.get(hash))) {
                 giveUp(hash);
             }
         });
@@ -304,14 +311,15 @@ public final class CompactBlocks {
     private void fail(Attempt attempt) {
         BlockHash hash = attempt.rebuild.hash();
         attempt.failed = true;
+        relay.rebuilds().remove(attempt.rebuild);
         Map<NodeKey, Attempt> tried = attempts.getOrDefault(hash, Map.of());
         if (tried.get(attempt.link.key()) == attempt && tried.values().stream().allMatch(other -> other.failed)) {
-            attempts.remove(hash);
             giveUp(hash);
         }
     }
 
     private void giveUp(BlockHash hash) {
+        endAttempts(hash);
         givenUp.add(hash);
         if (givenUp.size() > MAX_GIVEN_UP) {
             givenUp.remove(givenUp.iterator().next());
@@ -322,7 +330,7 @@ public final class CompactBlocks {
 
     private void validate(Attempt attempt) {
         BlockHash hash = attempt.rebuild.hash();
-        attempts.remove(hash);
+        endAttempts(hash);
         validating.add(hash);
         intake.offer(attempt.rebuild.block(), attempt.link.key(), outcome -> onOutcome(attempt, hash, outcome));
     }

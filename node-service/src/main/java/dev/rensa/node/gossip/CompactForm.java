@@ -57,6 +57,10 @@ final class CompactForm {
                 prefilled.add(new Message.Prefilled(place, transaction));
             }
         }
+        // A validator has requested a burst already, and every other validator would send it once more.
+        if (prefilled.size() > OpenRebuilds.FEW && relay.isValidator(peer)) {
+            prefilled.clear();
+        }
         boolean sent = peer.link()
                 .send(new Message.CompactBlock(head.header(), head.work(), salt, without(prefilled), prefilled));
         if (sent) {

@@ -24,6 +24,7 @@ public final class Rebuild {
     private final ShortIdMap<Integer> placeOf;
     private final boolean ambiguous;
     private int missing;
+    private @Nullable List<Integer> requested;
 
     public Rebuild(Message.CompactBlock compact, BlockHash hash, long secret) {
         this.header = compact.header();
@@ -78,8 +79,28 @@ public final class Rebuild {
         return missing > 0;
     }
 
-    /** The indexes without a transaction, ascending. */
+    int missing() {
+        return missing;
+    }
+
+    /** Takes a transaction that has arrived later. It only fills a gap, so an open request stays valid. */
+    void fill(Transaction transaction) {
+        Integer place = placeOf.get(key.shortId(transaction.id()));
+        if (place != null && places[place] == null) {
+            places[place] = transaction;
+            missing--;
+        }
+    }
+
+    /** The indexes to request, ascending: those without a transaction at the first call. */
     public List<Integer> missingPlaces() {
+        if (requested == null) {
+            requested = gaps();
+        }
+        return requested;
+    }
+
+    private List<Integer> gaps() {
         List<Integer> indexes = new ArrayList<>(missing);
         for (int place = 0; place < places.length; place++) {
             if (places[place] == null) {

@@ -4,6 +4,7 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.node.peer.message.ShortIds;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,6 +44,7 @@ final class RelayPeer {
     static final long LINK_BUSY_BYTES = 4L << 20;
 
     private final PeerLink link;
+    private final boolean knowsPush;
 
     /** Transactions that the peer announced, sent or received. */
     private final RecentIds has;
@@ -56,6 +58,9 @@ final class RelayPeer {
     /** Transactions that were in the mempool when relaying began and are not announced yet. */
     private Iterator<Transaction> backlog = Collections.emptyIterator();
 
+    /** P-31: the validators to which the peer has no link. */
+    private List<PublicKey> unreached = List.of();
+
     private boolean near;
     private boolean chosen;
     private boolean wanted;
@@ -63,6 +68,7 @@ final class RelayPeer {
 
     RelayPeer(PeerLink link, long secret) {
         this.link = link;
+        this.knowsPush = link.info().knowsPush();
         this.has = new RecentIds(MAX_KNOWN, secret);
         this.told = new RecentIds(MAX_KNOWN, secret);
     }
@@ -82,7 +88,15 @@ final class RelayPeer {
 
     /** Whether it knows pushed transactions, and its link is fast enough that they delay no votes. */
     boolean takesPush() {
-        return near && link.info().knowsPush() && link.queuedBytes() <= MessageLimits.MAX_PUSHED_BYTES;
+        return near && knowsPush && link.queuedBytes() <= MessageLimits.MAX_PUSHED_BYTES;
+    }
+
+    void cannotReach(List<PublicKey> validators) {
+        unreached = validators;
+    }
+
+    boolean reaches(PublicKey validator) {
+        return !unreached.contains(validator);
     }
 
     /** Whether we chose this link to relay on. */

@@ -62,6 +62,7 @@ public final class TransactionRelay {
     private final Offers offers;
     private final RecentTransactions young;
     private final ValidatorPush push;
+    private final OpenRebuilds rebuilds;
 
     private long flushedMillis;
     private boolean flushing;
@@ -88,11 +89,45 @@ public final class TransactionRelay {
         this.offers = new Offers(mempool, secret);
         this.young = new RecentTransactions(secret);
         this.push = new ValidatorPush(peers.values(), clock, timers, listener, this::announceIfWaiting);
+        this.rebuilds = new OpenRebuilds(timers, this::askedOfValidators);
     }
 
     /** Names the present validators of a quorum network, and this node. */
     public void pushAmong(Supplier<List<PublicKey>> validators, PublicKey self) {
         push.among(validators, self);
+    }
+
+    /** P-31: from now on the peer gets what these validators push. */
+    public void forwardTo(NodeKey key, List<PublicKey> unreached) {
+        RelayPeer peer = peers.get(key);
+        if (peer != null) {
+            peer.cannotReach(unreached);
+        }
+    }
+
+    /** Sends what waits for validators now, so that a proposal does not overtake its transactions. */
+    public void flushToValidators() {
+        push.send();
+        for (RelayPeer peer : peers.values()) {
+            if (peer.hasMore() && isValidator(peer)) {
+                count(TransactionEvent.ANNOUNCED, peer.announceWaiting(offers));
+            }
+        }
+    }
+
+    public OpenRebuilds rebuilds() {
+        return rebuilds;
+    }
+
+    boolean isValidator(RelayPeer peer) {
+        return push.isValidator(peer);
+    }
+
+    private int askedOfValidators() {
+        return peers.values().stream()
+                .filter(this::isValidator)
+                .mapToInt(peer -> requests.askedOf(peer.link().key()))
+                .sum();
     }
 
     public void connected(PeerLink link) {
@@ -132,7 +167,8 @@ public final class TransactionRelay {
     public void tick() {
         long now = clock.millis();
         changing(() -> links.tick(now));
-        peers.forEach((key, peer) -> requests.heldUp(key, peer.link().isPaused()));
+        peers.forEach((key, peer) ->
+                requests.heldUp(key, peer.link().isPaused() || peer.link().isDelivering()));
         // No penalty, because the peer's own limits may prevent a response.
         requests.silent(now).forEach(silent -> withPeer(silent, link -> link.disconnect(SILENT)));
     }
@@ -195,6 +231,7 @@ public final class TransactionRelay {
         if (peers.containsKey(link.key())) {
             ids.forEach(id -> requests.gone(link.key(), id, now, outgoing));
             send(outgoing);
+            rebuilds.arrived(List.of());
         }
     }
 
@@ -226,6 +263,7 @@ public final class TransactionRelay {
         count(TransactionEvent.DUPLICATE, transactions.size() - unknown.size());
         received.offer(link.key(), unknown);
         askMore(link.key());
+        rebuilds.arrived(unknown);
     }
 
     /** Transactions that came with a block: the peer has them, but they are wanted until it is connected. */
@@ -263,9 +301,14 @@ public final class TransactionRelay {
         return peer.has(id) || push.covers(peer, id);
     }
 
+    /** Visits the mempool and the transactions that are being checked. Returns false if the visitor has stopped. */
+    public boolean visitWaiting(Predicate<Transaction> wantsMore) {
+        return mempool.visit(wantsMore) && received.visit(wantsMore);
+    }
+
     /** Visits all known transactions, including recently mined ones, until the visitor stops. */
     void visit(Predicate<Transaction> wantsMore) {
-        if (mempool.visit(wantsMore) && received.visit(wantsMore)) {
+        if (visitWaiting(wantsMore)) {
             offers.visit(wantsMore);
         }
     }
@@ -296,6 +339,7 @@ public final class TransactionRelay {
         return new ReceivedTransactions.Listener() {
             @Override
             public void taken(Transaction transaction) {
+                push.forward(transaction);
                 announceToAll(transaction, COALESCE_MILLIS);
             }
 

@@ -9,14 +9,15 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * P-28: a validator sends the transactions of its clients to all other validators without a request. Validators
+ * P-28: a validator sends the transactions of its clients to the connected validators without a request. Validators
  * announce them to each other only if they still wait some blocks later. Writer thread only.
  */
 final class ValidatorPush {
@@ -34,17 +35,24 @@ final class ValidatorPush {
     private final Timers timers;
     private final RelayListener listener;
     private final LongConsumer announce;
-    private final List<Transaction> unsent = new ArrayList<>();
+    private final Map<RelayPeer, Batch> unsent = new LinkedHashMap<>();
 
     private Supplier<List<PublicKey>> validators = List::of;
     private PublicKey self = PublicKey.ZERO;
 
-    /** The ids that were pushed in this period. The validators' rate limits bound their number. */
-    private Set<Long> newer = new LinkedHashSet<>();
+    /** Who has pushed each id in this period. The validators' rate limits bound their number. */
+    private Map<Long, PublicKey> newer = new LinkedHashMap<>();
 
-    private Set<Long> older = new LinkedHashSet<>();
+    private Map<Long, PublicKey> older = new LinkedHashMap<>();
     private int unsentBytes;
     private long sentMillis;
+    private Timers.Cancellable timer = () -> {};
+
+    /** The next push to one validator. */
+    private static final class Batch {
+        private final List<Transaction> transactions = new ArrayList<>();
+        private int bytes;
+    }
 
     /**
      * Pushes nothing before {@link #among}.
@@ -70,80 +78,109 @@ final class ValidatorPush {
         self = ownKey;
     }
 
-    /** Pushes accepted transactions of clients, if they are few and every validator can take them. */
+    /** Pushes accepted transactions of clients, if they are few. */
     void submitted(List<Transaction> accepted) {
-        int receivers = receivers().size();
-        if (receivers == 0) {
+        List<RelayPeer> receivers = receivers();
+        if (receivers.isEmpty()) {
             return;
         }
         List<Transaction> fresh =
                 accepted.stream().filter(it -> !isPushed(it.id().prefix())).toList();
         int bytes = unsentBytes + fresh.stream().mapToInt(Transaction::size).sum();
-        if (fresh.isEmpty() || bytes > Math.min(MessageLimits.MAX_PUSHED_BYTES, MAX_UPLOAD_BYTES / receivers)) {
+        if (fresh.isEmpty() || bytes > Math.min(MessageLimits.MAX_PUSHED_BYTES, MAX_UPLOAD_BYTES / receivers.size())) {
             return;
         }
-        if (unsent.isEmpty()) {
-            timers.after(Math.clamp(sentMillis + PAUSE_MILLIS - clock.millis(), 0, PAUSE_MILLIS), this::send);
-        }
-        unsent.addAll(fresh);
         unsentBytes = bytes;
-        fresh.forEach(this::postpone);
+        for (Transaction transaction : fresh) {
+            receivers.forEach(peer -> queue(peer, transaction));
+            postpone(transaction, self);
+        }
+    }
+
+    /** P-31: passes a pushed and verified transaction to the validators that its sender cannot reach. */
+    void forward(Transaction transaction) {
+        long id = transaction.id().prefix();
+        PublicKey sender = newer.containsKey(id) ? newer.get(id) : older.get(id);
+        if (sender == null) {
+            return;
+        }
+        for (RelayPeer peer : peers) {
+            if (!peer.reaches(sender) && isReceiver(peer) && !peer.has(id)) {
+                queue(peer, transaction);
+            }
+        }
+    }
+
+    /** What does not fit is announced when its postponement ends. */
+    private void queue(RelayPeer peer, Transaction transaction) {
+        if (unsent.isEmpty()) {
+            timer = timers.after(Math.clamp(sentMillis + PAUSE_MILLIS - clock.millis(), 0, PAUSE_MILLIS), this::send);
+        }
+        Batch batch = unsent.computeIfAbsent(peer, _ -> new Batch());
+        if (batch.bytes + transaction.size() <= MessageLimits.MAX_PUSHED_BYTES) {
+            batch.transactions.add(transaction);
+            batch.bytes += transaction.size();
+        }
     }
 
     /** Only a validator is believed to have reached all validators. */
     void received(RelayPeer from, List<Transaction> transactions) {
         if (isValidator(from)) {
-            transactions.forEach(this::postpone);
+            transactions.forEach(
+                    transaction -> postpone(transaction, from.link().key().key()));
         }
     }
 
     /** Whether a recent push has probably brought this transaction to the peer. */
     boolean covers(RelayPeer peer, long id) {
-        return isPushed(id) && isValidator(peer);
+        return isPushed(id) && isReceiver(peer);
     }
 
     private boolean isPushed(long id) {
-        return newer.contains(id) || older.contains(id);
+        return newer.containsKey(id) || older.containsKey(id);
     }
 
-    private boolean isValidator(RelayPeer peer) {
+    boolean isValidator(RelayPeer peer) {
         return validators.get().contains(peer.link().key().key());
     }
 
-    /** All other validators, or none. */
-    private List<RelayPeer> receivers() {
-        if (!validators.get().contains(self)) {
-            return List.of();
-        }
-        List<RelayPeer> ready = peers.stream()
-                .filter(peer -> isValidator(peer) && peer.takesPush())
-                .toList();
-        return ready.size() == validators.get().size() - 1 ? ready : List.of();
+    private boolean isReceiver(RelayPeer peer) {
+        return isValidator(peer) && peer.takesPush();
     }
 
-    private void send() {
-        Message message = new Message.PushedTransactions(unsent);
-        for (RelayPeer peer : peers) {
-            if (isValidator(peer) && peer.takesPush() && peer.link().send(message)) {
-                listener.transactionsRelayed(TransactionEvent.SENT, unsent.size());
-            }
+    private List<RelayPeer> receivers() {
+        return validators.get().contains(self)
+                ? peers.stream().filter(this::isReceiver).toList()
+                : List.of();
+    }
+
+    /** Sends what waits. */
+    void send() {
+        if (unsent.isEmpty()) {
+            return;
         }
+        timer.cancel();
+        unsent.forEach((peer, batch) -> {
+            if (peer.link().send(new Message.PushedTransactions(batch.transactions))) {
+                listener.transactionsRelayed(TransactionEvent.SENT, batch.transactions.size());
+            }
+        });
         sentMillis = clock.millis();
         unsent.clear();
         unsentBytes = 0;
     }
 
-    private void postpone(Transaction transaction) {
+    private void postpone(Transaction transaction, PublicKey sender) {
         if (newer.isEmpty() && older.isEmpty()) {
             timers.after(PERIOD_MILLIS, this::endPeriod);
         }
-        newer.add(transaction.id().prefix());
+        newer.putIfAbsent(transaction.id().prefix(), sender);
     }
 
     private void endPeriod() {
-        Set<Long> due = older;
+        Set<Long> due = older.keySet();
         older = newer;
-        newer = new LinkedHashSet<>();
+        newer = new LinkedHashMap<>();
         if (!older.isEmpty()) {
             timers.after(PERIOD_MILLIS, this::endPeriod);
         }

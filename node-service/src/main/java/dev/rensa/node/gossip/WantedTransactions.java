@@ -176,7 +176,7 @@ final class WantedTransactions {
         open.forEach(entry -> askOrForget(entry, nowMillis, requests));
     }
 
-    /** A peer's silence is ignored while this node has paused reading from it. */
+    /** A peer's silence is ignored while this node has paused reading from it, or its line is busy. */
     void heldUp(NodeKey peer, boolean unread) {
         if (unread) {
             announcer(peer).heard();
@@ -215,6 +215,11 @@ final class WantedTransactions {
     /** How many of a peer's transactions are being checked. */
     int checkingOf(NodeKey peer) {
         return announcer(peer).checking;
+    }
+
+    /** How many transactions a peer was asked for and has not delivered. */
+    int askedOf(NodeKey peer) {
+        return announcer(peer).asked;
     }
 
     boolean isEmpty() {

@@ -8,7 +8,7 @@
 /// told about everything in the mempool, so a node among silent peers still learns of every transaction.
 /// `RelayBudgetTest` holds the measured limits of bytes per transaction.
 ///
-/// **Validators push small batches to each other.** They are all connected, and a small block costs mostly messages.
+/// **Validators push small batches to each other.** A small block costs mostly messages.
 /// Among four validators a push takes 3 messages and one step. Announcing takes 15 messages and three steps. A client
 /// that submitted to every validator would save as many, but an HTTP call costs a node more than a peer's message.
 ///

@@ -21,7 +21,7 @@ public final class JoinServer implements PeerEvents {
     public JoinServer(PeerEvents logic, Invitations invitations, Timers timers, BackgroundWork work) {
         this.logic = logic;
         this.answers =
-                new AnswersInOrder(timers, work::compute, (_, request, _) -> Optional.of(invitations.answer(request)));
+                new AnswersInOrder(timers, work::compute, (_, request) -> Optional.of(invitations.answer(request)));
     }
 
     @Override

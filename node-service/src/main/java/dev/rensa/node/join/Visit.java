@@ -117,14 +117,23 @@ final class Visit implements PeerEvents, AutoCloseable {
     Message ask(Message request) {
         answer = new CompletableFuture<>();
         admitted.join().send(request);
-        Rejection silence = new Rejection(RejectionReason.TIMED_OUT, "it has stopped answering");
-        Object first = CompletableFuture.anyOf(answer, ended)
-                .completeOnTimeout(silence, PendingRequest.MAX_SILENCE_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
-        if (first instanceof Rejection why) {
-            throw failure(why);
+        while (!hasOutcome()) {
+            if (admitted.join().millisSinceDelivery() >= PendingRequest.MAX_SILENCE_MILLIS) {
+                throw failure(new Rejection(RejectionReason.TIMED_OUT, "it has stopped answering"));
+            }
+        }
+        if (!answer.isDone()) {
+            throw failure(ended.join());
         }
         return answer.join();
+    }
+
+    /** Waits for the answer or the end of the link, for as long as a peer may be silent. */
+    private boolean hasOutcome() {
+        return CompletableFuture.anyOf(answer, ended)
+                .thenApply(_ -> true)
+                .completeOnTimeout(false, PendingRequest.MAX_SILENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private MaintenanceException failure(Rejection why) {

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.LinkWatch;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.service.limit.TokenBucket;
 import java.time.InstantSource;
@@ -22,9 +23,6 @@ final class Heartbeat {
     private static final int MAX_BEATS_PER_SECOND = 100;
 
     private static final int MAX_BEATS_AT_ONCE = 1_000;
-
-    /** A peer that blocks others is detected within about this time. */
-    private static final int MAX_CHECK_MILLIS = 1_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -57,7 +55,7 @@ final class Heartbeat {
 
     /** How often to run the checks below: a few times per interval. */
     static long checkMillis(PeerLimits limits) {
-        return Math.clamp(limits.pingIntervalMillis() / 3, 1, MAX_CHECK_MILLIS);
+        return Math.clamp(limits.pingIntervalMillis() / 3, 1, LinkWatch.CHECK_MILLIS);
     }
 
     /** Bytes came in, or none could because reading was paused. */
@@ -65,10 +63,10 @@ final class Heartbeat {
         lastHeardNanos = nanoTime.getAsLong();
     }
 
-    /** The ping to send now, if one is due. */
-    Optional<Message.Ping> due() {
+    /** The ping to send now, if one is urgent or its interval has passed. */
+    Optional<Message.Ping> due(boolean isUrgent) {
         long now = nanoTime.getAsLong();
-        if (now - lastSentNanos < intervalNanos) {
+        if (!isUrgent && now - lastSentNanos < intervalNanos) {
             return Optional.empty();
         }
         lastSentNanos = now;

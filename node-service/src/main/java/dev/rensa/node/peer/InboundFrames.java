@@ -10,6 +10,7 @@ import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ final class InboundFrames implements FrameGate {
     /** Frames up to this length do not use the shared budget. The in-flight message limit bounds them. */
     static final int SHORT_BYTES = 4_096;
 
-    /** The minimum speed of a large incoming frame, because it holds memory that other peers may need. */
+    /** The minimum speed of a large incoming frame while other peers wait for its memory. */
     static final int MIN_BYTES_PER_SECOND = 256 * 1024;
 
     /** How long it may stall while others wait for that memory. */
@@ -46,6 +47,7 @@ final class InboundFrames implements FrameGate {
     private static final Object UNASKED = new Object();
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final long NEVER = Long.MIN_VALUE;
 
     /** A complete frame. Call {@link #done} from any thread to release its memory when it is no longer needed. */
     static final class Incoming {
@@ -79,7 +81,10 @@ final class InboundFrames implements FrameGate {
     private final int maxBlockBytes;
     private final List<ReceiveBudget.Quota> asked;
     private final List<ReceiveBudget.Quota> unasked;
-    private final long graceNanos;
+
+    /** All peers can hold an answer of this length, and the longest frame still finds room. */
+    private final long harmlessBytes;
+
     private final LongSupplier nanoTime;
     private final Consumer<Incoming> sink;
     private final Consumer<Rejection> misbehaved;
@@ -92,6 +97,10 @@ final class InboundFrames implements FrameGate {
 
     private ReceiveBudget.@Nullable Share share;
     private long frameBegunNanos;
+    private boolean isHarmless;
+
+    /** When a part of a long frame last arrived. */
+    private volatile long deliveredNanos = NEVER;
 
     /**
      * Creates an instance; reading continues or pauses as {@link #append} finds it.
@@ -119,7 +128,10 @@ final class InboundFrames implements FrameGate {
         this.unasked = new ArrayList<>(asked);
         unasked.addFirst(new ReceiveBudget.Quota(new Object(), budget.maximumBytes() / PEER_UNASKED_PART));
         unasked.add(new ReceiveBudget.Quota(UNASKED, budget.maximumBytes() / SHARED_PART));
-        this.graceNanos = limits.silenceMillis() * 1_000_000L / 4;
+        long spareBytes = Math.min(
+                budget.maximumBytes() / SHARED_PART,
+                budget.maximumBytes() - FrameType.BODIES.maximumBytes(maxBlockBytes));
+        this.harmlessBytes = spareBytes / Math.max(limits.maxPeers(), PeerLimits.DEFAULT.maxPeers());
         this.nanoTime = scope.nanoTime();
         this.sink = sink;
         this.misbehaved = misbehaved;
@@ -146,18 +158,27 @@ final class InboundFrames implements FrameGate {
         return paused;
     }
 
-    /** Whether a partly received large frame is arriving too slowly. */
+    /** Whether a large frame arrives too slowly for the peers that wait for its memory. */
     boolean isOverdue(long nowNanos) {
-        if (share == null || !share.isGranted() || paused) {
+        if (share == null || paused || isHarmless || !share.isWaitedFor()) {
             return false;
         }
-        long grace = share.isWaitedFor() ? Math.min(CROWDED_GRACE_NANOS, graceNanos) : graceNanos;
-        return nowNanos - frameBegunNanos > grace + frames.arrivedBytes() * NANOS_PER_SECOND / MIN_BYTES_PER_SECOND;
+        return nowNanos - frameBegunNanos
+                > CROWDED_GRACE_NANOS + frames.arrivedBytes() * NANOS_PER_SECOND / MIN_BYTES_PER_SECOND;
+    }
+
+    /** From any thread. */
+    long millisSinceDelivery() {
+        long last = deliveredNanos;
+        return last == NEVER ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - last);
     }
 
     /** Takes bytes of the stream. */
     void append(byte[] bytes) {
         if (isOpen()) {
+            if (share != null) {
+                deliveredNanos = nanoTime.getAsLong();
+            }
             frames.append(bytes);
             drain();
         }
@@ -191,6 +212,8 @@ final class InboundFrames implements FrameGate {
                 return false;
             }
             frameBegunNanos = nanoTime.getAsLong();
+            deliveredNanos = frameBegunNanos;
+            isHarmless = length <= (type.isAnswer() ? harmlessBytes : harmlessBytes / SHARED_PART);
         }
         requests.answered(type);
         return true;

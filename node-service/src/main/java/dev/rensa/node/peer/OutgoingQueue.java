@@ -1,5 +1,7 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.LinkWatch;
+import dev.rensa.node.peer.message.FrameType;
 import io.netty.channel.ChannelHandlerContext;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -19,6 +21,7 @@ final class OutgoingQueue {
     /** Longer frames are written in pieces of this length, so that the progress of a slow peer is visible. */
     private static final int PIECE_BYTES = 64 * 1024;
 
+    private final LinkWatch watch;
     private final NetSocket socket;
     private final long maximumBytes;
     private final SendBudget budget;
@@ -34,7 +37,14 @@ final class OutgoingQueue {
     /** When the peer last read something, or the queue began to fill. */
     private volatile long progressNanos;
 
-    OutgoingQueue(NetSocket socket, long maximumBytes, SendBudget budget, Traffic traffic, LongSupplier nanoTime) {
+    OutgoingQueue(
+            NetSocket socket,
+            long maximumBytes,
+            SendBudget budget,
+            Traffic traffic,
+            LongSupplier nanoTime,
+            LinkWatch watch) {
+        this.watch = watch;
         this.socket = socket;
         this.budget = budget;
         this.traffic = traffic;
@@ -71,6 +81,7 @@ final class OutgoingQueue {
         if (queued == frame.length) {
             progressNanos = nanoTime.getAsLong();
         }
+        watch.sent(FrameType.ofNumber(frame[Integer.BYTES] & 0xff));
         write(frame, afterwards);
         return true;
     }

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.LinkWatch;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.FrameType;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     private final PendingRequests requests = new PendingRequests();
     private final MessageDelivery delivery;
     private final Heartbeat heartbeat;
+    private final LinkWatch watch;
     private final ReadPace pace;
     private final CompletableFuture<DialOutcome> decided = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -74,8 +77,10 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
         this.encrypted = binding.length > 0;
         this.remoteAddress = ConnectionScope.addressOf(socket);
         PeerLimits limits = scope.limits();
+        this.watch =
+                new LinkWatch(TimeUnit.NANOSECONDS.toMillis(scope.nanoTime().getAsLong()));
         this.outgoing = new OutgoingQueue(
-                socket, limits.writeQueueBytes(), scope.sendBudget(), scope.traffic(), scope.nanoTime());
+                socket, limits.writeQueueBytes(), scope.sendBudget(), scope.traffic(), scope.nanoTime(), watch);
         this.inboundFrames =
                 new InboundFrames(socket, context, scope, requests, closeReason, this::receive, this::misbehaved);
         this.delivery = new MessageDelivery(scope, requests, outgoing::hasRoom, this);
@@ -92,6 +97,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
      * @param openMillis how long the connection has been open, which TLS took
      */
     void start(long openMillis) {
+        ArrivingBytes.report(socket, watch::heard);
         socket.handler(this::onBytes);
         socket.exceptionHandler(this::onFailure);
         socket.closeHandler(_ -> onClosed());
@@ -176,6 +182,16 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     }
 
     @Override
+    public long millisSinceDelivery() {
+        return inboundFrames.millisSinceDelivery();
+    }
+
+    @Override
+    public boolean isAlive() {
+        return !watch.isDead();
+    }
+
+    @Override
     public OptionalLong clockAheadMillis() {
         return heartbeat.clockAheadMillis();
     }
@@ -215,6 +231,7 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
     }
 
     private void receive(InboundFrames.Incoming frame) {
+        watch.received(frame.type());
         scope.traffic().received(frame.type(), frame.payload().length);
         if (closeReason.hasBegun()) {
             frame.done();
@@ -297,18 +314,31 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
         boolean tooSlow = pace.isTooSlow(now, outgoing.isCrowded(), outgoing.sentBytes(), outgoing.queuedBytes());
         if (inboundFrames.isPaused()) {
             heartbeat.heard();
+            watch.heard();
         }
-        if (heartbeat.isSilent()) {
+        LinkWatch.Due due = watch.check(TimeUnit.NANOSECONDS.toMillis(now), (long)
+                heartbeat.latencyMillis().orElse(0));
+        if (watch.isDead() && hasSignsOfLife()) {
+            timeOut("did not react for " + LinkWatch.DEAD_MILLIS + " ms");
+        } else if (heartbeat.isSilent()) {
             timeOut("sent nothing for " + scope.limits().silenceMillis() + " ms");
         } else if (heartbeat.isStalled(stalled)) {
             timeOut("read nothing for " + scope.limits().silenceMillis() + " ms");
         } else if (tooSlow) {
             timeOut("reads too slowly while other peers wait for responses");
         } else if (inboundFrames.isOverdue(now)) {
-            timeOut("sends a large message too slowly");
+            timeOut("sends a large message too slowly while other peers wait");
         } else {
-            heartbeat.due().ifPresent(ping -> outgoing.offer(Frames.of(ping)));
+            heartbeat.due(due == LinkWatch.Due.PING).ifPresent(this::send);
+            if (due == LinkWatch.Due.SIGN_OF_LIFE && hasSignsOfLife()) {
+                send(LinkWatch.SIGN_OF_LIFE);
+            }
         }
+    }
+
+    /** P-30: without them, silence can also mean that a long message of this node is still on its way. */
+    private boolean hasSignsOfLife() {
+        return info().knowsLinkRules() && PeerInfo.knowsLinkRules(scope.config().agent());
     }
 
     private void timeOut(String what) {

@@ -44,7 +44,7 @@ public record PeerLimits(
     public static final PeerLimits DEFAULT = new PeerLimits(
             64,
             8,
-            8,
+            24,
             64L * MEBIBYTE,
             256,
             16L * MEBIBYTE,

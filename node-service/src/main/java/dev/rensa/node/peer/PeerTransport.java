@@ -21,6 +21,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.List;
@@ -272,11 +273,18 @@ public final class PeerTransport implements AutoCloseable {
             if (failure != null || found.isEmpty()) {
                 outcome.complete(refused(unresolved(address, failure)));
             } else {
-                InetSocketAddress place = new InetSocketAddress(found.getFirst(), address.port());
-                connect(new Dial(address, place, purpose, outcome), true);
+                new NameDial(found, host -> dialAt(host, address, purpose))
+                        .run()
+                        .thenAccept(outcome::complete);
             }
         });
         return outcome;
+    }
+
+    private CompletionStage<DialOutcome> dialAt(InetAddress host, PeerAddress address, ConnectionPurpose purpose) {
+        Dial dial = new Dial(address, new InetSocketAddress(host, address.port()), purpose, new CompletableFuture<>());
+        connect(dial, true);
+        return dial.outcome();
     }
 
     private Rejection unresolved(PeerAddress address, @Nullable Throwable failure) {

@@ -32,6 +32,10 @@
 /// again. It closes a connection only if the peer transfers less than 256 KiB per second while others wait. A
 /// smaller minimum would let a few bytes per minute hold all response memory.
 ///
+/// **The receiver shows that a link is alive.** A ping would wait behind the sender's own long message, so a slow
+/// line would look dead. Idle links keep their pause of 15 s, because frequent pings would double a node's idle
+/// traffic.
+///
 /// **Requests wait in a queue of their own.** If nodes only stopped reading, two nodes that wait for each
 /// other to take responses would block for ever. Announcements do not wait for the peer's requests, because a
 /// peer that asks much and reads nothing could otherwise delay new blocks.

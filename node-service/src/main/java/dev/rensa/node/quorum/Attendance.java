@@ -63,6 +63,11 @@ final class Attendance {
         return heard.getOrDefault(validator, slot) + validators.size() < slot;
     }
 
+    /** Whether the validator has voted or answered in the last turn of all leaders. */
+    boolean isActive(PublicKey validator, long slot, Validators validators) {
+        return heard.containsKey(validator) && !isQuiet(validator, slot, validators);
+    }
+
     /** Whether this node skips the validator's slot at once. A validator that was never active gets one turn. */
     boolean isAbsent(PublicKey validator, long slot, Validators validators, long nowMillis) {
         heard.putIfAbsent(validator, slot);

@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
 
 /** Handles the CONSENSUS messages of peers (docs/protocol-peers.md §9). Writer thread only. */
 final class ConsensusInbox {
+    private final Detours detours;
     private final ChainView chain;
     private final VotingConsensus consensus;
     private final Validator validator;
@@ -34,7 +35,9 @@ final class ConsensusInbox {
             Proposals proposals,
             RulesSwitch rules,
             Optional<LabClock> labClock,
-            RandomGenerator random) {
+            RandomGenerator random,
+            Detours detours) {
+        this.detours = detours;
         this.rules = rules;
         this.labClock = labClock;
         this.chain = chain;
@@ -56,7 +59,10 @@ final class ConsensusInbox {
         long milestones = validator.slots().milestones();
         switch (content) {
             case QuorumMessage.Votes(var votes) ->
-                requireSigned(link, votes.stream().allMatch(validator::received));
+                requireSigned(
+                        link,
+                        votes.stream().allMatch(vote -> validator.received(vote, counted -> passOn(counted, link))));
+            case QuorumMessage.Unreached(var validators) -> detours.received(link, validators);
             case QuorumMessage.Certificates(var certificates) -> {
                 peer.forgetUsed(block -> chain.find(block).isPresent());
                 certificates.forEach(peer::offers);
@@ -83,6 +89,12 @@ final class ConsensusInbox {
         return !isTallied || !validator.isVoting() || validator.slots().milestones() != milestones;
     }
 
+    private void passOn(Vote vote, PeerLink from) {
+        for (PeerLink link : detours.needing(vote.validator(), from.key().key())) {
+            link.send(new QuorumMessage.Votes(List.of(vote)).toMessage());
+        }
+    }
+
     private boolean isValidator(PeerLink link) {
         return consensus.state().validators().contains(link.key().key());
     }
@@ -91,7 +103,7 @@ final class ConsensusInbox {
      * A proposal is passed on before it is judged. A validator disconnects the sender of bytes that it cannot decode or
      * that exceed its limits, so a malicious leader could otherwise cut the links between honest validators.
      */
-    private boolean canRead(PeerLink link, Block block) {
+    boolean canRead(PeerLink link, Block block) {
         int known = link.info().knownRules();
         return block.header().version() <= known
                 && block.transactionBytes() <= chain.genesis().maxBlockBytes()

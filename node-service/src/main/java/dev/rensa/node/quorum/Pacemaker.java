@@ -32,7 +32,7 @@ public final class Pacemaker {
         }
     }
 
-    /** A block from a peer has moved the head, so the votes and the proposal of a later slot may count now. */
+    /** A final or proposed block has come from a peer, so the validator may have something to do. */
     public void blockArrived() {
         timers.after(0, step);
     }

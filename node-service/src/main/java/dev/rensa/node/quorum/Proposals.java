@@ -1,9 +1,9 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.gossip.OpenRebuilds;
 import dev.rensa.node.gossip.Rebuild;
 import dev.rensa.node.gossip.ShortIdKey;
-import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.ShortIds;
@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends proposed blocks as short ids of their transactions, and rebuilds received proposals from the mempool. Missing
@@ -42,7 +44,9 @@ final class Proposals {
     /** Unanswered requests that are remembered per peer: those of several minutes. */
     private static final int MAX_OWED = 64;
 
-    private final Mempool mempool;
+    private final Consumer<Predicate<Transaction>> known;
+    private final OpenRebuilds open;
+    private final Runnable whenLate;
     private final RandomGenerator random;
     private final BiConsumer<Block, PublicKey> arrivals;
 
@@ -67,15 +71,32 @@ final class Proposals {
         Search(long askMillis) {
             this.askMillis = askMillis;
         }
+
+        /** How much longer the node waits before it asks all validators, because one is sending the transactions. */
+        long patienceMillis() {
+            if (rebuilds.isEmpty()) {
+                return 0;
+            }
+            return rebuilds.keySet().stream().anyMatch(PeerLink::isDelivering) ? MAX_PAUSE_MILLIS : MIN_PAUSE_MILLIS;
+        }
     }
 
     /**
      * Begins without peers.
      *
+     * @param known visits the transactions that wait for a block
      * @param arrivals takes each rebuilt block and its sender
+     * @param whenLate runs after relayed transactions have completed a block
      */
-    Proposals(Mempool mempool, RandomGenerator random, BiConsumer<Block, PublicKey> arrivals) {
-        this.mempool = mempool;
+    Proposals(
+            Consumer<Predicate<Transaction>> known,
+            OpenRebuilds open,
+            RandomGenerator random,
+            BiConsumer<Block, PublicKey> arrivals,
+            Runnable whenLate) {
+        this.known = known;
+        this.open = open;
+        this.whenLate = whenLate;
         this.random = random;
         this.arrivals = arrivals;
     }
@@ -102,16 +123,26 @@ final class Proposals {
      * @param validators sends a message to all validators
      */
     void fetch(List<BlockHash> missing, BlockHash head, long nowMillis, Consumer<QuorumMessage> validators) {
+        searches.forEach((hash, search) -> {
+            if (!missing.contains(hash)) {
+                search.rebuilds.values().forEach(open::remove);
+            }
+        });
         searches.keySet().retainAll(missing);
         for (BlockHash hash : missing) {
             Search search = searches.computeIfAbsent(hash, _ -> new Search(nowMillis + ARRIVAL_MILLIS));
-            if (!takeOffers(hash, head, search) && nowMillis >= search.askMillis) {
+            if (!takeOffers(hash, head, search) && nowMillis >= search.askMillis + search.patienceMillis()) {
                 search.askMillis = nowMillis + search.pauseMillis;
                 search.pauseMillis = Math.min(MAX_PAUSE_MILLIS, 2 * search.pauseMillis);
                 search.tried.clear();
                 validators.accept(new QuorumMessage.GetProposal(hash));
             }
         }
+    }
+
+    /** Sends no further request. A final block is being fetched, and two answers about it could be confused. */
+    void suspend() {
+        searches.values().forEach(search -> search.rebuilds.values().forEach(open::remove));
     }
 
     /** Whether a vote or a certificate has named a block that was missing at the last {@link #fetch}. */
@@ -128,10 +159,7 @@ final class Proposals {
                     && offer.compact().header().parent().equals(head)
                     && search.tried.add(link)) {
                 offers.remove(link);
-                Rebuild rebuild = search.rebuilds.computeIfAbsent(link, _ -> begin(offer));
-                if (!rebuild.isComplete()) {
-                    ask(link, rebuild);
-                } else if (end(search, link, rebuild)) {
+                if (take(offer, link, search)) {
                     return true;
                 }
             }
@@ -139,10 +167,39 @@ final class Proposals {
         return false;
     }
 
+    private boolean take(Offer offer, PeerLink link, Search search) {
+        Rebuild begun = search.rebuilds.get(link);
+        if (begun != null) {
+            // A full link drops an answer, but a slow one still has it.
+            if (!link.isDelivering()) {
+                ask(link, begun);
+            }
+            return false;
+        }
+        Rebuild rebuild = begin(offer);
+        if (rebuild.isComplete()) {
+            return end(search, link, rebuild);
+        }
+        search.rebuilds.put(link, rebuild);
+        open.add(rebuild, () -> ask(link, rebuild), () -> {
+            end(search, link, rebuild);
+            whenLate.run();
+        });
+        return false;
+    }
+
+    private @Nullable Rebuild drop(Search search, PeerLink link) {
+        Rebuild rebuild = search.rebuilds.remove(link);
+        if (rebuild != null) {
+            open.remove(rebuild);
+        }
+        return rebuild;
+    }
+
     private Rebuild begin(Offer offer) {
         Rebuild rebuild = new Rebuild(offer.compact(), offer.hash(), random.nextLong());
         if (!rebuild.isAmbiguous() && !rebuild.isComplete()) {
-            mempool.visit(rebuild::offer);
+            known.accept(rebuild::offer);
         }
         return rebuild;
     }
@@ -164,7 +221,7 @@ final class Proposals {
             return false;
         }
         Search search = searches.get(answer.block());
-        Rebuild rebuild = search == null ? null : search.rebuilds.remove(link);
+        Rebuild rebuild = search == null ? null : drop(search, link);
         if (search != null && rebuild != null && rebuild.complete(answer.transactions())) {
             end(search, link, rebuild);
         }
@@ -177,6 +234,8 @@ final class Proposals {
         Block block = rebuild.block();
         boolean isWhole = block.computedRoot().equals(block.header().transactionsRoot());
         if (isWhole) {
+            search.rebuilds.values().forEach(open::remove);
+            search.rebuilds.clear();
             arrivals.accept(block, link.key().key());
         }
         return isWhole;
@@ -186,7 +245,7 @@ final class Proposals {
         offers.remove(link);
         owed.remove(link);
         for (Search search : searches.values()) {
-            search.rebuilds.remove(link);
+            drop(search, link);
             search.tried.remove(link);
         }
     }

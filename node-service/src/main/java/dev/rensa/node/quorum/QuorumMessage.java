@@ -6,6 +6,7 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
@@ -61,6 +62,13 @@ sealed interface QuorumMessage {
     /** How far the sender's lab has moved its clock. Only for peers that know rules 2. */
     record LabTime(long aheadMillis) implements QuorumMessage {}
 
+    /** P-31: the validators to which the sender has no link. It replaces the sender's previous list. */
+    record Unreached(List<PublicKey> validators) implements QuorumMessage {
+        public Unreached {
+            validators = List.copyOf(validators);
+        }
+    }
+
     /** Encodes this message for the peer protocol. */
     default Message toMessage() {
         ByteWriter writer = new ByteWriter(512);
@@ -73,6 +81,7 @@ sealed interface QuorumMessage {
                 writer.writeU8(4).writeU63(height).writeU63(slot).writeU8(isAnswer ? 1 : 0);
             case Armed(var signals) -> writer.writeU8(5).writeList(signals, (w, signal) -> signal.write(w));
             case LabTime(long aheadMillis) -> writer.writeU8(6).writeU63(aheadMillis);
+            case Unreached(var validators) -> writer.writeU8(7).writeList(validators, ByteWriter::writeFixed);
         }
         return new Message.Consensus(ByteBuffer.wrap(writer.toBytes()));
     }
@@ -107,6 +116,11 @@ sealed interface QuorumMessage {
             case 4 -> new Position(reader.readU63(), reader.readU63(), readFlag(reader));
             case 5 -> new Armed(reader.readList(Validators.MAX_SIZE, ArmingSignal.BYTES, ArmingSignal::read));
             case 6 -> new LabTime(reader.readU63());
+            case 7 ->
+                new Unreached(reader.readList(
+                        Validators.MAX_SIZE,
+                        PublicKey.LENGTH,
+                        each -> each.readFixed(PublicKey.LENGTH, PublicKey::of)));
             default ->
                 throw new MalformedException(
                         RejectionReason.UNKNOWN_VERSION, "consensus message type " + type + " is unknown");

@@ -5,6 +5,7 @@ import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.chain.block.SignatureChecks;
 import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.gossip.TransactionRelay;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.peer.link.PeerEvents;
 import dev.rensa.node.peer.link.PeerLink;
@@ -27,6 +28,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.quorum.VoteStatement;
@@ -54,6 +56,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final TimeRules times;
     private final ProposalRules blocks;
     private final PeerEvents node;
+    private final TransactionRelay relay;
+    private final Detours detours;
     private final Consumer<Block> finalBlocks;
     private final Self self;
     private final LongSupplier monotonicMillis;
@@ -74,6 +78,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final RulesSwitch rules;
     private final Optional<LabClock> labClock;
     private volatile ConsensusRole role;
+    private volatile List<PublicKey> heardThroughOthers = List.of();
 
     /**
      * This node's identity and settings.
@@ -107,6 +112,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             Mempool mempool,
             SignatureChecks checks,
             PeerEvents node,
+            TransactionRelay relay,
             Consumer<Block> finalBlocks,
             Self self,
             Clocks time,
@@ -123,6 +129,9 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.times = new TimeRules(chain, storage, time);
         this.blocks = new ProposalRules(chain, consensus, mempool, checks, time, rules, times);
         this.node = node;
+        this.relay = relay;
+        this.detours = new Detours(self.key(), peers, relay);
+        relay.pushAmong(() -> consensus.state().validators().keys(), self.key());
         this.finalBlocks = finalBlocks;
         this.self = self;
 
@@ -141,8 +150,9 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 this,
                 new EvidenceKeeper(evidence, this::broadcast, events));
         this.pacemaker = new Pacemaker(timers, validator::millisUntilNewBlock, this::hasWork, this::step);
-        this.proposals = new Proposals(mempool, random, validator::proposed);
-        this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, rules, labClock, random);
+        this.proposals =
+                new Proposals(relay::visitWaiting, relay.rebuilds(), random, this::rebuilt, pacemaker::blockArrived);
+        this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, rules, labClock, random, detours);
         this.questions = new OperatorQuestions(self.key(), validator, chain, consensus, peers, times, nowMillis());
         this.stalls = new StallDetector(self.key(), validator, chain, times, time.clock(), questions);
         this.restores = new RestoreWatch(chain, consensus);
@@ -191,8 +201,12 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     }
 
     private void updateRole() {
+        Validators validators = consensus.state().validators();
+        List<PeerLink> others = peers.reachedValidators();
+        detours.update(validators, others);
+        heardThroughOthers = detours.behindOthers().filter(validator::hears).toList();
         Optional<StandstillView> stall =
-                stalls.look(nowMillis(), hasWork(), consensus.state().validators(), peers.validators());
+                stalls.look(nowMillis(), hasWork(), validators, others, heardThroughOthers.size());
         role = new ConsensusRole(
                 validator.isActive(),
                 validator.isVoting() && !restores.isAbandoned() && !chain.needsNewerRules(),
@@ -203,6 +217,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     private void step() {
         if (!isCaughtUp()) {
+            proposals.suspend();
             validator.candidates().blocks().stream().filter(this::lacksBody).forEach(finalBlocks);
         }
         followChain();
@@ -295,6 +310,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         return role;
     }
 
+    /** The validators whose votes reach this validator only through others. From any thread. */
+    public List<PublicKey> heardThroughOthers() {
+        return heardThroughOthers;
+    }
+
     /** Validators that contradicted themselves. From any thread. */
     public List<Evidence.Pair> evidence() {
         return evidence.all();
@@ -312,6 +332,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     @Override
     public void disconnected(PeerLink link, Rejection rejection) {
         proposals.disconnected(link);
+        detours.disconnected(link);
         peers.remove(link).ifPresent(peer -> node.disconnected(peer.certified(), rejection));
         if (!peers.isConnected(link.key().key())) {
             validator.lost(link.key().key());
@@ -405,11 +426,33 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public void propose(Block block) {
+        sendProposal(block, peers.validators());
+    }
+
+    /** P-31: the block of the present leader goes on to the validators that have no link to that leader. */
+    private void rebuilt(Block block, PublicKey sender) {
+        validator.proposed(block, sender);
+        PublicKey leader =
+                consensus.state().validators().leader(validator.slots().current());
+        List<PeerLink> needing = detours.needing(leader, sender);
+        if (!needing.isEmpty()) {
+            sendProposal(
+                    block,
+                    needing.stream().filter(link -> inbox.canRead(link, block)).toList());
+        }
+    }
+
+    private void sendProposal(Block block, List<PeerLink> links) {
+        relay.flushToValidators();
         // Validators need the proof that the parent is final before they can validate the block.
-        consensus
+        Optional<Message> proof = consensus
                 .certificate(block.header().parent())
-                .ifPresent(certificate -> broadcast(new QuorumMessage.Certificates(List.of(certificate))));
-        peers.sendToValidators(proposals.compact(block, chain.head()));
+                .map(certificate -> new QuorumMessage.Certificates(List.of(certificate)).toMessage());
+        Message compact = proposals.compact(block, chain.head());
+        for (PeerLink link : links) {
+            proof.ifPresent(link::send);
+            link.send(compact);
+        }
     }
 
     @Override

@@ -54,6 +54,13 @@ final class QuorumPeers {
         return peers.keySet().stream().filter(this::isValidator).toList();
     }
 
+    /** The same without the links that seem dead. One to an earlier release stays open for a while. */
+    List<PeerLink> reachedValidators() {
+        return peers.keySet().stream()
+                .filter(link -> isValidator(link) && link.isAlive())
+                .toList();
+    }
+
     boolean isConnected(PublicKey key) {
         return linksTo(key).findAny().isPresent();
     }

@@ -64,14 +64,19 @@ final class StallDetector {
      * Checks the current state.
      *
      * @param hasWork whether a block should be made before the next heartbeat
-     * @param others the links to the other validators
+     * @param others the working links to the other validators
+     * @param indirect how many further validators are heard through these
      */
-    Optional<StandstillView> look(long nowMillis, boolean hasWork, Validators validators, List<PeerLink> others) {
+    Optional<StandstillView> look(
+            long nowMillis, boolean hasWork, Validators validators, List<PeerLink> others, int indirect) {
         ClockComparison clocks = ClockComparison.of(others, validators);
         // A validator that reaches no quorum may only lack the newer blocks.
         Optional<LocalDate> date =
                 validator.isActive() && clocks.isConfirmed() ? times.unconfirmedDate() : Optional.empty();
-        boolean isStalled = isStalled(nowMillis, hasWork || date.isPresent(), awaitsMeeting(validators, others));
+        boolean isStalled = isStalled(
+                nowMillis,
+                hasWork || date.isPresent(),
+                awaitsMeeting(validators, others.size() + (validator.isVoting() ? indirect : 0)));
         if (!validator.isActive()) {
             return isStalled ? Optional.of(ofFollower(validators, others)) : Optional.empty();
         }
@@ -83,9 +88,9 @@ final class StallDetector {
     }
 
     /** Whether this validator reaches no quorum, or waits for others at the beginning of a new or restored ledger. */
-    private boolean awaitsMeeting(Validators validators, List<PeerLink> others) {
+    private boolean awaitsMeeting(Validators validators, int reached) {
         return validator.isActive()
-                && (others.size() + 1 < validators.quorum()
+                && (reached + 1 < validators.quorum()
                         || (!validator.permit().isGranted() && chain.head().height() <= chain.trustedHeight()));
     }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -127,6 +128,10 @@ final class Validator {
         return isActive() && tally.attendance().isQuiet(validator, slots().current(), validators());
     }
 
+    boolean hears(PublicKey validator) {
+        return tally.attendance().isActive(validator, slots().current(), validators());
+    }
+
     VotingPermit permit() {
         return permit;
     }
@@ -174,9 +179,12 @@ final class Validator {
         return tally.received(certificate);
     }
 
-    /** Takes a vote from a peer. Returns false if it is forged. */
-    boolean received(Vote vote) {
+    /** Takes a vote from a peer, and reports it if it is new and valid. Returns false if it is forged. */
+    boolean received(Vote vote, Consumer<Vote> whenCounted) {
         Tally.Outcome outcome = tally.received(vote);
+        if (outcome == Tally.Outcome.COUNTED) {
+            whenCounted.accept(vote);
+        }
         boolean isNew = outcome == Tally.Outcome.COUNTED || outcome == Tally.Outcome.EVIDENCE;
         long slot = vote.statement().slot();
         if (outcome == Tally.Outcome.FORGED || !vote.validator().equals(self)) {

@@ -12,6 +12,9 @@
 /// **Blocks are pulled.** A validator rebuilds, validates and keeps only the blocks that a leader's vote or a
 /// certificate names. So a flood of proposals costs one compact block of memory per peer, and no work.
 ///
+/// **Validators ask for detours.** Passing on every vote or certificate would cost messages in a full mesh too. And a
+/// certificate comes too late where the missing link is needed to form it.
+///
 /// **A first start is never inferred from a quorum of answers alone.** One of them can be a lie, and one can come from
 /// a validator that has just started. The installation must say that the network is new. See `VotingPermit`.
 ///

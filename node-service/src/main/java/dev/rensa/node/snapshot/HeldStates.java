@@ -19,11 +19,11 @@ final class HeldStates {
     /** Each state costs 2 MiB of memory, and disk space for the entries that were overwritten since. */
     static final int MAX_HELD = 4;
 
-    /** A state is released after a period of this length without a request. */
-    static final long PERIOD_MILLIS = 30_000;
+    /** A state is released after this time without a request. Its roots take a minute on a poor line. */
+    static final long PERIOD_MILLIS = 120_000;
 
     /** Two hours. A peer that never stops asking must not keep a state for ever. */
-    static final int MAX_PERIODS = 240;
+    static final int MAX_PERIODS = 60;
 
     /** Peers are remembered while they are away, or one could take another place with each connection. */
     private static final int MAX_PEERS = 1_024;

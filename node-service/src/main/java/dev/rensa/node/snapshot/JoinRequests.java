@@ -76,6 +76,12 @@ final class JoinRequests {
                         || peers.values().stream().noneMatch(peer -> peer.mayHave(state, now) && !peer.isStalled()));
     }
 
+    /** Whether an answer may be on its way over a slow line. */
+    boolean areBeingAnswered() {
+        return peers.values().stream()
+                .anyMatch(peer -> !peer.requests().isEmpty() && peer.link().isDelivering());
+    }
+
     /** Data of the state has come, or another state was chosen. */
     void progressed() {
         lackedMillis = Long.MAX_VALUE;
@@ -102,7 +108,7 @@ final class JoinRequests {
             return false;
         }
         PendingRequest request = new PendingRequest(message, clock.millis());
-        request.expireAfter(timers, TIMEOUT_MILLIS, () -> {
+        request.expireAfter(timers, peer.link(), TIMEOUT_MILLIS, () -> {
             release.accept(message);
             whenReleased.run();
         });

@@ -180,7 +180,8 @@ public final class SnapshotJoin {
 
     private void askForRoots() {
         moveOn();
-        if (!imports.isUnderWay() && clock.millis() - beganMillis > NO_STATE_TIMEOUT_MILLIS) {
+        long limitMillis = requests.areBeingAnswered() ? IMPORT_STALL_MILLIS : NO_STATE_TIMEOUT_MILLIS;
+        if (!imports.isUnderWay() && clock.millis() - beganMillis > limitMillis) {
             giveUp();
             return;
         }

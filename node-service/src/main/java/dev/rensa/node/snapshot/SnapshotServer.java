@@ -30,8 +30,7 @@ public final class SnapshotServer {
     public SnapshotServer(Chain chain, Timers timers, BackgroundWork work) {
         this.chain = chain;
         this.held = new HeldStates(timers);
-        this.answers = new AnswersInOrder(
-                timers, work::compute, (link, request, briefly) -> Optional.of(answer(request, briefly)));
+        this.answers = new AnswersInOrder(timers, work::compute, (_, request) -> Optional.of(answer(request)));
     }
 
     public void disconnected(NodeKey key) {
@@ -59,7 +58,7 @@ public final class SnapshotServer {
                 : ((Message.GetStateRoots) request).block();
     }
 
-    private Message answer(Message request, boolean briefly) {
+    private Message answer(Message request) {
         return switch (request) {
             case Message.GetBase(long trustedHeight) ->
                 new Message.Base(
@@ -79,10 +78,7 @@ public final class SnapshotServer {
                                 .orElse(List.of()));
             case Message.GetStateChunk chunk ->
                 find(chunk.block())
-                        .flatMap(state -> chunk(
-                                state,
-                                chunk,
-                                briefly ? AnswersInOrder.SHORT_FILL_BYTES : MessageLimits.CHUNK_FILL_BYTES))
+                        .flatMap(state -> chunk(state, chunk))
                         .orElseGet(() -> new Message.StateChunk(chunk.block(), chunk.first(), List.of()));
             default -> throw new IllegalArgumentException("not a state request: " + request);
         };
@@ -104,12 +100,12 @@ public final class SnapshotServer {
     }
 
     /** Whole buckets, or a part of the first where that is large; empty if the state is not kept any more. */
-    private static Optional<Message.StateChunk> chunk(
-            CheckpointState state, Message.GetStateChunk asked, long fillBytes) {
+    private static Optional<Message.StateChunk> chunk(CheckpointState state, Message.GetStateChunk asked) {
         int first = asked.first();
         Optional<List<StateBucket>> whole = asked.part() > 0
                 ? Optional.empty()
-                : state.buckets(first, first + asked.count(), fillBytes).filter(buckets -> !buckets.isEmpty());
+                : state.buckets(first, first + asked.count(), AnswersInOrder.FILL_BYTES)
+                        .filter(buckets -> !buckets.isEmpty());
         if (whole.isPresent()) {
             return whole.map(buckets -> new Message.StateChunk(state.block(), first, buckets));
         }

@@ -63,13 +63,11 @@ final class BlockServer {
     }
 
     /** Runs off the writer thread: it reads the store and fills a frame. */
-    private Optional<Message> answer(PeerLink link, Message request, boolean briefly) {
+    private Optional<Message> answer(PeerLink link, Message request) {
         return switch (request) {
             case Message.GetHeaders(List<BlockHash> locator) ->
                 Optional.of(new Message.Headers(chain.headersAfter(locator, MessageLimits.MAX_HEADERS)));
-            case Message.GetBodies(List<BlockHash> hashes) ->
-                Optional.of(new Message.Bodies(
-                        bodies(hashes, briefly ? AnswersInOrder.SHORT_FILL_BYTES : MessageLimits.BODIES_FILL_BYTES)));
+            case Message.GetBodies(List<BlockHash> hashes) -> Optional.of(new Message.Bodies(bodies(hashes)));
             case Message.GetBlockTransactions places -> transactions(link, places);
             default -> throw new IllegalArgumentException("not a block request: " + request);
         };
@@ -95,7 +93,7 @@ final class BlockServer {
         return Optional.of(new Message.BlockTransactions(request.block(), given));
     }
 
-    private List<EncodedBody> bodies(List<BlockHash> hashes, int fillBytes) {
+    private List<EncodedBody> bodies(List<BlockHash> hashes) {
         List<EncodedBody> bodies = new ArrayList<>();
         long bytes = 0;
         for (BlockHash hash : hashes) {
@@ -105,10 +103,13 @@ final class BlockServer {
             if (stored.isPresent()) {
                 EncodedBody body = new EncodedBody(hash, stored.get());
                 bytes += MessageLimits.sizeOf(body);
-                if (bytes > fillBytes && !bodies.isEmpty()) {
+                if (bytes > MessageLimits.BODIES_FILL_BYTES && !bodies.isEmpty()) {
                     break;
                 }
                 bodies.add(body);
+            }
+            if (bytes >= AnswersInOrder.FILL_BYTES) {
+                break;
             }
         }
         return bodies;

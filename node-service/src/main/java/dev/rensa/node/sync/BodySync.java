@@ -5,6 +5,7 @@ import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BlockOutcome;
 import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.chain.block.UncheckedBlock;
+import dev.rensa.node.peer.link.AnswersInOrder;
 import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.peer.message.EncodedBody;
 import dev.rensa.node.peer.message.Message;
@@ -30,14 +31,14 @@ import java.util.function.Predicate;
  */
 final class BodySync {
 
-    /** How long a peer may take for a request, in addition to the time for its bytes, before others are asked. */
-    static final long TIMEOUT_MILLIS = 2_000;
+    /** How long a peer may deliver nothing before others are asked. */
+    static final long TIMEOUT_MILLIS = 3_000;
 
-    /** The minimum expected speed of a peer in bytes per millisecond: about 8 Mbit/s. */
-    static final long MIN_BYTES_PER_MILLI = 1_000;
-
-    /** After this time, the lowest missing body is also requested from an idle peer. */
+    /** After this time, the lowest missing body is also requested from another peer. */
     static final long OVERTAKE_MILLIS = 500;
+
+    /** The same while its peer delivers. */
+    private static final long OVERTAKE_DELIVERY_MILLIS = 2_000;
 
     /** Bytes of bodies that are being checked; meanwhile no more are asked for. A few seconds of work for two cores. */
     static final long MAX_CHECKING_BYTES = 16L << 20;
@@ -53,6 +54,9 @@ final class BodySync {
 
     /** The size of an empty body on the wire. */
     private static final long MIN_USUAL_BYTES = 256;
+
+    /** The first request is short, because a peer of release 0.5 or earlier answers with up to 8 MiB at once. */
+    private static final long FIRST_USUAL_BYTES = 8 << 10;
 
     private final Chain chain;
     private final InstantSource clock;
@@ -72,8 +76,8 @@ final class BodySync {
     private long inFlightBytes;
     private long checkingBytes;
 
-    /** The typical size of recent bodies. */
-    private long usualBytes = MIN_USUAL_BYTES;
+    /** The size of recent bodies. It only divides the work among requests, and no peer is judged by it. */
+    private long usualBytes = FIRST_USUAL_BYTES;
 
     private boolean recheckScheduled;
 
@@ -108,7 +112,7 @@ final class BodySync {
 
     /** Sends requests to every peer with free capacity. */
     void ask() {
-        if (checkingBytes >= MAX_CHECKING_BYTES || inFlightBytes >= MAX_IN_FLIGHT_BYTES) {
+        if (checkingBytes >= MAX_CHECKING_BYTES) {
             return;
         }
         List<SyncPeer> free = new ArrayList<>(peers.stream()
@@ -120,12 +124,15 @@ final class BodySync {
         // The fastest first: they take the lowest bodies, which all others wait for.
         free.sort(SyncPeer.BEST_FIRST);
         window.refresh(peers, this::isObtainable, hash -> inFlight.containsKey(hash) || checking.containsKey(hash));
+        overtake(free);
         for (SyncPeer peer : free) {
             while (peer.isFree() && inFlightBytes < MAX_IN_FLIGHT_BYTES && askPeer(peer)) {
                 // A second request keeps the peer busy while the first answer is on its way.
             }
         }
-        overtake(free);
+        if (!inFlight.isEmpty()) {
+            recheckAfter(OVERTAKE_MILLIS);
+        }
     }
 
     /** A peer answers, possibly late and possibly in part. */
@@ -154,6 +161,7 @@ final class BodySync {
         List<UncheckedBlock> wanted = new ArrayList<>();
         answered.forEach(body -> wanted(body).ifPresent(wanted::add));
         release(request);
+        awaitNextAnswer(peer);
         check(peer, wanted);
         ask();
     }
@@ -166,8 +174,12 @@ final class BodySync {
                 || peers.stream().anyMatch(peer -> !peer.isStalled() && peer.mayHave(entry, clock.millis()));
     }
 
+    private int bodiesPerRequest() {
+        return Math.clamp(Math.ceilDiv(AnswersInOrder.FILL_BYTES, usualBytes), 1, MessageLimits.MAX_BODIES);
+    }
+
     private boolean askPeer(SyncPeer peer) {
-        long most = Math.clamp(peer.batchBytes() / usualBytes, 1, MessageLimits.MAX_BODIES);
+        int most = bodiesPerRequest();
         List<BlockHash> hashes = new ArrayList<>();
         Iterator<BlockEntry> unasked = window.unasked().iterator();
         while (unasked.hasNext() && hashes.size() < most) {
@@ -176,57 +188,66 @@ final class BodySync {
                 hashes.add(entry.hash());
             }
         }
-        if (hashes.isEmpty() || !send(peer, hashes, false)) {
+        if (hashes.isEmpty() || !send(peer, hashes, clock.millis())) {
             return false;
         }
         window.unasked().removeIf(entry -> inFlight.containsKey(entry.hash()));
         return true;
     }
 
-    private boolean send(SyncPeer peer, List<BlockHash> hashes, boolean overtaking) {
+    private boolean send(SyncPeer peer, List<BlockHash> hashes, long wantedMillis) {
         Message.GetBodies message = new Message.GetBodies(hashes);
         if (!peer.ask(message)) {
             return false;
         }
-        BodyRequest request = new BodyRequest(message, hashes.size() * usualBytes, clock.millis());
-        long timeoutMillis = TIMEOUT_MILLIS + worstBytes(hashes.size()) / MIN_BYTES_PER_MILLI;
-        request.overtaken = overtaking;
-        request.expireAfter(timers, timeoutMillis, () -> timedOut(peer, request));
+        BodyRequest request = new BodyRequest(peer, message, hashes.size() * usualBytes, clock.millis());
+        request.wantedMillis = wantedMillis;
         peer.bodyRequests().add(request);
+        if (peer.bodyRequests().size() == 1) {
+            awaitNextAnswer(peer);
+        }
         hashes.forEach(hash -> inFlight.put(hash, request));
         inFlightBytes += request.expectedBytes;
         return true;
     }
 
-    private long worstBytes(int bodies) {
-        long largest = chain.genesis().maxBlockBytes();
-        return Math.min(bodies * largest, MessageLimits.BODIES_FILL_BYTES + largest);
-    }
-
-    /** Also requests an overdue lowest body from an idle peer, so that the slowest peer does not set the pace. */
+    /**
+     * Also requests an overdue lowest body elsewhere, so that the slowest peer does not set the pace. A peer that
+     * delivers is overtaken only by one that has been twice as fast, because the slow line may be this node's own.
+     */
     private void overtake(List<SyncPeer> free) {
         Optional<BlockEntry> lowest = window.lowest();
         BodyRequest slow = lowest.isEmpty() ? null : inFlight.get(lowest.get().hash());
-        if (slow == null || slow.overtaken) {
+        if (slow == null || checking.containsKey(lowest.get().hash())) {
             return;
         }
-        long waited = clock.millis() - slow.sentMillis();
-        if (waited < OVERTAKE_MILLIS) {
-            recheckAfter(OVERTAKE_MILLIS - waited);
+        long now = clock.millis();
+        boolean isDelivering = slow.peer.link().isDelivering();
+        long leftMillis = slow.sentMillis() + (isDelivering ? OVERTAKE_DELIVERY_MILLIS : OVERTAKE_MILLIS) - now;
+        if (leftMillis > 0) {
+            recheckAfter(Math.min(leftMillis, OVERTAKE_MILLIS));
             return;
         }
-        List<BlockHash> awaited = slow.hashes.stream()
-                .filter(hash -> slow.equals(inFlight.get(hash)))
-                .toList();
+
         for (SyncPeer peer : free) {
-            if (peer.isFree()
-                    && !peer.bodyRequests().contains(slow)
-                    && peer.mayHave(lowest.get(), clock.millis())
-                    && send(peer, awaited, true)) {
-                slow.overtaken = true;
+            if ((!isDelivering || now - slow.wantedMillis >= 2 * peer.answerMillis())
+                    && !peer.owes(lowest.get().hash())
+                    && peer.mayHave(lowest.get(), now)
+                    && send(peer, lowestFor(peer, lowest.get()), slow.wantedMillis)) {
+                slow.peer.failed(now);
                 return;
             }
         }
+    }
+
+    /** A whole request, because several slow peers may each hold a few of the next bodies. */
+    private List<BlockHash> lowestFor(SyncPeer peer, BlockEntry lowest) {
+        long first = lowest.header().height();
+        return chain.missingBodies(first, Math.min(chain.missing().last(), first + bodiesPerRequest() - 1)).stream()
+                .filter(entry -> peer.mayHave(entry, clock.millis()))
+                .map(BlockEntry::hash)
+                .filter(hash -> inFlight.containsKey(hash) && !checking.containsKey(hash) && !peer.owes(hash))
+                .toList();
     }
 
     private void recheckAfter(long millis) {
@@ -239,9 +260,16 @@ final class BodySync {
         }
     }
 
-    private void timedOut(SyncPeer peer, BodyRequest request) {
-        release(request);
-        peer.slowDown();
+    /** Answers come in order, so only the oldest request has a timeout. */
+    private void awaitNextAnswer(SyncPeer peer) {
+        BodyRequest oldest = peer.bodyRequests().peekFirst();
+        if (oldest != null) {
+            oldest.expireAfter(timers, peer.link(), TIMEOUT_MILLIS, () -> timedOut(peer));
+        }
+    }
+
+    private void timedOut(SyncPeer peer) {
+        peer.bodyRequests().forEach(this::release);
         peer.failed(clock.millis());
         peer.distrust();
         ask();
@@ -273,10 +301,9 @@ final class BodySync {
             return;
         }
         long bytes = bodies.stream().mapToLong(MessageLimits::sizeOf).sum();
-        usualBytes = Math.max(MIN_USUAL_BYTES, (3 * usualBytes + bytes / bodies.size()) / 4);
-        long elapsedMillis = clock.millis() - request.sentMillis();
-        peer.noteSpeed(request, bytes, elapsedMillis);
-        if (bodies.size() < request.hashes.size() || elapsedMillis > OVERTAKE_MILLIS + bytes / MIN_BYTES_PER_MILLI) {
+        usualBytes = Math.max(MIN_USUAL_BYTES, Math.max(usualBytes / 4, bytes / bodies.size()));
+        peer.noteSpeed(bytes, clock.millis() - request.sentMillis());
+        if (bodies.size() < request.hashes.size() && bytes < AnswersInOrder.FILL_BYTES) {
             peer.failed(clock.millis());
         }
     }

@@ -5,6 +5,7 @@ import dev.rensa.node.chain.HeaderBranch;
 import dev.rensa.node.chain.HeaderOutcome;
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.peer.link.AnswerTimeout;
 import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.MessageLimits;
@@ -113,7 +114,7 @@ final class HeaderSync {
                     chain.bestHeader().height(),
                     unstoredHeight,
                     clock.millis(),
-                    timers.after(TIMEOUT_MILLIS, peer::distrust));
+                    new AnswerTimeout(timers, peer.link(), TIMEOUT_MILLIS, peer::distrust));
         }
     }
 

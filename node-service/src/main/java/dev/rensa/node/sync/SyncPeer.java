@@ -24,20 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SyncPeer {
 
-    /** Bytes of bodies that a peer is asked for at first, and at least. */
-    static final long FIRST_BATCH_BYTES = 256 << 10;
-
-    static final long MIN_BATCH_BYTES = 16 << 10;
-
-    /**
-     * Maximum number of bytes of one request: two of them keep any link busy, and others can take over what a peer
-     * leaves.
-     */
-    static final long MAX_BATCH_BYTES = 2 << 20;
-
-    /** A faster response doubles the next request to the peer. One that is four times slower halves it. */
-    static final long FAST_MILLIS = 250;
-
     /** Maximum number of requests for bodies that are open at a peer: one on its way while the other is answered. */
     static final int MAX_BODY_REQUESTS = 2;
 
@@ -85,8 +71,8 @@ final class SyncPeer {
     /** The end of the backoff, after which the peer may be asked for headers again. */
     long headersNotBeforeMillis;
 
-    /** How many bytes of bodies to ask for at once. It follows the peer's speed. */
-    private long batchBytes = FIRST_BATCH_BYTES;
+    /** How long its last answer with bodies took; 0 before the first. */
+    private long answerMillis;
 
     /** Bytes of bodies per second, of the last answers; 0 before the first and after a failure. */
     private long bytesPerSecond;
@@ -125,16 +111,19 @@ final class SyncPeer {
 
     /** A request for bodies. */
     static final class BodyRequest extends PendingRequest {
+        final SyncPeer peer;
         final Set<BlockHash> hashes;
         final long expectedBytes;
         boolean released;
 
-        /** Whether this is one of two requests for the same body, sent because that body blocked progress. */
-        boolean overtaken;
+        /** When the first peer was asked for these bodies. */
+        long wantedMillis;
 
         /** Takes the hashes in request order, and the estimated size of their bodies. */
-        BodyRequest(Message.GetBodies message, long expectedBytes, long sentMillis) {
+        BodyRequest(SyncPeer peer, Message.GetBodies message, long expectedBytes, long sentMillis) {
             super(message, sentMillis);
+            this.peer = peer;
+            this.wantedMillis = sentMillis;
             this.hashes = new LinkedHashSet<>(message.hashes());
             this.expectedBytes = expectedBytes;
         }
@@ -242,13 +231,12 @@ final class SyncPeer {
         return oldest != null && oldest.isExpired();
     }
 
-    long batchBytes() {
-        return batchBytes;
+    long answerMillis() {
+        return answerMillis;
     }
 
-    /** Called when the peer did not respond in time. */
-    void slowDown() {
-        batchBytes = Math.max(MIN_BATCH_BYTES, batchBytes / 2);
+    boolean owes(BlockHash body) {
+        return bodyRequests.stream().anyMatch(request -> request.hashes.contains(body));
     }
 
     /** Puts the peer behind all others, because an answer was late or incomplete. */
@@ -258,14 +246,10 @@ final class SyncPeer {
     }
 
     /** Records the size and duration of a response. */
-    void noteSpeed(BodyRequest request, long bytes, long elapsedMillis) {
+    void noteSpeed(long bytes, long elapsedMillis) {
         long speed = bytes * 1_000 / Math.max(1, elapsedMillis);
         bytesPerSecond = bytesPerSecond == 0 ? speed : (3 * bytesPerSecond + speed) / 4;
-        if (elapsedMillis > 4 * FAST_MILLIS) {
-            batchBytes = Math.max(MIN_BATCH_BYTES, batchBytes / 2);
-        } else if (elapsedMillis < FAST_MILLIS && request.expectedBytes >= batchBytes / 2) {
-            batchBytes = Math.min(MAX_BATCH_BYTES, batchBytes * 2);
-        }
+        answerMillis = elapsedMillis;
     }
 
     /** As far as we know, it has this body. */

@@ -17,11 +17,12 @@
 /// checked and 32 MiB requested.
 ///
 /// **The lowest missing body is requested from two peers.** It decides when the chain advances. After half a
-/// second, an idle second peer gets the same request, and the first response counts. A slow peer then costs
-/// half a second instead of a timeout.
+/// second without data, another peer gets the same request, and the first response counts. A peer that delivers has
+/// two seconds, or twice the time of the other peer's last answer. No fixed speed is expected, because the slow line
+/// may be this node's own.
 ///
-/// **One peer cannot use up the response memory.** A peer has one response under way at a time. When 32 MiB are
-/// under way to all peers together, responses become short (256 KiB) instead of waiting. Blocks and accounts
+/// **One peer cannot use up the response memory.** A peer has one response under way at a time. Bodies and
+/// accounts end at about 256 KiB, because only the sender knows their sizes. Blocks and accounts
 /// have separate threads, because reading a thousand account buckets takes tens of milliseconds.
 ///
 /// **Withheld bodies delay a node for 60 s at most.** A node that is more than 20 blocks and 5 s behind valid

@@ -1,5 +1,7 @@
 package dev.rensa.node.app;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rensa.fixture.Patience;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.discovery.AddressBook;
@@ -7,6 +9,8 @@ import dev.rensa.node.peer.HostLookups;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.vertx.core.Vertx;
@@ -87,6 +91,23 @@ class PeerSearchTest {
             answer.complete(List.of(late.address()));
 
             Patience.until("a link to the late address", () -> isConnected(node, late));
+        }
+    }
+
+    @Test
+    void shouldDialALostPeerWithoutAnotherSearch() throws InterruptedException {
+        try (PeerNode node = PeerNode.start(vertx, 1);
+                PeerNode other = PeerNode.start(vertx, 2);
+                PeerSearch search = search(
+                        node, Map.of("rensa.discovery.static", other.address().toString()))) {
+            search.active = true;
+            search.searchNow().toCompletableFuture().join();
+            PeerLink lost = node.nextConnected();
+
+            lost.disconnect(new Rejection(RejectionReason.TIMED_OUT, "the test says so"));
+            search.linkEnded(lost.info(), node.nextDisconnected());
+
+            assertThat(node.nextConnected().key()).isEqualTo(other.key());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.rules.ArmingSignal;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Validators;
@@ -42,6 +43,7 @@ public final class ConsensusFuzz {
                         new QuorumMessage.Armed(List.of(ArmingSignal.sign(
                                 KEY.publicKey(), 2, 7, BlockHash.ZERO, hash -> Schnorr.sign(KEY, hash, new byte[32])))),
                         new QuorumMessage.LabTime(7),
+                        new QuorumMessage.Unreached(List.of(PublicKey.ZERO)),
                         new QuorumMessage.Position(7, 9, true))
                 .map(ConsensusFuzz::encode)
                 .toList();
@@ -56,7 +58,8 @@ public final class ConsensusFuzz {
             case QuorumMessage.GetProposal _,
                     QuorumMessage.Position _,
                     QuorumMessage.Armed _,
-                    QuorumMessage.LabTime _ -> {}
+                    QuorumMessage.LabTime _,
+                    QuorumMessage.Unreached _ -> {}
         }
         if (tally.slots().current() > 2) {
             throw new AssertionError("only slot 1 has signed votes, but a later one is decided");

@@ -51,7 +51,7 @@ public final class ConsensusMessages {
     /** Whether a program that knows only rules 1 can decode a message. */
     public static boolean isOfRules1(Message message) {
         return switch (content(message)) {
-            case QuorumMessage.Armed _, QuorumMessage.LabTime _ -> false;
+            case QuorumMessage.Armed _, QuorumMessage.LabTime _, QuorumMessage.Unreached _ -> false;
             case Message.CompactBlock compact -> compact.header().version() == RulesVersion.COIN;
             default -> true;
         };

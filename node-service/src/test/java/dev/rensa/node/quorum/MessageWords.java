@@ -26,6 +26,8 @@ public final class MessageWords {
                         .map(signal -> shorten(signal.validator()) + " armed for " + signal.rules())
                         .collect(Collectors.joining(", "));
             case QuorumMessage.LabTime time -> time.toString();
+            case QuorumMessage.Unreached(var keys) ->
+                "no link to " + keys.stream().map(MessageWords::shorten).toList();
         };
     }
 

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.TestNetwork;
 import dev.rensa.node.chain.storage.InMemoryStorage;
-import dev.rensa.node.mempool.Mempool;
-import dev.rensa.node.mempool.MempoolLimits;
-import dev.rensa.node.mempool.MempoolListener;
+import dev.rensa.node.gossip.OpenRebuilds;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -29,7 +26,11 @@ class ProposalsTest {
     private final RecordingLink link = new RecordingLink();
     private final List<Block> arrived = new ArrayList<>();
     private final Proposals proposals = new Proposals(
-            new Mempool(chain, MempoolLimits.DEFAULT, new Unheard()), new Random(1), (block, _) -> arrived.add(block));
+            _ -> {},
+            new OpenRebuilds((_, _) -> () -> {}, () -> 0),
+            new Random(1),
+            (block, _) -> arrived.add(block),
+            () -> {});
 
     /** The node penalises a peer for a response that is not accepted. */
     @Test
@@ -69,17 +70,5 @@ class ProposalsTest {
                 TestNetwork.account(1),
                 0);
         return new Block(header, transactions);
-    }
-
-    /** The mempool stays empty. */
-    private static final class Unheard implements MempoolListener {
-        @Override
-        public void admitted(Transaction transaction, boolean pending) {}
-
-        @Override
-        public void promoted(Transaction transaction) {}
-
-        @Override
-        public void evicted(Transaction transaction, RejectionReason reason) {}
     }
 }

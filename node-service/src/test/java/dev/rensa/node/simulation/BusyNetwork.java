@@ -78,7 +78,13 @@ final class BusyNetwork {
     /** Lets one to three kinds of faults begin at random moments. */
     void suffer() {
         List<Runnable> faults = new ArrayList<>(List.of(
-                this::restart, this::loseVolume, this::partition, this::breakLinks, this::setClocks, this::tamper));
+                this::restart,
+                this::loseVolume,
+                this::partition,
+                this::breakLinks,
+                this::spoilALine,
+                this::setClocks,
+                this::tamper));
         Collections.shuffle(faults, random);
         faults.subList(0, random.nextInt(1, 4))
                 .forEach(fault -> world.schedule().after(random.nextLong(FAULTS_MILLIS / 2), fault));
@@ -152,6 +158,12 @@ final class BusyNetwork {
     private void partition() {
         world.network().partition();
         world.schedule().after(random.nextLong(FAULTS_MILLIS / 2), world.network()::heal);
+    }
+
+    private void spoilALine() {
+        SimulatedNode node = some(1).getFirst();
+        world.network().limit(node, random.nextLong(250_000, 1_250_000));
+        world.network().stall(node, random.nextLong(FAULTS_MILLIS / 2));
     }
 
     private void breakLinks() {

@@ -1,7 +1,10 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.node.peer.PeerLimits;
+import dev.rensa.node.peer.link.LinkWatch;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.FrameType;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -9,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** One TCP connection: what is sent arrives in order and after a while, or the connection breaks. */
+/** One TCP connection: what is sent arrives in order and after a while, or the connection breaks or dies. */
 final class Connection {
 
     private static final Rejection BROKEN = new Rejection(RejectionReason.UNREACHABLE, "the connection broke");
@@ -18,6 +21,7 @@ final class Connection {
     private final End dialer;
     private final End listener;
     private boolean open = true;
+    private boolean isWatched;
 
     /** Whether the wire has changed, added or dropped a message. Neither end is to blame for what follows. */
     private boolean isTampered;
@@ -59,8 +63,31 @@ final class Connection {
     void breakDown() {
         if (open) {
             open = false;
+            dialer.inflow.end();
+            listener.inflow.end();
             dialer.notice(BROKEN);
             listener.notice(BROKEN);
+        }
+    }
+
+    /** Nothing passes any more, and neither end is told. */
+    void dieSilently() {
+        dialer.inflow.end();
+        listener.inflow.end();
+        watch();
+    }
+
+    void trickleFrom(SimulatedNode sender, long pauseMillis) {
+        (dialer.owner == sender ? listener : dialer).inflow.trickle(pauseMillis);
+        watch();
+    }
+
+    /** Begins the checks of the transport. A perfect link needs none, which keeps long stories cheap. */
+    void watch() {
+        if (!isWatched) {
+            isWatched = true;
+            dialer.check(1);
+            listener.check(1);
         }
     }
 
@@ -70,6 +97,9 @@ final class Connection {
         private final SimulatedNode remote;
         private final int ownerLife;
         private final PeerInfo info;
+        private final LinkWatch watch;
+        private final Inflow inflow;
+        private long heardMillis;
         private long readyAtMillis;
         private boolean told;
         private boolean gone;
@@ -79,6 +109,44 @@ final class Connection {
             this.remote = remote;
             this.ownerLife = owner.life();
             this.info = remote.introduction(outbound);
+            this.watch = new LinkWatch(world.schedule().nowMillis());
+            this.inflow = new Inflow(world.schedule(), world.network().lineTo(owner), this::heard, this::receive);
+        }
+
+        private void heard() {
+            heardMillis = world.schedule().nowMillis();
+            watch.heard();
+        }
+
+        /** What {@code PeerConnection} does each second. */
+        private void check(long count) {
+            long now = world.schedule().nowMillis();
+            long watchedMillis = count * LinkWatch.CHECK_MILLIS;
+            LinkWatch.Due due = watch.check(now, 2 * latencyMillis());
+            boolean hasSigns = info.knowsLinkRules() && otherEnd().info.knowsLinkRules();
+            if ((watch.isDead() && hasSigns)
+                    || Math.min(watchedMillis, now - heardMillis) > PeerLimits.DEFAULT.silenceMillis()) {
+                disconnect(BROKEN);
+            } else if (due == LinkWatch.Due.PING || watchedMillis % PeerLimits.DEFAULT.pingIntervalMillis() == 0) {
+                otherEnd().expect(new Message.Ping(count), 0);
+            } else if (due == LinkWatch.Due.SIGN_OF_LIFE && hasSigns) {
+                otherEnd().expect(LinkWatch.SIGN_OF_LIFE, 0);
+            }
+            world.schedule().after(LinkWatch.CHECK_MILLIS, () -> {
+                if (open) {
+                    check(count + 1);
+                }
+            });
+        }
+
+        @Override
+        public boolean isAlive() {
+            return !watch.isDead();
+        }
+
+        @Override
+        public long millisSinceDelivery() {
+            return inflow.millisSinceDelivery();
         }
 
         private void connect() {
@@ -169,14 +237,19 @@ final class Connection {
         private void expect(Message message, long additionalMillis) {
             long now = world.schedule().nowMillis();
             readyAtMillis = Math.max(readyAtMillis, now + latencyMillis() + additionalMillis);
-            at(readyAtMillis, () -> {
-                if (open && isBelievedIn()) {
-                    world.trace().add(remote + ">" + owner + " " + Words.of(message));
-                    world.observer().delivered(owner, message);
-                    owner.run(
-                            () -> owner.events().received(this, owner.mischief().hear(message)));
-                }
-            });
+            otherEnd().watch.sent(FrameType.of(message));
+            at(readyAtMillis, () -> inflow.add(message));
+        }
+
+        private void receive(Message message) {
+            watch.received(FrameType.of(message));
+            if (message instanceof Message.Ping(long token)) {
+                otherEnd().expect(new Message.Pong(token), 0);
+            } else if (!(message instanceof Message.Pong) && isBelievedIn()) {
+                world.trace().add(remote + ">" + owner + " " + Words.of(message));
+                world.observer().delivered(owner, message);
+                owner.run(() -> owner.events().received(this, owner.mischief().hear(message)));
+            }
         }
 
         private void at(long millis, Runnable task) {

@@ -53,7 +53,9 @@ class ConsensusMutantsTest {
             RulesSwitchTest.class,
             LedgerTimeTest.class,
             UnknownRulesTest.class,
-            ValidatorOperationTest.class);
+            ValidatorOperationTest.class,
+            DistantValidatorsTest.class,
+            SlowLineTest.class);
 
     /** Seeds of {@link BusyNetwork} in which its checks must find a mutant. */
     private static final int BUSY_SEEDS = 400;

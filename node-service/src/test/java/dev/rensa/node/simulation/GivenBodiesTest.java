@@ -41,7 +41,7 @@ class GivenBodiesTest {
         ScriptedPeer honest = new ScriptedPeer(node, 2, elsewhere.chain().head());
 
         assertThat(liar.blames()).containsExactly(RejectionReason.UNEXPECTED_MESSAGE);
-        assertThat(honest.heard(Message.GetBodies.class).getFirst().hashes()).hasSizeGreaterThan(100);
+        assertThat(honest.heard(Message.GetBodies.class).getFirst().hashes()).hasSameSizeAs(asked);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** The accounts of a simulated network, its rules, and signing. Nobody else ever has a coin. */
 final class Money {
@@ -111,6 +112,14 @@ final class Money {
                 .withFee(Amount.ofMon(fee))
                 .withValidUntil(validUntil);
         return body.sign(from, genesis.networkHash(), new byte[32]);
+    }
+
+    /** Payments of the first account, with consecutive nonces. */
+    List<Transaction> payments(long firstNonce, int count) {
+        PublicKey payee = account(1).publicKey();
+        return LongStream.range(firstNonce, firstNonce + count)
+                .mapToObj(nonce -> sign(account(0), nonce, payee, 1, 10, 0))
+                .toList();
     }
 
     static PrivateKey key(long number) {

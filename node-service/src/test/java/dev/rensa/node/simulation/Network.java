@@ -3,9 +3,13 @@ package dev.rensa.node.simulation;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Who can reach whom, how fast, and who wants nothing to do with whom. */
 final class Network {
@@ -31,6 +35,13 @@ final class Network {
     /** The site of each node that is not at the first one. */
     private final Map<SimulatedNode, Integer> sites = new HashMap<>();
 
+    private final Map<SimulatedNode, Line> lines = new HashMap<>();
+    private final Map<SimulatedNode, Long> tricklers = new LinkedHashMap<>();
+
+    /** Pairs of nodes that cannot connect to each other. */
+    private final Set<List<SimulatedNode>> unlinked = new HashSet<>();
+
+    private int dials;
     private long distanceMillis;
     private Wire wire = Wire.HONEST;
 
@@ -122,6 +133,7 @@ final class Network {
     void heal() {
         world.trace().add("heal");
         groups.clear();
+        unlinked.clear();
     }
 
     /** Breaks one connection, whichever. */
@@ -132,8 +144,51 @@ final class Network {
         }
     }
 
+    Line lineTo(SimulatedNode node) {
+        return lines.computeIfAbsent(node, _ -> new Line());
+    }
+
+    /** Limits what a node receives from all peers together. */
+    void limit(SimulatedNode node, long bytesPerSecond) {
+        lineTo(node).limit(bytesPerSecond);
+        connectionsOf(node).forEach(Connection::watch);
+    }
+
+    /** The node receives nothing for a while, and then everything. */
+    void stall(SimulatedNode node, long millis) {
+        lineTo(node).stallUntil(world.schedule().nowMillis() + millis);
+        connectionsOf(node).forEach(Connection::watch);
+    }
+
+    /** On its later connections, the node sends long messages with a pause before each packet. */
+    void trickle(SimulatedNode node, long pauseMillis) {
+        tricklers.put(node, pauseMillis);
+    }
+
+    /** The node's connections die silently, and new ones work. */
+    void restartRouter(SimulatedNode node) {
+        world.trace().add("the router of " + node + " restarts");
+        connectionsOf(node).forEach(Connection::dieSilently);
+    }
+
+    /** The link between two nodes dies silently, and they get no new one before {@link #heal}. */
+    void unlink(SimulatedNode a, SimulatedNode b) {
+        world.trace().add("no link between " + a + " and " + b);
+        unlinked.addAll(List.of(List.of(a, b), List.of(b, a)));
+        connectionsOf(a).filter(c -> c.joins(a, b)).forEach(Connection::dieSilently);
+    }
+
+    /** How many connections were opened so far. */
+    int dials() {
+        return dials;
+    }
+
+    private Stream<Connection> connectionsOf(SimulatedNode node) {
+        return connections.stream().filter(c -> c.isOpen() && c.touches(node));
+    }
+
     void nodeDied(SimulatedNode node) {
-        connections.stream().filter(c -> c.touches(node)).forEach(Connection::breakDown);
+        connectionsOf(node).forEach(Connection::breakDown);
     }
 
     void penalised(SimulatedNode by, SimulatedNode whom, int points, Rejection rejection) {
@@ -157,7 +212,12 @@ final class Network {
 
     private boolean canTalk(SimulatedNode a, SimulatedNode b) {
         boolean apart = !groups.getOrDefault(a, 0).equals(groups.getOrDefault(b, 0));
-        return !apart && !hasBanned(a, b) && !hasBanned(b, a) && !hasCut(a, b) && !hasCut(b, a);
+        return !apart
+                && !unlinked.contains(List.of(a, b))
+                && !hasBanned(a, b)
+                && !hasBanned(b, a)
+                && !hasCut(a, b)
+                && !hasCut(b, a);
     }
 
     private static boolean hasCut(SimulatedNode by, SimulatedNode whom) {
@@ -193,7 +253,16 @@ final class Network {
     private void dial(SimulatedNode from, SimulatedNode to) {
         boolean possible = !from.key().equals(to.key()) && from.isUp() && to.isUp() && canTalk(from, to);
         if (possible && connections.stream().noneMatch(c -> leadsToKey(c, from, to) || leadsToKey(c, to, from))) {
-            connections.add(new Connection(world, from, to));
+            Connection connection = new Connection(world, from, to);
+            connections.add(connection);
+            dials++;
+            for (SimulatedNode end : List.of(from, to)) {
+                if (tricklers.containsKey(end)) {
+                    connection.trickleFrom(end, tricklers.get(end));
+                } else if (!lineTo(end).isPerfect(world.schedule().nowMillis())) {
+                    connection.watch();
+                }
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.peer.link.LinkWatch;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -48,11 +49,14 @@ class QuorumFaultsSimulationTest {
                             .payPointsEvery(1_000)
                             .crashEvery(6_000)
                             .breakConnectionsEvery(3_000)
+                            .spoilLinesEvery(5_000)
                             .partitionEvery(12_000, 4_000)
                             .runFor(25_000);
 
+                    // A link may have died just now.
                     // Malicious validators go on. Each may use up the longest timeout in its slot.
-                    assertThat(world.nextFinalMillis()).isLessThan(10_000L + 5_000L * malicious.size());
+                    assertThat(world.nextFinalMillis())
+                            .isLessThan(LinkWatch.DEAD_MILLIS + 10_000L + 5_000L * malicious.size());
                     world.rulesPlan().check(world);
                     world.settle();
                     world.checkEverything();

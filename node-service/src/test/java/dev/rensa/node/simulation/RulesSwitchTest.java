@@ -195,6 +195,7 @@ class RulesSwitchTest {
                 .findFirst()
                 .orElseThrow()
                 .asReleased();
+        old.takeHeard();
         scene.restartAfterPowerFailure();
         scene.answerAll();
         Message request = ConsensusMessages.getProposal(

@@ -212,7 +212,7 @@ final class SimulatedNode implements NodeListener {
     }
 
     private QuorumNode takePart(VotingConsensus consensus, Timers timers) {
-        core.pushAmong(() -> consensus.state().validators().keys(), secret.publicKey());
+
         return new QuorumNode(
                 chain,
                 consensus,
@@ -220,6 +220,7 @@ final class SimulatedNode implements NodeListener {
                 mempool,
                 signatures(),
                 core,
+                core.relay(),
                 block -> core.mined(block, _ -> {}),
                 self(),
                 new Clocks(ledgerClock, world.schedule()::nowMillis, timers, world.stepLimit()),

@@ -68,12 +68,13 @@ class ValidatorTrafficTest {
     }
 
     @Test
-    void shouldPushNothingWhileAValidatorRunsAnEarlierRelease() {
+    void shouldPushOnlyToValidatorsThatKnowPushes() {
         world.nodes().getLast().restartAs("rensa/0.4.0 join/1 rules/3");
         world.runFor(5_000);
 
         assertThatAllGet(List.of(payment(1)), ROUND_MILLIS);
-        assertThat(count(Message.PushedTransactions.class)).isZero();
+
+        assertThat(count(Message.PushedTransactions.class)).isEqualTo(2);
     }
 
     @Test

@@ -100,8 +100,12 @@ final class World {
 
     /** Validators with the defaults of a new genesis: rules 2, ten blocks a second, and one a minute when idle. */
     static World atDefaultSpacing(long seed, int count) {
+        return atDefaultSpacing(seed, count, MAX_BLOCK_BYTES);
+    }
+
+    static World atDefaultSpacing(long seed, int count, int maxBlockBytes) {
         QuorumRules rules = new QuorumRules(firstNodes(count), 60_000, RulesVersion.ASSETS);
-        return new World(seed, new Money(MAX_BLOCK_BYTES, rules, 100)).backgroundTakes(3);
+        return new World(seed, new Money(maxBlockBytes, rules, 100)).backgroundTakes(3);
     }
 
     private static Validators firstNodes(int count) {
@@ -385,6 +389,19 @@ final class World {
 
     World breakConnectionsEvery(long averageMillis) {
         repeat(averageMillis, network::breakOne);
+        return this;
+    }
+
+    /** Lines become narrow or stall, routers restart, and pairs of nodes lose their link. */
+    World spoilLinesEvery(long averageMillis) {
+        repeat(averageMillis, () -> {
+            switch (random.nextInt(4)) {
+                case 0 -> network.limit(anyNode(), random.nextLong(64_000, 1_000_000));
+                case 1 -> network.stall(anyNode(), random.nextLong(200, 3_000));
+                case 2 -> network.restartRouter(anyNode());
+                default -> network.unlink(anyNode(), anyNode());
+            }
+        });
         return this;
     }
 

@@ -25,7 +25,7 @@ final class JoinStranger implements PeerLink {
     private @Nullable Message truth;
     private boolean mayBeBlamed;
     private boolean gone;
-    private boolean idle;
+
     private int score;
 
     JoinStranger(int number) {
@@ -69,11 +69,6 @@ final class JoinStranger implements PeerLink {
         return answer;
     }
 
-    /** What it is sent stays in its queue. */
-    void takesNothing() {
-        idle = true;
-    }
-
     void mayBeBlamed() {
         mayBeBlamed = true;
     }
@@ -112,7 +107,7 @@ final class JoinStranger implements PeerLink {
 
     @Override
     public long queuedBytes() {
-        return idle ? Long.MAX_VALUE : 0;
+        return 0;
     }
 
     @Override

@@ -76,8 +76,8 @@ public record ValidatorsView(
      * @param ballot what it wants to change; absent if nothing
      * @param name its name in this node's list of members; absent if it is not listed
      * @param claimedName what it called itself at its last connection, which proves nothing; absent if it is listed
-     * @param presence {@code connected}, {@code active} (this follower has no link to it, and the newest blocks show
-     *     that it takes part), {@code absent} or {@code unknown}; older nodes leave it out
+     * @param presence {@code connected}, {@code active} (this node has no link to it, and votes or the newest blocks
+     *     show that it takes part), {@code absent} or {@code unknown}; older nodes leave it out
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ValidatorView(

@@ -47,6 +47,7 @@ public final class NodeEvents implements NodeListener {
     private final MemberNames names;
     private final InstantSource clock;
     private volatile BiConsumer<PeerInfo, List<PeerAddress>> addressBook = (from, addresses) -> {};
+    private volatile BiConsumer<PeerInfo, Rejection> linkEnds = (_, _) -> {};
     private volatile Optional<Pacemaker> pacemaker = Optional.empty();
 
     public NodeEvents(
@@ -62,6 +63,11 @@ public final class NodeEvents implements NodeListener {
     /** Sets the receiver of addresses from peers. Until then they are dropped. */
     public void whenAddressesLearned(BiConsumer<PeerInfo, List<PeerAddress>> newAddressBook) {
         addressBook = newAddressBook;
+    }
+
+    /** Reports the end of each link to this listener from now on. */
+    public void whenLinkEnded(BiConsumer<PeerInfo, Rejection> listener) {
+        linkEnds = listener;
     }
 
     /** Tells the consensus of a quorum network of pending transactions and of peers' blocks from now on. */
@@ -122,6 +128,7 @@ public final class NodeEvents implements NodeListener {
 
     @Override
     public void peerDisconnected(PeerLink link, Rejection rejection) {
+        linkEnds.accept(link.info(), rejection);
         publish(link.info(), "disconnected", rejection.reason().code());
         infos.info(() -> "Disconnected from " + names.describe(link.info()) + ": " + rejection);
     }

@@ -128,7 +128,7 @@ public interface NodeConfig {
         int maxOutbound();
 
         /** Maximum number of connections that come from one address; loopback is exempt. */
-        @WithDefault("8")
+        @WithDefault("24")
         int maxPerAddress();
 
         /** Node keys, each in either form; if set, every other node is refused. */

@@ -1,7 +1,6 @@
 package dev.rensa.node.peer.link;
 
 import dev.rensa.node.peer.message.Message;
-import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -33,51 +32,32 @@ public final class AnswersInOrder {
     /** The next response is queued when the link holds at most this many bytes, so that the link stays busy. */
     static final long LINK_LOW_BYTES = 256 << 10;
 
-    /**
-     * The total size of responses being sent. Above it, responses are short, so a peer that does not read cannot starve
-     * others.
-     */
-    static final long MAX_SENDING_BYTES = 32L << 20;
-
-    /** The target size of a short response. The first requested item is always included. */
-    public static final int SHORT_FILL_BYTES = 256 << 10;
+    /** Nothing is added to a response of this length. So a slow line shows progress, and votes do not wait long. */
+    public static final int FILL_BYTES = 256 << 10;
 
     private final Timers timers;
     private final Worker worker;
     private final Answerer answerer;
     private final Map<NodeKey, Requester> requesters = new HashMap<>();
-    private long sendingBytes;
 
     /** Builds responses. */
     @FunctionalInterface
     public interface Answerer {
-        /**
-         * Builds the response off the writer thread. Returns empty if no response should be sent.
-         *
-         * @param briefly whether it should be filled to {@link #SHORT_FILL_BYTES} only, if it can be
-         */
-        Optional<Message> answer(PeerLink link, Message request, boolean briefly);
+        /** Builds the response off the writer thread. Returns empty if no response should be sent. */
+        Optional<Message> answer(PeerLink link, Message request);
     }
 
     /** Runs the work of building responses, and calls back on the writer thread. */
     @FunctionalInterface
     public interface Worker {
-        void compute(Supplier<Served> work, Consumer<Served> whenDone);
+        void compute(Supplier<Boolean> work, Consumer<Boolean> whenDone);
     }
-
-    /**
-     * An answer was made.
-     *
-     * @param sent whether the link took it
-     */
-    public record Served(boolean sent, long bytes) {}
 
     /** A peer whose requests are not all answered, or that has not read the last answer. */
     private static final class Requester {
         private final PeerLink link;
         private final Deque<Message> requests = new ArrayDeque<>();
         private boolean busy;
-        private long sendingBytes;
 
         /** Whether the link refused the last response. It is rebuilt only when there may be room. */
         private boolean refused;
@@ -94,10 +74,7 @@ public final class AnswersInOrder {
     }
 
     public void disconnected(NodeKey key) {
-        Requester gone = requesters.remove(key);
-        if (gone != null) {
-            sendingBytes -= gone.sendingBytes;
-        }
+        requesters.remove(key);
     }
 
     /**
@@ -137,37 +114,33 @@ public final class AnswersInOrder {
             retry(requester, REFUSED_MILLIS);
             return;
         }
-        sendingBytes -= requester.sendingBytes;
-        requester.sendingBytes = 0;
+
         Message request = requester.requests.peek();
         if (request == null) {
             requesters.remove(requester.link.key());
             return;
         }
-        boolean briefly = sendingBytes >= MAX_SENDING_BYTES;
+
         requester.busy = true;
-        worker.compute(() -> answer(requester.link, request, briefly), served -> served(requester, served));
+        worker.compute(() -> answer(requester.link, request), isSent -> served(requester, isSent));
     }
 
-    /** Runs off the writer thread. */
-    private Served answer(PeerLink link, Message request, boolean briefly) {
-        return answerer.answer(link, request, briefly)
-                .map(answer -> new Served(link.send(answer), MessageCodec.expectedBytes(answer)))
-                .orElse(new Served(true, 0));
+    /** Runs off the writer thread. Returns false if the link has refused the response. */
+    private boolean answer(PeerLink link, Message request) {
+        return answerer.answer(link, request).map(link::send).orElse(true);
     }
 
-    private void served(Requester requester, Served served) {
+    private void served(Requester requester, boolean isSent) {
         if (requesters.get(requester.link.key()) != requester) {
             return;
         }
-        requester.refused = !served.sent;
-        if (!served.sent) {
+        requester.refused = !isSent;
+        if (!isSent) {
             retry(requester, REFUSED_MILLIS);
             return;
         }
         requester.requests.poll();
-        requester.sendingBytes = served.bytes;
-        sendingBytes += served.bytes;
+
         serve(requester);
     }
 

@@ -40,6 +40,16 @@ public abstract class ForwardingLink implements PeerLink {
     }
 
     @Override
+    public long millisSinceDelivery() {
+        return link.millisSinceDelivery();
+    }
+
+    @Override
+    public boolean isAlive() {
+        return link.isAlive();
+    }
+
+    @Override
     public OptionalLong clockAheadMillis() {
         return link.clockAheadMillis();
     }

@@ -32,13 +32,14 @@ public record PeerInfo(
     public static final String VISITOR_AGENT = "rensa-join";
 
     private static final String PUSH = " push/1";
+    private static final String LINK = " link/1";
     private static final String INVITES = " join/1";
     private static final String RULES = " rules/";
     private static final Pattern VERSION = Pattern.compile("[1-9][0-9]{0,8}");
 
     /** The agent of this program. It names the known rules, because released nodes accept no new field in a hello. */
     public static String agentOf(String software) {
-        return software + PUSH + INVITES + RULES + RulesVersion.NEWEST;
+        return software + LINK + PUSH + INVITES + RULES + RulesVersion.NEWEST;
     }
 
     /** P-26: whether the peer answers the requests of a node that joins. */
@@ -49,6 +50,16 @@ public record PeerInfo(
     /** P-28: whether the peer accepts transactions that it has not requested. */
     public boolean knowsPush() {
         return agent.contains(PUSH + " ");
+    }
+
+    /** P-30 and P-31: whether the peer sends signs of life, and passes votes on. */
+    public boolean knowsLinkRules() {
+        return knowsLinkRules(agent);
+    }
+
+    /** The same for any agent. */
+    public static boolean knowsLinkRules(String agent) {
+        return agent.contains(LINK + " ");
     }
 
     /** Whether the peer has no chain yet, and only fetches the genesis. */

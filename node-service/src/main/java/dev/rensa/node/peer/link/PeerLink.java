@@ -8,6 +8,9 @@ import java.util.OptionalLong;
 /** One connection to a peer. The writer thread controls it, but any thread may send a response on it. */
 public interface PeerLink {
 
+    /** The longest pause within a delivery: TCP needs this time to repeat a packet twice. */
+    long DELIVERY_PAUSE_MILLIS = 2_000;
+
     PeerInfo info();
 
     /**
@@ -28,6 +31,21 @@ public interface PeerLink {
 
     /** Whether reading from the peer is paused. Its silence is then meaningless. From any thread. */
     boolean isPaused();
+
+    /** The time since a part of a long message last arrived; the greatest long if none has. From any thread. */
+    default long millisSinceDelivery() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Whether long messages are arriving, so that an answer may only wait for the line. A peer can pretend that. */
+    default boolean isDelivering() {
+        return millisSinceDelivery() < DELIVERY_PAUSE_MILLIS;
+    }
+
+    /** False if no byte has come for some seconds after this node has sent something. From any thread. */
+    default boolean isAlive() {
+        return true;
+    }
 
     /** Milliseconds by which the peer's clock is ahead of this node's; empty if that is not known. From any thread. */
     default OptionalLong clockAheadMillis() {

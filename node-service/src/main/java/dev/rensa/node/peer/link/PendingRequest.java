@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class PendingRequest {
 
-    /** A peer that owes an answer for this long is disconnected. */
+    /** A peer that owes an answer and delivers nothing for this long is disconnected. */
     public static final long MAX_SILENCE_MILLIS = 60_000;
 
     private final Message message;
@@ -24,9 +24,9 @@ public class PendingRequest {
         this.sentMillis = sentMillis;
     }
 
-    /** Disconnects a peer whose request has been open for too long. */
+    /** Disconnects a peer whose request has been open for too long, unless it delivers. */
     public static void endIfSilent(PeerLink link, long oldestSentMillis, long nowMillis) {
-        if (oldestSentMillis < nowMillis - MAX_SILENCE_MILLIS) {
+        if (oldestSentMillis < nowMillis - MAX_SILENCE_MILLIS && link.millisSinceDelivery() > MAX_SILENCE_MILLIS) {
             link.disconnect(new Rejection(
                     RejectionReason.TIMED_OUT, "no response within " + MAX_SILENCE_MILLIS / 1_000 + " seconds"));
         }
@@ -46,8 +46,8 @@ public class PendingRequest {
     }
 
     /** Schedules the timeout action. */
-    public void expireAfter(Timers timers, long millis, Runnable whenExpired) {
-        timeout = timers.after(millis, () -> {
+    public void expireAfter(Timers timers, PeerLink link, long millis, Runnable whenExpired) {
+        timeout = new AnswerTimeout(timers, link, millis, () -> {
             expired = true;
             whenExpired.run();
         });

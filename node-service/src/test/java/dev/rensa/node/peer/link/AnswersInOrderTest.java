@@ -22,11 +22,9 @@ import org.junit.jupiter.api.Test;
 
 /** The cost of serving responses is limited, whatever peers do. */
 class AnswersInOrderTest {
-    /** An answer of 16 MiB: two fill the bound of all that is being sent. */
-    private static final Message LONG = new Message.Bodies(
-            List.of(new EncodedBody(MessageSamples.hash("b"), new byte[(int) (AnswersInOrder.MAX_SENDING_BYTES / 2)])));
 
-    private static final Message SHORT = new Message.Pong(1);
+    private static final Message LONG = new Message.Bodies(
+            List.of(new EncodedBody(MessageSamples.hash("b"), new byte[2 * AnswersInOrder.FILL_BYTES])));
 
     private final Deque<Runnable> timers = new ArrayDeque<>();
     private final List<Message> made = new ArrayList<>();
@@ -36,9 +34,9 @@ class AnswersInOrderTest {
                 return () -> timers.remove(task);
             },
             (work, whenDone) -> whenDone.accept(work.get()),
-            (link, request, briefly) -> {
+            (_, request) -> {
                 made.add(request);
-                return Optional.of(briefly ? SHORT : LONG);
+                return Optional.of(LONG);
             });
 
     @Test
@@ -100,22 +98,6 @@ class AnswersInOrderTest {
         fire();
 
         assertThat(link.taken).containsExactly(LONG);
-    }
-
-    @Test
-    void shouldAnswerBrieflyWhileOthersTakeNothing() {
-        Link honest = new Link(3);
-        ask(new Link(1), 0);
-        ask(new Link(2), 0);
-
-        ask(honest, 0);
-        assertThat(honest.taken).containsExactly(SHORT);
-        honest.queuedBytes = 0;
-        answers.disconnected(new Link(1).key());
-        fire();
-        ask(honest, 1);
-
-        assertThat(honest.taken).containsExactly(SHORT, LONG);
     }
 
     @Test

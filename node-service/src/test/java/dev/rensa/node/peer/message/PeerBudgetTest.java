@@ -89,19 +89,21 @@ class PeerBudgetTest {
     }
 
     @Test
-    void shouldGiveUpALongMessageThatTrickles() throws Exception {
+    void shouldWaitForASlowMessageWhileNobodyNeedsItsMemory() throws Exception {
         restartWithStoppedClock(OFTEN_CHECKED);
-        try (Wire wire = new Wire(node)) {
-            wire.shakeHands(2);
-            node.nextConnected();
-            wire.write(Wire.head(FrameType.ANNOUNCE_TRANSACTIONS, 39_000));
-            wire.write(new byte[100]);
-            Patience.until("its share", () -> node.transport.receivingBytes() == 39_000);
+        byte[] bodies =
+                MessageCodec.encode(new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[1 << 20]))));
+        try (Wire wire = askedForBodies(2)) {
+            wire.write(Wire.head(FrameType.BODIES, bodies.length));
+            Patience.until("its share", () -> node.transport.receivingBytes() == bodies.length);
 
             node.pass(SILENCE_MILLIS / 2);
+            assertThat(node.transport.links())
+                    .singleElement()
+                    .matches(link -> link.millisSinceDelivery() == SILENCE_MILLIS / 2);
+            wire.write(Arrays.copyOfRange(bodies, 1, bodies.length));
 
-            assertThat(wire.goodbye()).isEqualTo(RejectionReason.TIMED_OUT);
-            assertThat(node.nextDisconnected().detail()).contains("too slowly");
+            assertThat(node.nextMessage()).isInstanceOf(Message.Bodies.class);
         }
     }
 
@@ -138,7 +140,10 @@ class PeerBudgetTest {
             wires.add(askedForBodies(key));
             wires.getLast().write(Wire.head(FrameType.BODIES, trickling));
         }
-        Patience.until("three shares", () -> node.transport.receivingBytes() == 3L * trickling);
+        int usual = 300 << 10;
+        wires.addFirst(askedForBodies(6));
+        wires.getFirst().write(Wire.head(FrameType.BODIES, usual));
+        Patience.until("four shares", () -> node.transport.receivingBytes() == 3L * trickling + usual);
 
         try (Wire honest = askedForBodies(5)) {
             byte[] bodies = MessageCodec.encode(
@@ -156,6 +161,9 @@ class PeerBudgetTest {
                 told = node.next();
             }
             assertThat(told).isInstanceOf(PeerNode.Event.Received.class);
+            assertThat(node.transport.links())
+                    .as("a response of the usual length needs no speed")
+                    .anyMatch(link -> link.key().equals(PeerNode.identity(6).nodeKey()));
         }
         for (Wire wire : wires) {
             wire.close();

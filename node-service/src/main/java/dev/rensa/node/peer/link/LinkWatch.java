@@ -1,0 +1,83 @@
+package dev.rensa.node.peer.link;
+
+import dev.rensa.node.peer.message.FrameType;
+import dev.rensa.node.peer.message.Message;
+
+/**
+ * P-30: finds out whether a link has died without a word. A node that receives bytes sends something back within a
+ * second. So a sender hears of every link that moves, however long its message takes. Any thread may call {@link #sent}
+ * and {@link #isDead}. The rest belongs to the thread of the connection.
+ */
+public final class LinkWatch {
+
+    /** The longest time between two checks. */
+    public static final int CHECK_MILLIS = 1_000;
+
+    /** TCP repeats a lost packet about three times in this time. Two round trips are added. */
+    public static final long DEAD_MILLIS = 5_000;
+
+    /** A PONG is never answered, and this one matches no PING. */
+    public static final Message SIGN_OF_LIFE = new Message.Pong(0);
+
+    /** A peer of an earlier release sends no sign of life, so it gets a PING after this time. */
+    private static final long PING_MILLIS = 2_000;
+
+    private volatile boolean isWaiting;
+    private volatile boolean hasNewBytes;
+    private volatile boolean hasNewFrame;
+    private volatile boolean isDead;
+    private long waitedMillis;
+    private long checkedMillis;
+
+    /** What a check asks the connection to send. */
+    public enum Due {
+        NOTHING,
+        SIGN_OF_LIFE,
+        PING
+    }
+
+    public LinkWatch(long nowMillis) {
+        this.checkedMillis = nowMillis;
+    }
+
+    /** Call it before the frame leaves. */
+    public void sent(FrameType type) {
+        hasNewBytes = false;
+        hasNewFrame = false;
+        if (type != FrameType.PONG) {
+            isWaiting = true;
+        }
+    }
+
+    /** Bytes have come, or none could because reading is paused. */
+    public void heard() {
+        hasNewBytes = true;
+        isWaiting = false;
+        isDead = false;
+        waitedMillis = 0;
+    }
+
+    /** The bytes have completed a frame. */
+    public void received(FrameType type) {
+        hasNewBytes = false;
+        if (type != FrameType.PONG) {
+            hasNewFrame = true;
+        }
+    }
+
+    /** Counts the time since the last check. A pause of this process does not count against the peer. */
+    public Due check(long nowMillis, long roundTripMillis) {
+        long before = waitedMillis;
+        waitedMillis += isWaiting ? Math.min(nowMillis - checkedMillis, CHECK_MILLIS) : 0;
+        checkedMillis = nowMillis;
+        isDead = waitedMillis >= DEAD_MILLIS + 2 * roundTripMillis;
+        if (before <= PING_MILLIS && waitedMillis > PING_MILLIS) {
+            return Due.PING;
+        }
+        return hasNewBytes || hasNewFrame ? Due.SIGN_OF_LIFE : Due.NOTHING;
+    }
+
+    public boolean isDead() {
+        return isDead;
+    }
+}

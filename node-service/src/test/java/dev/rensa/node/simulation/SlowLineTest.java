@@ -1,0 +1,85 @@
+package dev.rensa.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.peer.link.PendingRequest;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.ShortIds;
+import dev.rensa.protocol.transaction.Transaction;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A newcomer on a slow line keeps the peers that deliver, and gets past those that trickle. Time is simulated. */
+class SlowLineTest {
+
+    private final World world = new World(1, 1 << 20).addNodes(1);
+    private final Network network = world.network().mesh().latency(75, 75);
+    private final SimulatedNode source = world.nodes().getFirst();
+
+    @ParameterizedTest
+    @CsvSource({"1, 2, 3000", "3, 24, 100000"})
+    void shouldCatchUpNearlyAsFastAsItsLine(int peers, int blocks, long bytesPerSecond) {
+        long bytes = share(peers, blocks, 1_000);
+        int dials = network.dials();
+        SimulatedNode newcomer = world.addNode(Mischief.NONE);
+        network.limit(newcomer, bytesPerSecond);
+
+        assertThat(millisToCatchUp(newcomer)).isLessThan(1_500 * bytes / bytesPerSecond);
+        assertThat(network.dials()).isEqualTo(dials + peers);
+    }
+
+    @Test
+    void shouldTakeACheckpointWhoseRootsNeedOverAMinute() {
+        share(1, 60, 1);
+        SimulatedNode newcomer = world.addJoiner();
+        network.limit(newcomer, 20_000);
+        // The padding takes as long as the 2 MB of roots that a large ledger has.
+        List<Message> padding = Collections.nCopies(50, new Message.TransactionsGone(ShortIds.of(new long[5_000])));
+        network.use((message, _, _) -> message instanceof Message.StateRoots
+                ? Stream.concat(padding.stream(), Stream.of(message)).toList()
+                : List.of(message));
+
+        assertThat(millisToCatchUp(newcomer)).isGreaterThan(PendingRequest.MAX_SILENCE_MILLIS);
+        assertThat(newcomer.chain().baseHeight()).isPositive();
+        assertThat(network.dials()).isOne();
+    }
+
+    @Test
+    void shouldGetPastPeersThatTrickle() {
+        share(5, 4, 1_000);
+        world.nodes().subList(1, 5).forEach(peer -> network.trickle(peer, 1_500));
+        SimulatedNode newcomer = world.addNode(Mischief.NONE);
+        network.unlink(source, newcomer);
+        world.runFor(3_000);
+        assertThat(newcomer.height()).isZero();
+
+        network.heal();
+
+        assertThat(millisToCatchUp(newcomer)).isLessThan(20_000);
+    }
+
+    /** Gives so many nodes a chain, and returns the bytes of its payments. */
+    private long share(int nodes, int blocks, int perBlock) {
+        long bytes = 0;
+        for (long block = 0; block < blocks; block++) {
+            List<Transaction> payments = world.money().payments(block * perBlock, perBlock);
+            source.core().submit(payments, _ -> {});
+            source.mine();
+            bytes += payments.stream().mapToLong(Transaction::size).sum();
+        }
+        world.addNodes(nodes - 1);
+        network.start();
+        world.settle();
+        return bytes;
+    }
+
+    private long millisToCatchUp(SimulatedNode node) {
+        long beganMillis = world.schedule().nowMillis();
+        world.await("the newcomer has the chain", () -> node.height() == source.height());
+        return world.schedule().nowMillis() - beganMillis;
+    }
+}
