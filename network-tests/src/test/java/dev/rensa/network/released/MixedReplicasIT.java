@@ -63,15 +63,16 @@ class MixedReplicasIT {
     @Test
     void shouldFailNoSaleDuringARollingUpdate() throws IOException, InterruptedException {
         Path checkout = checkout("released.last.checkout");
+        ReleasedData data = new ReleasedData("79968f20");
         try (PostgresServer postgres = PostgresServer.durable();
-                LocalNetwork network = ReleasedShop.DATA.validators(home, ReleasedShop.NODE)) {
+                LocalNetwork network = data.validators(home, ReleasedShop.NODE)) {
             Map<String, String> shared = settingsFor(postgres);
             try (LocalWallet first = new LocalWallet(network, "first", shared);
                     LocalWallet second = new LocalWallet(network, "second", shared);
                     LocalWallet third = new LocalWallet(network, "third", shared);
-                    ReleasedShop shop = new ReleasedShop(first);
-                    BalancedTills tills = new BalancedTills(
-                            ReleasedShop.DATA.expected().path("tillKey").asText())) {
+                    ReleasedShop shop = new ReleasedShop(data, first);
+                    BalancedTills tills =
+                            new BalancedTills(data.expected().path("tillKey").asText())) {
                 moveData(checkout, network, first);
                 network.start(network.nodes().size());
                 for (LocalWallet replica : List.of(first, second)) {
