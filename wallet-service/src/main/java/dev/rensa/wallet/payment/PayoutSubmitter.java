@@ -9,21 +9,27 @@ import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
+import dev.rensa.wallet.transfer.writer.ForgottenRequests;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Checks a payout against its wallet's policy, and passes it to the writer. Thread-safe. */
 @Singleton
 public final class PayoutSubmitter {
 
+    private final ForgottenRequests forgotten;
     private final Wallets wallets;
     private final Payouts payouts;
     private final SpendingRules rules;
 
-    PayoutSubmitter(Wallets wallets, Payouts payouts, SpendingRules rules) {
+    PayoutSubmitter(Wallets wallets, Payouts payouts, SpendingRules rules, ForgottenRequests forgotten) {
+        this.forgotten = forgotten;
         this.wallets = wallets;
         this.payouts = payouts;
         this.rules = rules;
@@ -44,13 +50,12 @@ public final class PayoutSubmitter {
         String key = request.idempotencyKey();
         boolean skipsPolicy =
                 rules.policy(wallet.value()).isEmpty() || payouts.isRepeated(request.network(), wallet, key);
-        List<String> counted = skipsPolicy
-                ? List.of()
-                : rules.passAll(
-                        wallet.value(),
-                        allowedLines(request),
-                        SpendingRules.name(
-                                "payout", request.network().toHex(), wallet.value(), key, request.requestHash()));
+        String name =
+                SpendingRules.name("payout", request.network().toHex(), wallet.value(), key, request.requestHash());
+        List<String> counted = new ArrayList<>();
+        if (!skipsPolicy) {
+            judge(payout, lines -> counted.addAll(rules.passAll(wallet.value(), lines, name)));
+        }
         Payouts.Accepted accepted =
                 DailyLimit.awaitOrRelease(rules, counted, () -> payouts.accept(request, payout.sender()));
         if (accepted.replayed()) {
@@ -65,19 +70,33 @@ public final class PayoutSubmitter {
         PayoutRequest request = payout.request();
         WalletId wallet = request.from().wallet();
         if (!payouts.isRepeated(request.network(), wallet, request.idempotencyKey())) {
-            rules.requireRoom(wallet.value(), allowedLines(request));
+            judge(payout, lines -> rules.requireRoom(wallet.value(), lines));
         }
         return WriterReplies.await(payouts.check(request, payout.sender()));
     }
 
+    /** Paid lines have passed the policy before the database lost them, so they cause no refusal. */
+    private void judge(PreparedPayout payout, Consumer<List<Spending>> limits) {
+        try {
+            limits.accept(allowedLines(payout.request(), _ -> true));
+        } catch (ProblemException _) {
+            Set<Integer> unpaid = forgotten.unpaid(payout.request(), payout.sender());
+            if (!unpaid.isEmpty()) {
+                limits.accept(allowedLines(payout.request(), unpaid::contains));
+            }
+        }
+    }
+
     /** What the policy counts of a payout. The refusal of a line has its position. */
-    private List<Spending> allowedLines(PayoutRequest request) {
+    private List<Spending> allowedLines(PayoutRequest request, Predicate<Integer> countsOrder) {
         String wallet = request.from().wallet().value();
         Policy policy = rules.policy(wallet).orElse(Policy.NONE);
         List<Spending> all = new ArrayList<>();
         int first = 0;
-        for (Order order : request.orders()) {
-            List<Spending> parts = Spendings.ofLines(order).toList();
+        for (int number = 0; number < request.orders().size(); number++) {
+            Order order = request.orders().get(number);
+            List<Spending> parts =
+                    countsOrder.test(number) ? Spendings.ofLines(order).toList() : List.of();
             for (int index = 0; index < parts.size(); index++) {
                 try {
                     rules.requireAllowedAtOnce(wallet, policy, parts.get(index));

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.policy.Approval;
@@ -10,6 +11,7 @@ import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.ForgottenRequests;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class TransferSubmitter {
 
+    private final ForgottenRequests forgotten;
     private final Wallets wallets;
     private final TransferWriter writer;
     private final TransferStore transfers;
@@ -33,7 +36,9 @@ public final class TransferSubmitter {
             TransferWriter writer,
             TransferStore transfers,
             SpendingRules rules,
-            ApprovalRequests approvals) {
+            ApprovalRequests approvals,
+            ForgottenRequests forgotten) {
+        this.forgotten = forgotten;
         this.wallets = wallets;
         this.writer = writer;
         this.transfers = transfers;
@@ -62,7 +67,11 @@ public final class TransferSubmitter {
             Optional<Approval> approval = approvals.findEarlier(request);
             if (approval.isEmpty() && policy.get().isLimited() && !isRepeated(request)) {
                 checked = ReclaimCeilings.apply(transfer);
-                approval = approvals.createIfNeeded(checked, policy.get(), json);
+                try {
+                    approval = approvals.createIfNeeded(checked, policy.get(), json);
+                } catch (ProblemException refusal) {
+                    throwUnlessPaid(refusal, transfer);
+                }
             }
             if (approval.isPresent()) {
                 return new Result.NeedsApproval(approval.get());
@@ -101,13 +110,29 @@ public final class TransferSubmitter {
         TransferRequest request = transfer.request();
         wallets.prepareKey(request.from());
         boolean skipsPolicy = policy.isEmpty() || isRepeated(request);
-        List<String> counted = skipsPolicy ? List.of() : pass(request, policy.orElseThrow());
+        List<String> counted = skipsPolicy ? List.of() : passUnlessPaid(transfer, policy.orElseThrow());
         Acceptance acceptance =
                 DailyLimit.awaitOrRelease(rules, counted, () -> writer.accept(request, transfer.sender()));
         if (acceptance.replayed()) {
             rules.release(counted);
         }
         return acceptance;
+    }
+
+    private List<String> passUnlessPaid(PreparedTransfer transfer, Policy policy) {
+        try {
+            return pass(transfer.request(), policy);
+        } catch (ProblemException refusal) {
+            throwUnlessPaid(refusal, transfer);
+            return List.of();
+        }
+    }
+
+    /** A paid request has passed the policy before the database lost it. The writer only recognises it. */
+    private void throwUnlessPaid(ProblemException refusal, PreparedTransfer transfer) {
+        if (!forgotten.isPaid(transfer.request(), transfer.sender())) {
+            throw refusal;
+        }
     }
 
     /** The policy judges each of the separate operations of a request alone. */

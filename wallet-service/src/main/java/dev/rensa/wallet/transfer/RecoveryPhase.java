@@ -93,15 +93,17 @@ public final class RecoveryPhase {
         requireNow(await(isKnown));
     }
 
-    /**
-     * Looks for something that the database may have lost. The result is empty only after the phase. The database is asked
-     * for its last commit too, because the writer may not have noticed a failover yet.
-     */
+    /** Looks for something that the database may have lost. The result is empty only after the phase. */
     public <T> Optional<T> find(Supplier<Optional<T>> lookup) {
         return lookup.get().or(() -> {
-            require(() -> leases.hasOwnCommits() && allows(RecoveryNeed.DENIAL));
+            requireNothingLost();
             return lookup.get();
         });
+    }
+
+    /** Precedes a denial. It asks the database for its last commit, because the writer may not have noticed a failover. */
+    public void requireNothingLost() {
+        require(() -> leases.hasOwnCommits() && allows(RecoveryNeed.DENIAL));
     }
 
     /** Refuses without waiting. */

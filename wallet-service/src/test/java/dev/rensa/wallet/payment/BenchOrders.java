@@ -10,6 +10,7 @@ import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.writer.ForgottenRequests;
 import java.time.Clock;
 import java.time.Duration;
 
@@ -35,11 +36,24 @@ public final class BenchOrders {
                         refunds,
                         new Fees(wallet.nodes(), clock),
                         new Deadlines(Duration.ofHours(1), null, clock)),
-                new TransferSubmitter(
-                        wallet.wallets(),
-                        wallet.engine().writer(),
-                        wallet.store(),
-                        rules,
-                        new ApprovalRequests(rules, new JdbcApprovalStore(database), clock)));
+                transfers(wallet, rules));
+    }
+
+    static TransferSubmitter transfers(WalletBench wallet, SpendingRules rules) {
+        return new TransferSubmitter(
+                wallet.wallets(),
+                wallet.engine().writer(),
+                wallet.store(),
+                rules,
+                new ApprovalRequests(rules, new JdbcApprovalStore(wallet.database()), wallet.clock()),
+                forgotten(wallet));
+    }
+
+    static PayoutSubmitter payouts(WalletBench wallet, SpendingRules rules) {
+        return new PayoutSubmitter(wallet.wallets(), wallet.engine().payouts(), rules, forgotten(wallet));
+    }
+
+    private static ForgottenRequests forgotten(WalletBench wallet) {
+        return new ForgottenRequests(wallet.engine().writer(), wallet.engine().phase());
     }
 }

@@ -189,7 +189,7 @@ public class SaleResource {
             @PathParam("order") String order,
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @Context HttpServerRequest request) {
-        return presenter.sale(follow(request, sales.find(sellers.reader(shop), order)), false);
+        return presenter.sale(follow(request, sales.findWhole(sellers.reader(shop), order)), false);
     }
 
     @GET

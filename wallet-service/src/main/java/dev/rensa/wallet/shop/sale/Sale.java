@@ -164,7 +164,7 @@ public record Sale(
     }
 
     /** Whether it is paid, and waits only for points that were refused. */
-    boolean isPostponed() {
+    public boolean isPostponed() {
         return owesPoints() && earning.reason() != null;
     }
 

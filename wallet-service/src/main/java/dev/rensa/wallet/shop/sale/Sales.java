@@ -358,6 +358,15 @@ public final class Sales {
                 "order " + order + " of this shop is a sale with another card, amount or till: use a new order number");
     }
 
+    /** Like {@link #find}, for an answer that lists the refunds. A till takes a missing refund for an unpaid one. */
+    public Sale findWhole(Seller seller, String order) {
+        Sale.Terms terms = find(seller, order).terms();
+        trigger.require(RecoveryNeed.DENIAL, () -> orders.issuer(terms.asset()));
+        phase.requireNothingLost();
+        forgotten.requireWhole(terms);
+        return find(seller, order);
+    }
+
     /**
      * A sale that the seller may see.
      *

@@ -124,9 +124,7 @@ public final class TillRefunds {
 
     private static Optional<Refunded> earlier(Sale sale, Part part, @Nullable String key) {
         Optional<SaleRefund> same = Optional.ofNullable(key).flatMap(it -> sale.refund(SaleRefund.id(sale, it)));
-        if (same.map(SaleRefund::request)
-                .filter(text -> !text.equals(part.text()))
-                .isPresent()) {
+        if (same.filter(refund -> !mayHaveCaused(part, refund)).isPresent()) {
             throw new ProblemException(
                     WalletProblem.IDEMPOTENCY_KEY_REUSED,
                     "this Idempotency-Key was used for another refund of this sale: use a new key for a new refund");
@@ -134,6 +132,17 @@ public final class TillRefunds {
         return same.or(() -> part.isWhole() ? lastOfAll(sale) : Optional.empty())
                 .filter(_ -> forgottenRest(sale, part, key).isEmpty())
                 .map(refund -> new Refunded(sale, refund.id(), true));
+    }
+
+    /** A refund that was found in a block does not show its request. That asked for at least as much. */
+    private static boolean mayHaveCaused(Part part, SaleRefund refund) {
+        if (refund.request() != null) {
+            return part.text().equals(refund.request());
+        }
+        return part.isWhole()
+                || (Objects.requireNonNullElse(part.spent(), 0L) >= refund.refunded()
+                        && Objects.requireNonNullElse(part.earned(), Long.MAX_VALUE)
+                                >= refund.takenBack() + refund.kept());
     }
 
     /**

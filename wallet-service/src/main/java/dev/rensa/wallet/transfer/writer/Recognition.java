@@ -147,6 +147,14 @@ public final class Recognition {
             return found.containsKey(transfer.id()) || undecided.contains(transfer.id());
         }
 
+        /** A found transaction may lack some lines of its transfer. */
+        boolean isPaidInFull(Transfer transfer) {
+            Transaction paid = found.get(transfer.id());
+            return paid instanceof AssetTransaction it && transfer.order() instanceof Order.Assets order
+                    ? order.operations().linesMissingIn(it.operations()) == 0
+                    : paid != null;
+        }
+
         /** The transfers that are neither found nor undecided. */
         List<Transfer> unmatched(List<Transfer> transfers) {
             return transfers.stream().filter(each -> !mayBePaid(each)).toList();

@@ -260,11 +260,7 @@ final class TransferAdmission {
         try {
             return planner.apply(_ -> false);
         } catch (TransferRefusedException first) {
-            PublicKey sender = requested.getFirst().sender();
-            boolean knowsPast = phase.allows(RecoveryNeed.REFUSAL)
-                    && (leases.holds(sender)
-                            ? journal.open().queue(sender).isReconciled()
-                            : !recognition.isBehind(sender, view));
+            boolean knowsPast = knowsPast(requested.getFirst().sender(), view);
             recognition.refresh();
             try {
                 return planner.apply(recognition.search(requested)::mayBePaid);
@@ -273,6 +269,37 @@ final class TransferAdmission {
                 throw second;
             }
         }
+    }
+
+    private boolean knowsPast(PublicKey sender, AccountView view) {
+        return phase.allows(RecoveryNeed.REFUSAL)
+                && (leases.holds(sender)
+                        ? journal.open().queue(sender).isReconciled()
+                        : !recognition.isBehind(sender, view));
+    }
+
+    Optional<Set<Integer>> unpaid(TransferRequest request, AccountView view) {
+        return unpaid(List.of(transferOf(request)), view);
+    }
+
+    Optional<Set<Integer>> unpaid(PayoutRequest payout, AccountView view) {
+        return unpaid(linesOf(payout), view);
+    }
+
+    /** The positions of the transfers that no forgotten transaction has paid in full. Absent while that cannot be known. */
+    private Optional<Set<Integer>> unpaid(List<Transfer> request, AccountView view) {
+        PublicKey sender = request.getFirst().sender();
+        if (leases.holds(sender)) {
+            recognition.learn(journal.open().queue(sender), sender, view);
+        }
+        boolean knowsPast = knowsPast(sender, view);
+        recognition.refresh();
+        Recognition.Matches matches = recognition.search(request);
+        return Optional.of(IntStream.range(0, request.size())
+                        .filter(index -> !matches.isPaidInFull(request.get(index)))
+                        .boxed()
+                        .collect(Collectors.toSet()))
+                .filter(unpaid -> matches.undecided().isEmpty() && (knowsPast || unpaid.isEmpty()));
     }
 
     private List<Transfer> add(List<Transfer> admitted) {

@@ -2,6 +2,7 @@ package dev.rensa.wallet.shop.sale;
 
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
@@ -15,6 +16,9 @@ import dev.rensa.wallet.backup.LostPeriod;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.policy.AssetLimits;
+import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.transfer.Transfer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -319,6 +323,57 @@ class RecoveringShopTest {
         cafe.undo("coat", null, null, null);
         cafe.undo("coat", null, null, "return");
         assertThat(cafe.balance()).isEqualTo(500);
+    }
+
+    @Test
+    void shouldShowNoSaleWithoutItsForgottenRefund() {
+        forgetARefundOf50();
+
+        assertRefused("busy", () -> cafe.shop.sales.findWhole(cafe.till, "coat"));
+        cafe.shop.runUntil(() -> catchThrowable(() -> cafe.shop.sales.findWhole(cafe.till, "coat")) == null);
+
+        assertThat(cafe.sale("coat").refunds()).hasSize(1);
+    }
+
+    @Test
+    void shouldRefuseTheKeyOfAForgottenRefundForLess() {
+        forgetARefundOf50();
+        cafe.shop.recover();
+
+        assertRefused("idempotency-key-reused", () -> cafe.refund("coat", 49L, null, "return"));
+        assertRefused("idempotency-key-reused", () -> cafe.refund("coat", 50L, 4L, "return"));
+        assertThat(cafe.refund("coat", 50L, null, "return").repeated()).isTrue();
+    }
+
+    @Test
+    void shouldReadTheRefundOfAReturnedSaleWhosePointsArePostponed() {
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.charge("coat", 200, 80);
+        cafe.shop.wallet.runUntil(() -> cafe.sale("coat").spending().isFinal());
+        cafe.putBack(snapshot);
+        cafe.shop.recover();
+        new JdbcPolicyStore(cafe.shop.wallet.database())
+                .save(
+                        cafe.issuer.wallet().value(),
+                        Policy.NONE.withAssets(List.of(new AssetLimits(cafe.points, null, 60L, null))));
+        cafe.charge("coat", 200, 80);
+        cafe.shop.runUntil(() -> cafe.sale("coat").isPostponed());
+        TestDatabase second = snapshot.copyTo(directory.resolve("second"));
+        cafe.refund("coat", 50L, null, "return");
+        cafe.shop.runUntil(() -> cafe.balance() == 350);
+
+        cafe.putBack(second);
+        cafe.shop.recover();
+
+        assertRefused("order-undone", () -> cafe.charge("coat", 200, 80));
+    }
+
+    private void forgetARefundOf50() {
+        cafe.sell("coat", 200, 20);
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.undo("coat", 50L, null, "return");
+        cafe.putBack(snapshot);
+        cafe.shop.wallet.round();
     }
 
     /** The node deletes the blocks after the wallet has read them, so that no sale can return. */

@@ -143,7 +143,9 @@ public final class ReturningSales {
         if (rebuilder.addFoundEarning(sale)) {
             return;
         }
-        if (!sale.spending().isPending() && !sale.earning().isPending() && refunds.reconcile(id)) {
+        if (!sale.spending().isPending()
+                && (sale.isPostponed() || !sale.earning().isPending())
+                && refunds.reconcile(id)) {
             returns.markReconciled(id);
         }
     }

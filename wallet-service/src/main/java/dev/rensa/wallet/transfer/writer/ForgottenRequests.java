@@ -1,0 +1,45 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.transfer.PayoutRequest;
+import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.TransferRequest;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Tells what the ledger has paid of a request that the database lacks. Ask before refusing a request outside the writer,
+ * because a refusal tells the client that nothing is paid. Each method refuses with {@code busy} while it cannot know.
+ * Thread-safe.
+ */
+@Singleton
+public final class ForgottenRequests {
+
+    private final TransferWriter writer;
+    private final RecoveryPhase phase;
+
+    public ForgottenRequests(TransferWriter writer, RecoveryPhase phase) {
+        this.writer = writer;
+        this.phase = phase;
+    }
+
+    public boolean isPaid(TransferRequest request, AccountView view) {
+        return request.idempotencyKey() != null
+                && ask(request.network(), admission -> admission.unpaid(request, view))
+                        .isEmpty();
+    }
+
+    /** The positions of the unpaid orders. */
+    public Set<Integer> unpaid(PayoutRequest payout, AccountView view) {
+        return ask(payout.network(), admission -> admission.unpaid(payout, view));
+    }
+
+    private Set<Integer> ask(BlockHash network, Function<TransferAdmission, Optional<Set<Integer>>> question) {
+        Optional<Set<Integer>> unpaid = writer.call(network, state -> question.apply(state.admission()));
+        phase.requireNow(unpaid.isPresent());
+        return unpaid.orElseThrow();
+    }
+}
