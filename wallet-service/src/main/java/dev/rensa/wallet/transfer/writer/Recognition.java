@@ -150,7 +150,7 @@ public final class Recognition {
         /** A found transaction may lack some lines of its transfer. */
         boolean isPaidInFull(Transfer transfer) {
             Transaction paid = found.get(transfer.id());
-            return paid instanceof AssetTransaction it && transfer.order() instanceof Order.Assets order
+            return (paid instanceof AssetTransaction it && transfer.order() instanceof Order.Assets order)
                     ? order.operations().linesMissingIn(it.operations()) == 0
                     : paid != null;
         }
