@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,8 @@ record MemberListFile(Path path) {
     }
 
     /**
-     * Adds a member, or updates the line with the same name and key.
+     * Adds a member, or updates the line with the same name and key. A new line gets the time as its comment, so a node
+     * can tell it from a removed line that a rollback has brought back.
      *
      * @param removedAt the block that voted the key out, if it is to be a reader again
      */
@@ -56,7 +59,8 @@ record MemberListFile(Path path) {
                         : "";
                 throw new CommandFailure(ExitStatus.USAGE, e.code(), e.getMessage() + advice);
             }
-            return joined(Stream.concat(text.lines(), Stream.of(line)));
+            return joined(Stream.concat(
+                    text.lines(), Stream.of(line + " # added " + Instant.now().truncatedTo(ChronoUnit.MILLIS))));
         });
     }
 

@@ -28,7 +28,7 @@ class MemberFileTest {
     @CsvSource({"nonsense,Line 1", "'',names no member", ",does not exist"})
     void shouldKeepTheLastGoodListAlsoOverARestart(@Nullable String content, String cause) throws IOException {
         Path path = Files.writeString(folder.resolve("members.txt"), BANK);
-        MemberFile file = new MemberFile(path, folder);
+        MemberFile file = new MemberFile(path, folder, false);
 
         Files.delete(path);
         if (content != null) {
@@ -37,12 +37,12 @@ class MemberFileTest {
         file.reload();
         file.reload();
 
-        for (MemberFile each : List.of(file, new MemberFile(path, folder))) {
+        for (MemberFile each : List.of(file, new MemberFile(path, folder, false))) {
             assertThat(each.list()).isEqualTo(MemberList.parse(BANK));
             assertThat(each.problem().orElseThrow()).contains(cause);
         }
         Files.delete(folder.resolve(MemberFile.COPY));
-        assertThatThrownBy(() -> new MemberFile(path, folder)).hasMessageContaining(cause);
+        assertThatThrownBy(() -> new MemberFile(path, folder, false)).hasMessageContaining(cause);
 
         Files.writeString(path, BANK);
         file.reload();
@@ -51,12 +51,50 @@ class MemberFileTest {
     }
 
     @Test
+    void shouldIgnoreEveryEarlierLineOfARemovedMemberAlsoOverARestart() throws IOException {
+        Path path = Files.writeString(folder.resolve("members.txt"), BANK + "\n" + SHOP);
+        MemberFile file = new MemberFile(path, folder, true);
+        change(file, BANK, SHOP + " # audits us");
+        change(file, BANK);
+
+        for (String earlier : List.of(SHOP, SHOP + "@shop.example:7400 # audits us")) {
+            change(file, BANK + "@bank.example:7400", earlier);
+
+            for (MemberFile each : List.of(file, new MemberFile(path, folder, true))) {
+                assertThat(each.list()).isEqualTo(MemberList.parse(BANK + "@bank.example:7400"));
+                assertThat(each.problem().orElseThrow()).contains("shop");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,# added again", "false,''"})
+    void shouldAdmitARemovedMemberAgain(boolean staysRemoved, String comment) throws IOException {
+        Path path = Files.writeString(folder.resolve("members.txt"), BANK + "\n" + SHOP);
+        MemberFile file = new MemberFile(path, folder, staysRemoved);
+        change(file, BANK);
+
+        change(file, BANK, SHOP + comment);
+
+        for (MemberFile each : List.of(file, new MemberFile(path, folder, staysRemoved))) {
+            assertThat(each.list().members()).hasSize(2);
+            assertThat(each.problem()).isEmpty();
+        }
+    }
+
+    private void change(MemberFile file, String... lines) throws IOException {
+        Files.write(folder.resolve("members.txt"), List.of(lines));
+        file.reload();
+        file.reload();
+    }
+
+    @Test
     void shouldFollowASwappedLinkWhenItSeesTheSameContentTwice() throws IOException {
         Files.writeString(Files.createDirectory(folder.resolve("old")).resolve("list"), BANK);
         Files.writeString(Files.createDirectory(folder.resolve("new")).resolve("list"), SHOP);
         Path data = Files.createSymbolicLink(folder.resolve("..data"), Path.of("old"));
         MemberFile file =
-                new MemberFile(Files.createSymbolicLink(folder.resolve("list"), data.resolve("list")), folder);
+                new MemberFile(Files.createSymbolicLink(folder.resolve("list"), data.resolve("list")), folder, false);
 
         Files.move(
                 Files.createSymbolicLink(folder.resolve("next"), Path.of("new")), data, StandardCopyOption.ATOMIC_MOVE);

@@ -35,6 +35,10 @@ public interface NodeConfig {
      */
     Optional<Path> membersFile();
 
+    /** Whether a line that was removed from that list counts again only with a new comment. */
+    @WithDefault("false")
+    boolean membersStayRemoved();
+
     /** The network's genesis document, or a folder with its parts; the development network if unset. */
     Optional<Path> genesisFile();
 

@@ -177,7 +177,7 @@ public final class NodeSettings {
     public static Optional<MemberFile> members(NodeConfig config) {
         return config.membersFile().map(file -> {
             try {
-                return new MemberFile(file, Files.createDirectories(config.dataDir()));
+                return new MemberFile(file, Files.createDirectories(config.dataDir()), config.membersStayRemoved());
             } catch (IOException e) {
                 throw new CannotStartException(String.valueOf(e.getMessage()));
             }
