@@ -100,7 +100,7 @@ public final class LedgerCommands {
     @Command(
             name = "restore",
             description = {
-                "Restore a lost ledger from a backup. The wallet has its own restore. See docs/backup.md.",
+                "Restore a lost ledger from a backup. The wallet has its own restore. See docs/restore.md.",
                 "It asks before it replaces a ledger, unless you add --yes.",
                 "It checks the backup before it stops anything. You can repeat it after an interruption."
             },

@@ -64,7 +64,7 @@ final class MaintenanceCommands {
           import FILE             import the blocks of such a file, validating each as if a peer had sent it
           backup FOLDER           quorum networks: add the final blocks that the backup in the folder lacks
           import FOLDER           quorum networks: give all blocks of a backup to a node without a chain
-          restore FOLDER          quorum networks: restore a lost ledger into a node without a chain (docs/backup.md);
+          restore FOLDER          quorum networks: restore a lost ledger into a node without a chain (docs/restore.md);
                                   with --all from the first block, with --newest-state from the newest saved state.
                                   The default is --all, unless rensa.history.window is set. With --to VALUE it takes
                                   part in the restore that has printed this value at another member
@@ -325,11 +325,8 @@ final class MaintenanceCommands {
                 .restore(OpenedChain.directory(config));
         // A program that reads the result passes the setting on, and gives its own advice.
         if (command.resultFile == null) {
-            out.println("Start all nodes with the setting below, and give it to the command backup. When the backup"
-                    + " has new blocks, give the nodes and that command HEIGHT:HASH of its last block instead.");
-            out.println("Set this first value as rensa.wallet.trusted-block and rensa.explorer.trusted-block, and keep"
-                    + " it there. These services recognise lost blocks by its slot.");
-            out.println("Save this first value, because verifiers of receipts need it (docs/backup.md):");
+            out.println("Start all nodes with the setting below, and keep it. The command backup, the wallet and the"
+                    + " explorer need the same value (docs/restore.md):");
         }
         out.println("rensa.trusted-block=" + restored.trustedBlock());
         return restored;

@@ -47,7 +47,7 @@ final class QuorumStart {
             consensus
                     .orElseThrow(() -> new CannotStartException(
                             "rensa.trusted-block is only for quorum networks. Remove the setting."))
-                    .trust(block);
+                    .trust(block, now);
         });
         consensus.ifPresent(votes -> requireSettingOfRestore(trusted, votes.state(), chain));
     }

@@ -38,6 +38,7 @@ final class ProvenHeaders {
     private final List<BlockHeader> waiting = new ArrayList<>();
     private final List<Certificate> certificates = new ArrayList<>();
 
+    private final List<TrustedBlock> restores = new ArrayList<>();
     private BlockHeader last;
     private BlockHash lastHash;
     private boolean checksEveryCertificate;
@@ -149,6 +150,7 @@ final class ProvenHeaders {
                     "block " + header.height() + " does not follow block " + last.height() + " (" + lastHash + ")");
         }
         trusted.ifPresent(block -> requireAllowedBy(block, header, entry.block().hash()));
+        TrustedBlock.restoreBetween(last, header).ifPresent(restores::add);
         last = header;
         lastHash = entry.block().hash();
         entry.certificate().ifPresent(this::keep);
@@ -170,7 +172,7 @@ final class ProvenHeaders {
             throw new MaintenanceException(
                     code,
                     "According to rensa.trusted-block=" + trusted + ", block " + header.height() + " belongs to " + what
-                            + ". If it comes from a node, use another node. If the folder has it, see docs/backup.md."
+                            + ". If it comes from a node, use another node. If the folder has it, see docs/restore.md."
                             + " To save or restore that history on purpose, use a folder of its own and run without"
                             + " this setting.");
         }
@@ -226,6 +228,11 @@ final class ProvenHeaders {
 
     BlockHeader last() {
         return last;
+    }
+
+    /** The restores among the blocks that it has taken, the oldest first. */
+    List<TrustedBlock> restores() {
+        return List.copyOf(restores);
     }
 
     /** Says where the backup ends. */

@@ -191,7 +191,8 @@ final class OperatorQuestions {
                 ? question(
                         StandstillCode.RESTORE_WAITING,
                         "The ledger was restored up to block " + height + ", and a validator is missing or was late."
-                                + " Confirm that this validator may vote." + doubts,
+                                + " If the ledger has made blocks since then and lost them, restore the backup again."
+                                + " Otherwise confirm that this validator may vote." + doubts,
                         "It continues the ledger after block " + height + ". The ledger can split if a copy of this"
                                 + " validator runs, or if the restored ledger has already gone on elsewhere.",
                         isDisputed)

@@ -365,7 +365,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     @Override
     public boolean isNewValidator() {
         return height() == 0
-                || consensus.isRestoredAt(chain.head().hash())
+                || consensus.beginsAgainAt(chain.head().hash())
                 || consensus.epochs().ends().contains(new Epochs.End(height(), self.key()));
     }
 

@@ -127,6 +127,16 @@ class QuorumStartTest {
         assertThat(node.grow(1).chain().head().height()).isEqualTo(5);
     }
 
+    @ParameterizedTest
+    @CsvSource({"59,true", "61,false"})
+    void shouldBeginAgainOnlyWithinAnHourOfTheRestore(long minutes, boolean begins) {
+        FinalChain node = new FinalChain("restored").grow(2);
+
+        start(node, Optional.of(restoredAtTip(node, -60 * minutes)));
+
+        assertThat(node.consensus().beginsAgainAt(node.chain().head().hash())).isEqualTo(begins);
+    }
+
     @Test
     void shouldStoreNothingOfASlotWithAnExtraDigit() {
         FinalChain node = new FinalChain("restored").grow(2);

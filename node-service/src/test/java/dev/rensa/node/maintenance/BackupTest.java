@@ -323,6 +323,20 @@ class BackupTest {
     }
 
     @Test
+    void shouldLetARestoredStoreBeginAtAnyLaterTime() {
+        backUp(node.grow(1).source());
+        TrustedBlock value = restorer(LATER).restore(store()).trustedBlock();
+
+        try (RocksStorage storage = RocksStorage.open(store())) {
+            VotingConsensus votes =
+                    new VotingConsensus(node.chain().genesis(), node.chain().networkHash(), storage);
+            votes.trust(value, LATER.plusSeconds(100_000));
+
+            assertThat(votes.beginsAgainAt(value.hash())).isTrue();
+        }
+    }
+
+    @Test
     void shouldNeverRestoreOverAChain() {
         backUp(node.grow(1).source());
         restorer(LATER).restore(store());

@@ -268,6 +268,53 @@ class SavedStateTest {
     }
 
     @Test
+    void shouldKeepTheValueOfARestoreWhenItsBlockIsPruned() {
+        trusted = Optional.of(restoreNode(60));
+        node.grow(140).pruneBelow(21);
+        FinalChain newcomer = chain();
+        newcomer.consensus().trust(trusted.get());
+
+        backUp(node.source());
+        restorer().restore(store());
+
+        assertStore(145);
+        assertThat(node.chain().proveBase(145, 12).flatMap(newcomer.consensus().bases()::verify))
+                .isPresent();
+    }
+
+    @Test
+    void shouldRefuseALostHistoryThatBeginsAboveTheRestore() {
+        TrustedBlock restore = TrustedBlock.restoredAt(node.chain().head().header(), LATER);
+        node.grow(140).pruneBelow(21);
+        backUp(node.source());
+        trusted = Optional.of(restore);
+
+        assertRefused(() -> restorer().restore(store()), "the history that was lost");
+    }
+
+    @Test
+    void shouldListTheRestoresOfABackup() {
+        TrustedBlock first = restoreNode(60);
+        node.grow(3);
+        TrustedBlock second = restoreNode(120);
+        backUp(node.grow(2).source());
+
+        restorer().verify(directory.resolve("scratch"));
+
+        assertThat(text().lines().filter(line -> line.startsWith("  restored ")))
+                .map(line -> line.replaceAll(".* ", ""))
+                .containsExactly(first.toString(), second.toString());
+    }
+
+    private TrustedBlock restoreNode(long seconds) {
+        TrustedBlock value = TrustedBlock.restoredAt(
+                node.chain().head().header(),
+                Instant.ofEpochMilli(FinalChain.START_MILLIS).plusSeconds(seconds));
+        node.consensus().trust(value);
+        return value;
+    }
+
+    @Test
     void shouldKeepNoFirstStateThatTheBlocksDoNotProve() throws IOException {
         node.grow(140).pruneBelow(21);
         FinalChain lateFork = chain().grow(1).addValidator().grow(144).pay(2).grow(5);

@@ -365,7 +365,7 @@ class OldLedgerSimulationTest {
     }
 
     /**
-     * Acts as the operator of docs/backup.md. A validator that catches up after the first slot of the restored ledger
+     * Acts as the operator of docs/restore.md. A validator that catches up after the first slot of the restored ledger
      * waits for two more slots, which the malicious one can then prevent. The first slot must end without this help.
      */
     private static void resumeIfLate(World world, SimulatedNode node, TrustedBlock point) {

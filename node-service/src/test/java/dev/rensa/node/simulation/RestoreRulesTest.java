@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.node.quorum.ConsensusRole;
+import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
@@ -16,6 +17,7 @@ import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.quorum.VoteStatement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +62,25 @@ class RestoreRulesTest {
 
         restored.answerAll();
 
+        assertThat(restored.isVoting()).isTrue();
+    }
+
+    @Test
+    void shouldAskBeforeItVotesWithAnEmptyVolumeLongAfterTheRestore() {
+        restored.node.loseDisk();
+        restored.node.restartWith(new TrustedBlock(1, last.hash(), SLOT - TimeUnit.MINUTES.toMicros(61)));
+        download();
+
+        restored.answerAll();
+
+        assertThat(restored.isVoting()).isFalse();
+        restored.world.await("it asks", () -> restored.node.standstill().isPresent());
+        StandstillView question = restored.node.standstill().orElseThrow();
+        assertThat(question.code()).isEqualTo(StandstillCode.RESTORE_WAITING.code());
+        restored.node.run(() -> restored.node
+                .quorum()
+                .orElseThrow()
+                .confirm(question.confirmation().situation()));
         assertThat(restored.isVoting()).isTrue();
     }
 

@@ -271,7 +271,7 @@ final class SimulatedNode implements NodeListener {
     }
 
     void trust(TrustedBlock block) {
-        votes.orElseThrow().trust(block);
+        votes.orElseThrow().trust(block, Instant.ofEpochMilli(world.schedule().nowMillis()));
     }
 
     /** Starts it with another agent in its hello. */

@@ -40,6 +40,14 @@ public record TrustedBlock(long height, BlockHash hash, long slot) {
         return new TrustedBlock(last.height(), last.hash(), now.getEpochSecond() * SLOTS_PER_SECOND);
     }
 
+    /** The restore that lies between a block and the next one, if their slots show one. */
+    public static Optional<TrustedBlock> restoreBetween(BlockHeader parent, BlockHeader next) {
+        long slot = (Proposal.of(next).slot() - 1) / SLOTS_PER_SECOND * SLOTS_PER_SECOND;
+        return parent.height() > 0 && isRestoreBetween(Proposal.of(parent).slot(), slot)
+                ? Optional.of(new TrustedBlock(parent.height(), parent.hash(), slot))
+                : Optional.empty();
+    }
+
     /** When the ledger was restored; 1970 if it was not. */
     public Instant restoreTime() {
         return Instant.ofEpochSecond(slot / SLOTS_PER_SECOND);

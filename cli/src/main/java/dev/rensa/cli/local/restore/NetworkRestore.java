@@ -110,7 +110,7 @@ public final class NetworkRestore {
     private void requireBackup() {
         if (!home.hasGenesis()) {
             throw CommandFailure.usage(home.folder()
-                    + " holds no quorum network. Create it with ./rensa up --genesis FILE, then see docs/backup.md.");
+                    + " holds no quorum network. Create it with ./rensa up --genesis FILE, then see docs/restore.md.");
         }
         if (!Files.isDirectory(backup)) {
             throw CommandFailure.usage("There is no folder " + backup + ".");
@@ -203,7 +203,7 @@ public final class NetworkRestore {
     private void announceNextSteps(String value) {
         boolean isShared = home.settings().links().isShared();
         terminal.announce("The services of this folder take that setting from " + home.trustedBlockFile() + ".");
-        terminal.announce("Keep a copy of it, because verifiers of receipts need it.");
+        terminal.announce("It stays there. Give it to everybody who verifies receipts.");
         terminal.announce("");
         if (isShared && agreed.isEmpty()) {
             terminal.announce("Send this line to all other members. Each runs it on its own backup:");
@@ -212,7 +212,6 @@ public final class NetworkRestore {
         if (!Files.exists(home.restartMark())) {
             terminal.announce(isShared ? "Run ./rensa up when all members have restored." : "Run ./rensa up now.");
         }
-        terminal.announce("When payments work again, follow docs/backup.md#after-the-restore.");
     }
 
     /** A finished file of a backup never changes, so the names identify the content. */

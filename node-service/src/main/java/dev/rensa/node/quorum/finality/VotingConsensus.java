@@ -21,7 +21,10 @@ import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +46,10 @@ public final class VotingConsensus extends FinalHeaderRules {
     private static final byte[] STATE_KEY = "quorum-state".getBytes(StandardCharsets.US_ASCII);
 
     private static final byte[] EPOCHS_KEY = "quorum-epochs".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] RESTORE_KEY = "quorum-restore".getBytes(StandardCharsets.US_ASCII);
+
+    /** How long after a restore an empty volume is taken for a part of that restore, and not for a new loss. */
+    private static final Duration RESTORE_TIME = Duration.ofHours(1);
 
     private final Genesis genesis;
     private final BlockHash networkHash;
@@ -55,6 +62,7 @@ public final class VotingConsensus extends FinalHeaderRules {
     private Epochs nextEpochs;
 
     private volatile Optional<TrustedBlock> trusted = Optional.empty();
+    private boolean isRestoreOver;
 
     /** By block; replaced with each offer. */
     private Map<BlockHash, Certificate> offered = Map.of();
@@ -93,6 +101,23 @@ public final class VotingConsensus extends FinalHeaderRules {
             storage.commit(new StorageBatch().put(Column.META, STATE_KEY, resumed.toBytes()));
             state = resumed;
         }
+    }
+
+    /** The same for a node that starts at this time. The value of a restore stays set, so its permission must lapse. */
+    public void trust(TrustedBlock block, Instant start) {
+        trust(block);
+        isRestoreOver = start.isAfter(block.restoreTime().plus(RESTORE_TIME))
+                && !Arrays.equals(storage.get(Column.META, RESTORE_KEY), markOf(block));
+    }
+
+    /** The same for a store that this restore has built. That store will have every vote of its node since the restore. */
+    public void restore(TrustedBlock block) {
+        trust(block);
+        storage.commit(new StorageBatch().put(Column.META, RESTORE_KEY, markOf(block)));
+    }
+
+    private static byte[] markOf(TrustedBlock restore) {
+        return restore.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Writes the validators after the newest final header, and all their changes. */
@@ -137,6 +162,11 @@ public final class VotingConsensus extends FinalHeaderRules {
     /** Whether the ledger was restored up to this block. */
     public boolean isRestoredAt(BlockHash block) {
         return trusted.filter(it -> it.slot() > 0 && it.hash().equals(block)).isPresent();
+    }
+
+    /** Whether the ledger was restored up to this block, and this node can assume that it has lost no vote since. */
+    public boolean beginsAgainAt(BlockHash block) {
+        return isRestoredAt(block) && !isRestoreOver;
     }
 
     /** Ends all slots of the lost history, if the ledger was restored up to the block of this state. */
