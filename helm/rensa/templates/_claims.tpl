@@ -8,10 +8,7 @@ storageClassName: {{ . }}
 {{- end }}
 {{- end }}
 
-{{/*
-A claim that the StatefulSet uses instead of creating one. A claim with a size of its own belongs to the release, also if kubectl
-has created it for an import. Takes (dict "root" $ "pod" "4"), and optionally the "persistence" of an existing claim.
-*/}}
+{{/* A claim that the StatefulSet uses instead of creating one. Takes (dict "root" $ "pod" "4"), and optionally "isHook". */}}
 {{- define "rensa.nodeClaim" -}}
 {{- $ownSize := and (has .pod (include "rensa.keepAll" .root | fromJsonArray)) (include "rensa.allBlocksSize" .root) }}
 {{- $persistence := deepCopy .root.Values.node.persistence }}
@@ -22,18 +19,51 @@ metadata:
   name: data-{{ include "rensa.fullname" .root }}-node-{{ .pod }}
   labels:
     {{- include "rensa.selector" (dict "root" .root "component" "node") | nindent 4 }}
-    {{- if $ownSize }}
-    app.kubernetes.io/managed-by: {{ .root.Release.Service }}
-    {{- end }}
   annotations:
     helm.sh/resource-policy: keep
-    {{- if $ownSize }}
-    meta.helm.sh/release-name: {{ quote .root.Release.Name }}
-    meta.helm.sh/release-namespace: {{ quote .root.Release.Namespace }}
+    {{- if .isHook }}
+    helm.sh/hook: pre-install,pre-upgrade
+    # The default policy would first delete an existing claim.
+    helm.sh/hook-delete-policy: hook-failed
     {{- end }}
     {{- include "rensa.notPruned" . | nindent 4 }}
 spec:
-  {{- include "rensa.claim" (.persistence | default $persistence) | nindent 2 }}
+  {{- include "rensa.claim" $persistence | nindent 2 }}
+{{- end }}
+
+{{/* The claim of a service with SQLite. Takes (dict "root" $ "component" "wallet" "isKept" whether it outlives the release). */}}
+{{- define "rensa.serviceClaim" -}}
+{{- $values := index .root.Values .component }}
+{{- $name := printf "%s-%s" (include "rensa.fullname" .root) .component }}
+{{- $persistence := empty $values.postgresql.enabled | ternary $values.persistence dict }}
+{{- /* After a move to PostgreSQL a kept claim stays in the release while it exists. Helm 3 cannot roll back to it otherwise. */}}
+{{- if and .isKept $values.postgresql.enabled }}
+{{- $claim := lookup "v1" "PersistentVolumeClaim" .root.Release.Namespace $name }}
+{{- $ours := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $claim) .root.Release.Name }}
+{{- if and $ours (eq (dig "status" "phase" "" $claim) "Bound") (not (dig "metadata" "deletionTimestamp" "" $claim)) }}
+{{- /* The class can neither be added to the manifest nor removed from it, so it is named only if it was before. */}}
+{{- $named := $values.persistence.storageClass }}
+{{- range $claim.metadata.managedFields }}
+{{- if and (eq .manager "helm") (contains "f:storageClassName" (toJson .fieldsV1)) }}{{ $named = true }}{{ end }}
+{{- end }}
+{{- $persistence = dict "size" $claim.spec.resources.requests.storage "storageClass" (and $named $claim.spec.storageClassName) }}
+{{- end }}
+{{- end }}
+{{- if $persistence -}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: {{ $name }}
+  labels:
+    {{- include "rensa.labels" . | nindent 4 }}
+  {{- if .isKept }}
+  annotations:
+    helm.sh/resource-policy: keep
+    {{- include "rensa.notPruned" . | nindent 4 }}
+  {{- end }}
+spec:
+  {{- include "rensa.claim" $persistence | nindent 2 }}
+{{- end }}
 {{- end }}
 
 {{/* The bytes of a size. Kubernetes rewrites sizes, for example 1024Gi as 1Ti, and 0.1Gi in thousandths of a byte. */}}

@@ -47,6 +47,16 @@ helm.sh/chart: {{ printf "%s-%s" .root.Chart.Name .root.Chart.Version | replace 
 {{- end }}
 {{- end }}
 
+{{/* The same for a pod template. With the chart's version, each new chart would restart all pods. */}}
+{{- define "rensa.podLabels" -}}
+{{- omit (include "rensa.labels" . | fromYaml) "helm.sh/chart" | toYaml }}
+{{- end }}
+
+{{/* Empty under Argo CD and helm template, where lookup finds nothing. A cluster answers with a list, even an empty one. */}}
+{{- define "rensa.seesCluster" -}}
+{{- if lookup "v1" "PersistentVolumeClaim" .Release.Namespace "" }}true{{ end }}
+{{- end }}
+
 {{- define "rensa.peersName" -}}
 {{ include "rensa.fullname" . }}-peers
 {{- end }}
@@ -133,9 +143,11 @@ Takes (dict "root" $ "component" "node" "set" (dict …)).
 {{- end }}
 {{- end }}
 
+{{/* OpenShift gives each namespace its own range of users, and refuses the chart's default. */}}
 {{- define "rensa.podSecurity" -}}
+{{- $isDefault := and (eq (int .Values.security.runAsUser) 10001) (not .Values.security.keepUserOnOpenShift) -}}
 runAsNonRoot: true
-{{- with .Values.security.runAsUser }}
+{{- with and (not (and $isDefault (.Capabilities.APIVersions.Has "security.openshift.io/v1"))) .Values.security.runAsUser }}
 runAsUser: {{ . | int64 }}
 runAsGroup: {{ . | int64 }}
 fsGroup: {{ . | int64 }}

@@ -1,4 +1,7 @@
-{{- /* A Job that runs one command of the node's program. Only --hold gets a key. Takes (dict "root" $ "args" … "data" a volume). */}}
+{{- /*
+A Job that runs one command of the node's program. Only --hold gets a key. Takes (dict "root" $ "args" … "data" a volume).
+With "isAgreed", the trusted block is another member's restore. The backup may end below that block.
+*/}}
 {{- define "rensa.backupJob" -}}
 {{- $v := .root.Values }}
 {{- $writes := eq (first .args) "backup" }}
@@ -8,7 +11,7 @@ backoffLimit: {{ ternary 2 0 $writes }}
 template:
   metadata:
     labels:
-      {{- include "rensa.labels" (dict "root" .root "component" "backup") | nindent 6 }}
+      {{- include "rensa.podLabels" (dict "root" .root "component" "backup") | nindent 6 }}
     {{- with $v.backup.podAnnotations }}
     annotations:
       {{- toYaml . | nindent 6 }}
@@ -34,7 +37,7 @@ template:
             value: {{ include "rensa.genesisFile" .root }}
           {{- end }}
           {{- with include "rensa.override" (list .root "node" "rensa.trusted-block") | fromJson }}
-          - name: RENSA_TRUSTED_BLOCK
+          - name: {{ if $.isAgreed }}AGREED_RESTORE{{ else }}RENSA_TRUSTED_BLOCK{{ end }}
             {{- omit . "where" | toYaml | nindent 12 }}
           {{- end }}
           {{- if and (has "restore" .args) (not (has "--all" .args)) }}
@@ -107,11 +110,25 @@ metadata:
     {{- include "rensa.notPruned" . | nindent 4 }}
 spec:
   {{- $data := dict "persistentVolumeClaim" (dict "claimName" $claim) }}
-  {{- include "rensa.backupJob" (dict "root" .root "args" .args "data" $data) | nindent 2 }}
+  {{- include "rensa.backupJob" (dict "root" .root "args" .args "data" $data "isAgreed" .isAgreed) | nindent 2 }}
 {{- end }}
 {{- /* Takes (dict "root" $ "pod" "4"). */}}
 {{- define "rensa.importNode" -}}
-{{- include "rensa.fillNode" (dict "root" .root "pod" .pod "job" (printf "import-%s" .pod) "args" (list "import" "/backup/chain")) }}
+{{- include "rensa.fillNode" (dict "root" .root "pod" .pod "job" (printf "import-%s" .pod) "args" (list "import" "/backup/chain") "isAgreed" .isAgreed) }}
+{{- end }}
+{{- /* All claims and Jobs of a restore. Takes (dict "root" $), and optionally "isAgreed". */}}
+{{- define "rensa.restoreNodes" -}}
+{{- $keepAll := include "rensa.keepAll" .root | fromJsonArray }}
+{{- /* The first node begins at a saved state only if it needs no older blocks, or gets them from another pod. */}}
+{{- $needsAll := or (has "0" $keepAll) (not (or $keepAll (include "rensa.window" .root))) }}
+{{- $args := list "restore" "/backup/chain" }}
+{{- if .isAgreed }}{{ $args = append $args "--to=$(AGREED_RESTORE)" }}{{ end }}
+{{- if $needsAll }}{{ $args = append $args "--all" }}{{ end }}
+{{- include "rensa.fillNode" (dict "root" .root "pod" "0" "job" "restore" "args" $args "isAgreed" .isAgreed) }}
+{{- range without $keepAll "0" }}
+---
+{{ include "rensa.importNode" (dict "root" $.root "pod" . "isAgreed" $.isAgreed) }}
+{{- end }}
 {{- end }}
 {{- if include "rensa.backupClaim" . }}
 {{- $name := include "rensa.fullname" . }}
@@ -182,17 +199,12 @@ data:
     spec:
       {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $allBlocks) | nindent 6 }}
   restore: |
-    {{- $keepAll := include "rensa.keepAll" . | fromJsonArray }}
-    {{- /* The first node begins at a saved state only if it needs no older blocks, or gets them from another pod. */}}
-    {{- $needsAll := or (has "0" $keepAll) (not (or $keepAll (include "rensa.window" .))) }}
-    {{- $restore := list "restore" "/backup/chain" }}
-    {{- if $needsAll }}{{ $restore = append $restore "--all" }}{{ end }}
-    {{- include "rensa.fillNode" (dict "root" $ "pod" "0" "job" "restore" "args" $restore) | nindent 4 }}
-    {{- range without $keepAll "0" }}
-    ---
-    {{- include "rensa.importNode" (dict "root" $ "pod" .) | nindent 4 }}
-    {{- end }}
-  {{- range $keepAll }}
+    {{- include "rensa.restoreNodes" (dict "root" $) | nindent 4 }}
+  {{- if include "rensa.overriddenAt" (list $ "node" "rensa.trusted-block") }}
+  restore-agreed: |
+    {{- include "rensa.restoreNodes" (dict "root" $ "isAgreed" true) | nindent 4 }}
+  {{- end }}
+  {{- range include "rensa.keepAll" . | fromJsonArray }}
   import-{{ . }}: |
     {{- include "rensa.importNode" (dict "root" $ "pod" .) | nindent 4 }}
   {{- end }}

@@ -20,7 +20,7 @@
 {{- $names = append $names .name }}
 {{- end }}
 
-{{- /* The chart's variables would override config, and jvmOptions would override them. The StatefulSet explains the exception. */}}
+{{- /* The chart's variables would override config, and jvmOptions would override them. rensa.newNetworkEnv explains the exception. */}}
 {{- $own := without $names "RENSA_NEW_NETWORK" }}
 {{- range (index $.Values $component).extraEnv }}{{ $own = without $own .name }}{{ end }}
 {{- range include "rensa.givenSettings" (list $ $component) | fromJsonArray }}

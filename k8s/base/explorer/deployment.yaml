@@ -25,12 +25,12 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: rensa
-        app.kubernetes.io/instance: rensa
         app.kubernetes.io/component: explorer
-        app.kubernetes.io/part-of: rensa
-        app.kubernetes.io/version: "0.5.0-SNAPSHOT"
+        app.kubernetes.io/instance: rensa
         app.kubernetes.io/managed-by: kustomize
+        app.kubernetes.io/name: rensa
+        app.kubernetes.io/part-of: rensa
+        app.kubernetes.io/version: 0.5.0-SNAPSHOT
       annotations:
         checksum/config: 21468e4d0d9b4f638b42e156f62f97d0b01381a489fa668843c6010348b360a1
     spec:

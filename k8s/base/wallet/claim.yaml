@@ -1,5 +1,4 @@
 ---
-# The claim contains keys, so it stays when the release is deleted.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -25,12 +25,12 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: rensa
-        app.kubernetes.io/instance: rensa
         app.kubernetes.io/component: wallet
-        app.kubernetes.io/part-of: rensa
-        app.kubernetes.io/version: "0.5.0-SNAPSHOT"
+        app.kubernetes.io/instance: rensa
         app.kubernetes.io/managed-by: kustomize
+        app.kubernetes.io/name: rensa
+        app.kubernetes.io/part-of: rensa
+        app.kubernetes.io/version: 0.5.0-SNAPSHOT
       annotations:
         checksum/config: 790799e62efbefdd4015e82911f8dbbf5d13328d97802023a98d638bb73b73cb
     spec:

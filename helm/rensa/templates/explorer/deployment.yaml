@@ -18,7 +18,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "rensa.labels" (dict "root" $ "component" "explorer" "below" .Values.explorer.podLabels) | nindent 8 }}
+        {{- include "rensa.podLabels" (dict "root" $ "component" "explorer" "below" .Values.explorer.podLabels) | nindent 8 }}
       annotations:
         checksum/config: {{ include "rensa.explorer.properties" . | sha256sum }}
         {{- with .Values.explorer.podAnnotations }}

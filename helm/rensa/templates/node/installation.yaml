@@ -25,8 +25,25 @@ data:
   {{- $nodes := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-node" (include "rensa.fullname" .)) }}
   {{- $hasRun := dig "status" "readyReplicas" 0 $nodes }}
   {{- if .Release.IsInstall }}
-  new-network: {{ not $isSame | quote }}
+  {{- /* Without a view of the cluster, every rendering looks like the first. Only the user can then call the network new. */}}
+  {{- $isKnown := or (include "rensa.seesCluster" .) (eq (include "rensa.givenNewNetwork" .) "true") }}
+  new-network: {{ and (not $isSame) (not (empty $isKnown)) | quote }}
   {{- else if and $isSame (or $hasRun (eq (get $kept "new-network") "false")) }}
   new-network: "false"
   {{- end }}
+{{- end }}
+{{- if and $validators (include "rensa.seesCluster" .) }}
+---
+# A rollback renders nothing, and brings back the new-network of its revision. This hook overrides that value first.
+# Its object belongs to no revision, so it stays.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "rensa.rolledBackName" . }}
+  labels:
+    {{- include "rensa.labels" (dict "root" $ "component" "node") | nindent 4 }}
+  annotations:
+    helm.sh/hook: pre-rollback
+data:
+  new-network: "false"
 {{- end }}

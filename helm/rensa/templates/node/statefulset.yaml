@@ -20,11 +20,11 @@ spec:
       {{- include "rensa.selector" (dict "root" $ "component" "node") | nindent 6 }}
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: {{ .Values.node.persistence.retention }}
-    whenScaled: {{ if .Values.node.stoppedFrom }}Retain{{ else }}{{ .Values.node.persistence.retention }}{{ end }}
+    whenScaled: {{ if or .Values.node.stopped .Values.node.stoppedFrom }}Retain{{ else }}{{ .Values.node.persistence.retention }}{{ end }}
   template:
     metadata:
       labels:
-        {{- include "rensa.labels" (dict "root" $ "component" "node" "below" .Values.node.podLabels) | nindent 8 }}
+        {{- include "rensa.podLabels" (dict "root" $ "component" "node" "below" .Values.node.podLabels) | nindent 8 }}
       annotations:
         checksum/config: {{ include "rensa.node.properties" . | sha256sum }}
         checksum/genesis: {{ .Values.genesis.document | sha256sum }}
@@ -84,16 +84,12 @@ spec:
             # A pod without this file is a follower, and has its key in its volume.
             - name: RENSA_KEY_FILE
               value: /etc/rensa/validators/node-$(POD_INDEX).key
-            {{- /* Argo CD renders every sync as a first installation, so false in the user's settings must hold. True would hide a reinstallation. */}}
-            {{- if ne (get (include "rensa.override" (list $ "node" "rensa.new-network") | fromJson) "value") "false" }}
-            # It is true after the first installation, and false after a later one. The pod has no copy of it, so its change restarts none.
-            - name: RENSA_NEW_NETWORK
-              valueFrom:
-                configMapKeyRef:
-                  name: {{ include "rensa.fullname" . }}-installation
-                  key: new-network
-                  optional: true
+            {{- include "rensa.newNetworkEnv" . | nindent 12 }}
             {{- end }}
+            {{- if and $member (not (include "rensa.override" (list $ "node" "rensa.members-stay-removed") | fromJson)) }}
+            # A rollback brings an earlier list. This is a variable, because older images refuse a file with the setting.
+            - name: RENSA_MEMBERS_STAY_REMOVED
+              value: "true"
             {{- end }}
             {{- if $ownAdminKeys }}
             - name: RENSA_ADMIN_KEY_FILE

@@ -15,7 +15,7 @@ backoffLimit: {{ ternary 2 0 $writes }}
 template:
   metadata:
     labels:
-      {{- include "rensa.labels" (dict "root" .root "component" "wallet-backup") | nindent 6 }}
+      {{- include "rensa.podLabels" (dict "root" .root "component" "wallet-backup") | nindent 6 }}
     {{- with (default dict .root.Values.backup).podAnnotations }}
     annotations:
       {{- toYaml . | nindent 6 }}

@@ -18,7 +18,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "rensa.labels" (dict "root" $ "component" "wallet" "below" .Values.wallet.podLabels) | nindent 8 }}
+        {{- include "rensa.podLabels" (dict "root" $ "component" "wallet" "below" .Values.wallet.podLabels) | nindent 8 }}
       annotations:
         checksum/config: {{ include "rensa.wallet.properties" . | sha256sum }}
         {{- with .Values.wallet.podAnnotations }}

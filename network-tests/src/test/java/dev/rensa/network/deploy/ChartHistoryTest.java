@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -138,6 +139,40 @@ class ChartHistoryTest {
             assertThat(QUORUM.object("CronJob", name).at("/spec").has("suspend"))
                     .isFalse();
         });
+    }
+
+    @Test
+    void shouldDeleteNoClaimOfStoppedNodes() {
+        List<Manifest> stopped = HISTORY.render("--set=node.stopped=true,node.persistence.retention=Delete");
+
+        assertThat(Scenario.find(stopped, "StatefulSet", "rensa-node").tree().findValuesAsText("whenScaled"))
+                .containsExactly("Retain");
+    }
+
+    @Test
+    void shouldKeepTheExplorersClaimOnlyIfTheNodesPrune() {
+        assertThat(List.of(HISTORY, QUORUM))
+                .map(scenario -> scenario.object("PersistentVolumeClaim", "rensa-explorer")
+                        .at("/metadata/annotations/helm.sh~1resource-policy")
+                        .asText())
+                .containsExactly("keep", "");
+    }
+
+    @Test
+    void shouldTakePartInAnotherMembersRestoreWithAShorterBackup() {
+        String value = "7:" + "ab".repeat(32) + ":1772370000000000";
+        List<Manifest> agreed =
+                offered(HISTORY.render("--set=node.config.rensa\\.trusted-block=" + value), "restore-agreed");
+        agreed.forEach(KubernetesModel::parse);
+        Manifest job = Scenario.find(agreed, "Job", "rensa-restore");
+
+        assertThat(arguments(job)).contains("--to=$(AGREED_RESTORE)");
+        assertThat(elements(job.pod().at("/spec/containers/0/env")))
+                .map(Manifest::texts)
+                .contains(Map.of("name", "AGREED_RESTORE", "value", value));
+        assertThat(agreed)
+                .hasSameSizeAs(restoreOf(HISTORY))
+                .noneMatch(object -> object.tree().toString().contains("RENSA_TRUSTED_BLOCK"));
     }
 
     @Test

@@ -23,42 +23,39 @@ class ChartHistoryUpgradeTest {
     @TempDir
     Path directory;
 
-    /** Helm would delete a claim of the StatefulSet if it left the release. */
+    /** A rollback could delete a claim that belongs to a revision. */
+    @Test
+    void shouldCreateAMissingClaimOutsideTheRelease() throws IOException {
+        List<Manifest> rendered = ExistingObject.CLAIM_LIST.render(directory, HISTORY, "node/claims.yaml", "");
+
+        assertThat(Manifest.texts(
+                        Scenario.find(rendered, "PersistentVolumeClaim", CLAIM).at("/metadata/annotations")))
+                .containsEntry("helm.sh/hook", "pre-install,pre-upgrade")
+                .containsEntry("helm.sh/hook-delete-policy", "hook-failed");
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "rensa, 1Ti,   node.history.allBlocksSize=1024Gi",
-        "rensa, 300Gi, ''",
-        "'',    20Gi,  node.stoppedFrom=4",
-        "'',    20Gi,  node.stopped=true"
+        "1Ti, node.history.allBlocksSize=1024Gi",
+        "300Gi, ''",
+        "20Gi, node.stoppedFrom=4",
+        "20Gi, node.stopped=true"
     })
-    void shouldKeepAClaimAsItIs(String release, String size, String values) throws IOException {
-        List<Manifest> rendered = besideClaim(release, size, values);
-
-        Manifest claim = Scenario.find(rendered, "PersistentVolumeClaim", CLAIM);
-        assertThat(claim.at("/spec/resources/requests/storage").asText()).isEqualTo(size);
-        Manifest list = Scenario.find(rendered, "ConfigMap", "rensa-node-claims");
-        assertThat(list.at("/data/claims").asText()).isEqualTo(CLAIM);
+    void shouldLeaveAnExistingClaimAlone(String size, String values) throws IOException {
+        assertThat(besideClaim("", size, values, "")).isEmpty();
     }
 
     @Test
-    void shouldLetOnlyAProtectedClaimLeaveTheRelease() throws IOException {
-        assertThatThrownBy(() -> besideClaim("", "20Gi", "node.history.allBlocksSize="))
+    void shouldLetOnlyAProtectedClaimLeaveAnEarlierRelease() throws IOException {
+        assertThatThrownBy(() -> besideClaim("", "240Gi", "", CLAIM))
                 .hasMessageContaining("annotate pvc data-rensa-node-4 helm.sh/resource-policy=keep");
-        assertThat(besideClaim("rensa", "240Gi", "node.history.allBlocksSize=")).isEmpty();
-    }
-
-    /** Helm would refuse the upgrade with which an import begins. */
-    @Test
-    void shouldNotAddTheOldClaimOfAStoppedPod() throws IOException {
-        assertThat(besideClaim("", "20Gi", "node.stoppedFrom=4", "")).isEmpty();
+        assertThat(besideClaim("keep", "240Gi", "", CLAIM)).isEmpty();
     }
 
     @Test
-    void shouldSayHowToAdoptAndEnlargeAClaim() {
-        assertThatThrownBy(() -> besideClaim("", "240Gi", ""))
-                .hasMessageContainingAll("patch pvc data-rensa-node-4", "\"meta.helm.sh/release-name\":\"rensa\"")
-                .hasMessageNotContaining("\"storage\"");
-        assertThatThrownBy(() -> besideClaim("rensa", "250G", "")).hasMessageContaining("{\"storage\":\"240Gi\"}");
+    void shouldSayHowToEnlargeAClaim() {
+        assertThatThrownBy(() -> besideClaim("", "250G", "", ""))
+                .hasMessageContainingAll("--namespace chain patch pvc data-rensa-node-4", "{\"storage\":\"240Gi\"}");
     }
 
     @Test
@@ -68,19 +65,15 @@ class ChartHistoryUpgradeTest {
         assertThatCode(() -> holdBesideSecret("hold-key")).doesNotThrowAnyException();
     }
 
-    private List<Manifest> besideClaim(String release, String size, String values) throws IOException {
-        return besideClaim(release, size, values, CLAIM);
-    }
-
-    private List<Manifest> besideClaim(String release, String size, String values, String listed) throws IOException {
+    private List<Manifest> besideClaim(String policy, String size, String values, String listed) throws IOException {
         ExistingObject list = new ExistingObject("configmaps/rensa-node-claims", """
             {"apiVersion": "v1", "kind": "ConfigMap", "data": {"claims": "%s"}}""".formatted(listed));
-        String policy = release.isEmpty() ? "" : "keep";
+
         String claim = """
             {"apiVersion": "v1", "kind": "PersistentVolumeClaim",
              "metadata": {"name": "data-rensa-node-4",
-                          "annotations": {"meta.helm.sh/release-name": "%s", "helm.sh/resource-policy": "%s"}},
-             "spec": {"resources": {"requests": {"storage": "%s"}}}}""".formatted(release, policy, size);
+                          "annotations": {"helm.sh/resource-policy": "%s"}},
+             "spec": {"resources": {"requests": {"storage": "%s"}}}}""".formatted(policy, size);
         return new ExistingObject("persistentvolumeclaims/data-rensa-node-4", claim)
                 .render(directory, HISTORY, "node/claims.yaml", values, list);
     }

@@ -4,14 +4,10 @@ import static dev.rensa.network.deploy.Manifest.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The keys, the genesis and the backup of a quorum network in the chart. */
 @Tag("system")
@@ -55,60 +51,6 @@ class ChartQuorumTest {
         assertThat(Scenario.find(QUORUM.render("--set", "node.replicas=9"), "StatefulSet", "rensa-node")
                         .pod())
                 .isEqualTo(QUORUM.object("StatefulSet", "rensa-node").pod());
-    }
-
-    @Test
-    void shouldCallTheNetworkNewOnlyAtTheInstallation() {
-        JsonNode pod = QUORUM.object("StatefulSet", "rensa-node").pod();
-        JsonNode source =
-                named(pod.at("/spec/containers/0/env"), "RENSA_NEW_NETWORK").at("/valueFrom/configMapKeyRef");
-        Manifest kept = QUORUM.object("ConfigMap", source.path("name").asText());
-        List<Manifest> upgraded = QUORUM.render("--is-upgrade");
-
-        assertThat(kept.at("/data/" + source.path("key").asText()).textValue()).isEqualTo("true");
-        assertThat(kept.at("/metadata/annotations/helm.sh~1resource-policy").asText())
-                .isEqualTo("keep");
-        assertThat(upgraded).map(Manifest::name).doesNotContain(kept.name());
-        assertThat(source.path("optional").asBoolean()).isTrue();
-        assertThat(Scenario.find(upgraded, "StatefulSet", "rensa-node").pod()).isEqualTo(pod);
-    }
-
-    /** Helm finds nothing without a cluster, so a copy of the chart gets the kept ConfigMap in place of the look-up. */
-    @Test
-    void shouldNotCallTheNetworkNewAtAReinstallation(@TempDir Path chart) throws IOException {
-        String kept = QUORUM.object("ConfigMap", "rensa-installation").tree().toString();
-        try (Stream<Path> files = Files.walk(KubeTools.CHART)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = chart.resolve(KubeTools.CHART.relativize(file).toString());
-                Files.createDirectories(copy.getParent());
-                Files.writeString(
-                        copy,
-                        Files.readString(file)
-                                .replace(
-                                        "lookup \"v1\" \"ConfigMap\" .Release.Namespace $name",
-                                        "fromJson `" + kept + "`"));
-            }
-        }
-
-        assertThat(List.of(
-                        QUORUM.renderFrom(chart),
-                        QUORUM.renderFrom(chart, "--is-upgrade"),
-                        QUORUM.renderFrom(chart, "--set", "genesis.networkHash=" + "ab".repeat(32))))
-                .map(objects -> Scenario.find(objects, "ConfigMap", "rensa-installation")
-                        .at("/data/new-network")
-                        .textValue())
-                .containsExactly("false", null, "true");
-
-        Path template = chart.resolve("templates/node/installation.yaml");
-        Files.writeString(
-                template,
-                Files.readString(template)
-                        .replaceAll("lookup \"apps/v1\".*\\)", "dict `status` (dict `readyReplicas` 4)"));
-        assertThat(Scenario.find(QUORUM.renderFrom(chart, "--is-upgrade"), "ConfigMap", "rensa-installation")
-                        .at("/data/new-network")
-                        .textValue())
-                .as("after an upgrade of running nodes")
-                .isEqualTo("false");
     }
 
     @Test
@@ -224,7 +166,7 @@ class ChartQuorumTest {
         assertThat(Scenario.find(objects, "StatefulSet", "rensa-node").pod().findValuesAsText("name"))
                 .as("a variable would override the setting")
                 .contains("RENSA_KEY_FILE")
-                .doesNotContain("RENSA_NEW_NETWORK");
+                .doesNotContain("RENSA_NEW_NETWORK", "_PROD_RENSA_NEW_NETWORK");
     }
 
     @Test

@@ -28,8 +28,24 @@ record ExistingObject(String name, String json) {
             {"kind": "APIResourceList", "groupVersion": "apps/v1",
              "resources": [{"name": "statefulsets", "kind": "StatefulSet", "namespaced": true}]}""";
 
-    /** Renders only one template, because the stand-in knows no other kinds of objects. */
+    /** Every cluster has this list. The chart only asks whether it gets one. */
+    static final ExistingObject CLAIM_LIST = new ExistingObject("persistentvolumeclaims", """
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaimList", "items": []}""");
+
+    /** Renders an upgrade of only one template, because the stand-in knows no other kinds of objects. */
     List<Manifest> render(Path directory, Scenario scenario, String template, String values, ExistingObject... others)
+            throws IOException {
+        return render(true, directory, scenario, template, values, others);
+    }
+
+    /** The same for an upgrade or an installation. */
+    List<Manifest> render(
+            boolean isUpgrade,
+            Path directory,
+            Scenario scenario,
+            String template,
+            String values,
+            ExistingObject... others)
             throws IOException {
         Map<String, String> answers = new HashMap<>(Map.of(
                 "/version",
@@ -42,8 +58,10 @@ record ExistingObject(String name, String json) {
                 APPS,
                 "/api/v1/namespaces/chain/" + name,
                 json));
+        answers.put("/api/v1/namespaces/chain/" + CLAIM_LIST.name, CLAIM_LIST.json);
         for (ExistingObject other : others) {
-            answers.put("/api/v1/namespaces/chain/" + other.name, other.json);
+            String group = other.name.startsWith("statefulsets/") ? "/apis/apps/v1" : "/api/v1";
+            answers.put(group + "/namespaces/chain/" + other.name, other.json);
         }
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", call -> {
@@ -64,7 +82,7 @@ record ExistingObject(String name, String json) {
                             server.getAddress().getPort()));
             return scenario.renderFrom(
                     chartOf(template, directory),
-                    "--is-upgrade",
+                    "--is-upgrade=" + isUpgrade,
                     "--dry-run=server",
                     "--disable-openapi-validation",
                     "--kubeconfig=" + config,
@@ -80,8 +98,14 @@ record ExistingObject(String name, String json) {
         for (String file : List.of("Chart.yaml", "values.yaml")) {
             Files.copy(KubeTools.CHART.resolve(file), chart.resolve(file));
         }
-        for (String file :
-                List.of("_helpers.tpl", "_claims.tpl", "_history.tpl", "_members.tpl", "_overrides.tpl", template)) {
+        for (String file : List.of(
+                "_helpers.tpl",
+                "_claims.tpl",
+                "_history.tpl",
+                "_members.tpl",
+                "_overrides.tpl",
+                "node/_installation.tpl",
+                template)) {
             Files.copy(KubeTools.CHART.resolve("templates/" + file), templates.resolve(file.replace('/', '-')));
         }
         return chart;

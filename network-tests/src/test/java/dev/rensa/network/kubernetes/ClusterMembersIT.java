@@ -45,7 +45,7 @@ class ClusterMembersIT {
     }
 
     @Test
-    void shouldFormOneNetworkAndAdmitAMemberWithoutARestart() throws IOException {
+    void shouldFormOneNetworkAndChangeItsMembersWithoutARestart() throws IOException {
         try (Namespace namespace = Namespace.create()) {
             Installation network = new Installation(namespace);
             String machine = Machines.ofCluster().names().getFirst();
@@ -90,6 +90,18 @@ class ClusterMembersIT {
             namespace.kubectl("annotate", "pod", "rensa-node-0", "members=changed");
 
             network.await("the auditor is connected", () -> peers(network).contains("auditor"));
+
+            network.install(
+                    "--reuse-values", "--set-file=members.list=" + shop.folder().resolve("members.txt"));
+            namespace.kubectl("annotate", "pod", "rensa-node-0", "auditor=removed");
+            network.await("the auditor is cut off", () -> !peers(network).contains("auditor"));
+            namespace.helm("rollback", "rensa");
+            namespace.kubectl("annotate", "pod", "rensa-node-0", "release=earlier");
+            network.await(
+                    "the node reports the earlier list",
+                    () -> network.askNode(0, "/status").path("membership").has("listProblem"));
+            assertThat(network.askNode(0, "/members").findValuesAsText("name"))
+                    .containsExactlyInAnyOrder("bank", "shop");
             assertThat(containers(namespace)).hasSize(2).isEqualTo(containers);
         }
     }
