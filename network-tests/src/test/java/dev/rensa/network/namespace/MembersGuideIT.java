@@ -35,7 +35,7 @@ class MembersGuideIT {
     void shouldChangeMembersUnderSteadyPaymentsAndRestoreEachPaymentOnce() throws IOException {
         try (Office opened = new Office(work, "bank", "cafe", "bakery", "hotel", "market", "auditor")) {
             office = opened;
-            guide = new Guide(Guide.page("members.md"), office);
+            guide = new Guide(Guide.page("members.md") + Guide.page("restore.md"), office);
             String cafe = found();
             Computer bank = office.computer("bank");
             String processes = bank.processIds();
