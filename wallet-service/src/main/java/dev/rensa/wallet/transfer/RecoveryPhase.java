@@ -96,14 +96,14 @@ public final class RecoveryPhase {
     /** Looks for something that the database may have lost. The result is empty only after the phase. */
     public <T> Optional<T> find(Supplier<Optional<T>> lookup) {
         return lookup.get().or(() -> {
-            requireNothingLost();
+            require(this::lacksNothing);
             return lookup.get();
         });
     }
 
-    /** Precedes a denial. It asks the database for its last commit, because the writer may not have noticed a failover. */
-    public void requireNothingLost() {
-        require(() -> leases.hasOwnCommits() && allows(RecoveryNeed.DENIAL));
+    /** Whether something can be denied now. It asks the database too, because the writer may not have noticed a failover. */
+    public boolean lacksNothing() {
+        return leases.hasOwnCommits() && allows(RecoveryNeed.DENIAL);
     }
 
     /** Refuses without waiting. */

@@ -102,7 +102,7 @@ function fillSale(item, sale) {
   item.state.className = `chip ${tone ?? ""}`;
   const isVoid = Boolean(sale.undone || sale.cancelled || sale.state === "failed");
   item.root.classList.toggle("void", isVoid);
-  item.undo.hidden = isVoid || isRefunding(sale);
+  item.undo.hidden = isVoid || isRefunding(sale) || (sale.state === "final" && Boolean(sale.recovering));
   item.undo.setAttribute("aria-label", `${item.undo.textContent}: ${sale.order}`);
 }
 

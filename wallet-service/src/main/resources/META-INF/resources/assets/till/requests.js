@@ -121,7 +121,8 @@ async function lookUp(request) {
   if (mayHaveArrived || !isOlder(request.sentAt, RESEND_MILLIS)) {
     return undefined;
   }
-  return { state: isOlder(request.resentAt ?? request.sentAt, ARRIVAL_MILLIS) ? "missing" : "unknown" };
+  const isMissing = !sale?.recovering && isOlder(request.resentAt ?? request.sentAt, ARRIVAL_MILLIS);
+  return { state: isMissing ? "missing" : "unknown" };
 }
 
 export function isOlder(time, millis) {

@@ -34,9 +34,10 @@ final class SalePresenter {
     }
 
     SaleViews.SalePage page(TillDay day, @Nullable Sale before, int limit) {
+        boolean recovering = sales.isRecovering();
         TillJournal.DayPage page = journal.read(day, before, limit);
         List<SaleViews.SaleView> views = page.sales().stream()
-                .map(it -> sale(it.sale(), it.day(), false, false))
+                .map(it -> sale(it.sale(), it.day(), false, false, recovering))
                 .toList();
         return new SaleViews.SalePage(
                 day.day().toString(),
@@ -55,10 +56,14 @@ final class SalePresenter {
     }
 
     SaleViews.SaleView sale(Sale sale, boolean repeated, boolean earlierDay) {
-        return sale(sale, journal.dayOf(sale), repeated, earlierDay);
+        return sale(sale, journal.dayOf(sale), repeated, earlierDay, false);
     }
 
-    private SaleViews.SaleView sale(Sale sale, Day day, boolean repeated, boolean earlierDay) {
+    SaleViews.SaleView lookedUp(Sale sale, boolean recovering) {
+        return sale(sale, journal.dayOf(sale), false, false, recovering);
+    }
+
+    private SaleViews.SaleView sale(Sale sale, Day day, boolean repeated, boolean earlierDay, boolean recovering) {
         Sale.Terms terms = sale.terms();
         AssetDefinition asset = assets.definition(terms.asset());
         SaleStep outcome = sale.cancelled() ? sale.result() : withStandstill(sale.result());
@@ -86,6 +91,7 @@ final class SalePresenter {
                 Figure.of(asset, sale.undone(SaleRefund::takenBack)),
                 Figure.of(asset, sale.owed()),
                 sale.isUndone(),
+                recovering ? true : null,
                 refunds.stream().map(each -> refund(sale, each)).toList());
     }
 

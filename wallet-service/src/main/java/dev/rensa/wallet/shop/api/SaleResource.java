@@ -189,7 +189,9 @@ public class SaleResource {
             @PathParam("order") String order,
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @Context HttpServerRequest request) {
-        return presenter.sale(follow(request, sales.findWhole(sellers.reader(shop), order)), false);
+        Seller reader = sellers.reader(shop);
+        boolean isRecovering = sales.isRecovering(sales.find(reader, order));
+        return presenter.lookedUp(follow(request, sales.find(reader, order)), isRecovering);
     }
 
     @GET

@@ -51,6 +51,7 @@ public final class SaleViews {
             Figure takenBack,
             Figure owed,
             boolean undone,
+            @Nullable Boolean recovering,
             List<SaleRefundView> refunds) {}
 
     /** One undoing of a sale, or of a part of it. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A transaction in a block that has undone something of a sale, and that the sale does not show yet.
  *
- * @param operations all of the transaction; none if no node has its block
+ * @param operations all of the transaction; none if neither a node nor the database has it
  */
 record FoundRefund(
         TransactionId id, Day day, long atMillis, long refunded, long revoked, List<AssetOperation> operations) {

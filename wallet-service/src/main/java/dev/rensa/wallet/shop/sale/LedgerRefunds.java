@@ -210,7 +210,7 @@ public final class LedgerRefunds {
             return all;
         }
         Sale.Terms terms = sale.terms();
-        List<AssetOperation> operations = operationsIn(block(all.height()), all);
+        List<AssetOperation> operations = operationsIn(terms.network(), block(all.height()), all);
         if (operations.isEmpty()) {
             Set<TransactionId> spent = new SaleTransfers(own.spendings(), null).ids();
             boolean namesSpending = reconciliation.reversalsOf(terms.network(), terms.asset(), spent).stream()
@@ -227,22 +227,22 @@ public final class LedgerRefunds {
         return undoing.isEmpty() ? null : new ReversalView(all.transaction(), all.height(), refunded, revoked);
     }
 
-    private static List<AssetOperation> operationsIn(Optional<Block> block, ReversalView sums) {
+    /** A node may delete a block after the wallet has stored its forgotten transactions. */
+    private List<AssetOperation> operationsIn(BlockHash network, Optional<Block> block, ReversalView sums) {
         TransactionId id = TransactionId.fromHex(sums.transaction());
-        return block.stream()
-                .flatMap(it -> it.transactions().stream())
+        return block.map(Block::transactions).orElseGet(() -> reconciliation.unknownById(network, List.of(id))).stream()
                 .flatMap(each -> each instanceof AssetTransaction it && it.id().equals(id)
                         ? it.operations().stream()
                         : Stream.empty())
                 .toList();
     }
 
-    /** Without its block, a transaction has only its sums, and counts today. */
+    /** Without its block, a transaction counts today, and may have only its sums. */
     private FoundRefund read(Sale sale, SaleTransfers own, AssetDefinition asset, ReversalView sums) {
         TransactionId id = TransactionId.fromHex(sums.transaction());
         Optional<Block> block = block(sums.height());
-        List<AssetOperation> operations =
-                own.withoutOtherSales(operationsIn(block, sums), sale, accountsOf(Holding.of(sale.terms())));
+        List<AssetOperation> operations = own.withoutOtherSales(
+                operationsIn(sale.terms().network(), block, sums), sale, accountsOf(Holding.of(sale.terms())));
         long millis = block.filter(_ -> !operations.isEmpty())
                 .map(it -> it.header().timestampMillis())
                 .orElseGet(() -> assets.lots(asset.creator(), asset.id()).timeMillis());
@@ -283,7 +283,9 @@ public final class LedgerRefunds {
                         .filter(each ->
                                 each.transaction().equals(named.reversal().toHex()))
                         .flatMap(each ->
-                                SaleTransfers.only(Revoke.class, operationsIn(block(each.height()), each)).stream())
+                                SaleTransfers.only(
+                                        Revoke.class, operationsIn(holding.network(), block(each.height()), each))
+                                        .stream())
                         .filter(each -> each.sale().equals(named.sale())
                                 && !each.holder().equals(holding.account()))
                         .map(Revoke::holder)

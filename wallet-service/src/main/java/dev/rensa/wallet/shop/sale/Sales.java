@@ -358,13 +358,14 @@ public final class Sales {
                 "order " + order + " of this shop is a sale with another card, amount or till: use a new order number");
     }
 
-    /** Like {@link #find}, for an answer that lists the refunds. A till takes a missing refund for an unpaid one. */
-    public Sale findWhole(Seller seller, String order) {
-        Sale.Terms terms = find(seller, order).terms();
-        trigger.require(RecoveryNeed.DENIAL, () -> orders.issuer(terms.asset()));
-        phase.requireNothingLost();
-        forgotten.requireWhole(terms);
-        return find(seller, order);
+    /** Whether any sale may lack refunds that the ledger has. Ask before reading the sales that an answer shows. */
+    public boolean isRecovering() {
+        return !phase.lacksNothing();
+    }
+
+    /** The same for one sale. */
+    public boolean isRecovering(Sale sale) {
+        return isRecovering() || !forgotten.isWhole(sale.terms());
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.rensa.wallet.shop.sale;
 
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
@@ -326,11 +325,11 @@ class RecoveringShopTest {
     }
 
     @Test
-    void shouldShowNoSaleWithoutItsForgottenRefund() {
+    void shouldMarkASaleThatLacksItsForgottenRefund() {
         forgetARefundOf50();
 
-        assertRefused("busy", () -> cafe.shop.sales.findWhole(cafe.till, "coat"));
-        cafe.shop.runUntil(() -> catchThrowable(() -> cafe.shop.sales.findWhole(cafe.till, "coat")) == null);
+        assertThat(cafe.shop.sales.isRecovering(cafe.sale("coat"))).isTrue();
+        cafe.shop.runUntil(() -> !cafe.shop.sales.isRecovering(cafe.sale("coat")));
 
         assertThat(cafe.sale("coat").refunds()).hasSize(1);
     }
@@ -366,6 +365,18 @@ class RecoveringShopTest {
         cafe.shop.recover();
 
         assertRefused("order-undone", () -> cafe.charge("coat", 200, 80));
+    }
+
+    @Test
+    void shouldRecogniseAForgottenRefundWhoseBlockWasDeleted() {
+        cafe.sell("coat", 200, 2);
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.undo("coat", 50L, null, "return");
+        restoreWithoutOldBlocks(snapshot);
+
+        cafe.undo("coat", 50L, null, "return");
+
+        assertThat(cafe.balance()).isEqualTo(352);
     }
 
     private void forgetARefundOf50() {
