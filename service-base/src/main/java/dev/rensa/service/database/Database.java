@@ -10,15 +10,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
 /** Runs the transactions and queries of a service's stores. Failures are {@link DatabaseException}s. Thread-safe. */
 public class Database {
+
+    /** Writers wait meanwhile, and a backup may read for minutes. */
+    private static final int TRUNCATION_WAIT_MILLIS = 200;
+
+    private static final Logger LOG = Logger.getLogger(Database.class);
 
     private final DataSource source;
     private final DataSource writeSource;
@@ -261,6 +268,33 @@ public class Database {
             found.addAll(query(query + Sql.placeholders(chunk.size()), row -> row.getString(1), first, chunk));
         }
         return found;
+    }
+
+    /** Copies SQLite's write-ahead log into the database, and empties it. It gives up if another call keeps the log in use. */
+    public void truncateLog() {
+        try {
+            if (!isShared() && writing.tryLock(TRUNCATION_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+                try (Connection connection = writeSource.getConnection()) {
+                    truncateLog(new Sql(connection));
+                } finally {
+                    writing.unlock();
+                }
+            }
+        } catch (SQLException e) {
+            LOG.debugf(e, "The log of %s keeps its size", name);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void truncateLog(Sql sql) throws SQLException {
+        long usualMillis = sql.number("PRAGMA busy_timeout");
+        sql.execute("PRAGMA busy_timeout = " + TRUNCATION_WAIT_MILLIS);
+        try {
+            sql.execute("PRAGMA wal_checkpoint(TRUNCATE)");
+        } finally {
+            sql.execute("PRAGMA busy_timeout = " + usualMillis);
+        }
     }
 
     /** Classifies and remembers the failure of a write. */

@@ -4,6 +4,7 @@ import dev.rensa.wallet.store.WalletDatabase;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Checks that the database is writable. */
@@ -17,16 +18,22 @@ final class Storage {
     private final WalletDatabase database;
     private final LongSupplier freeBytes;
     private final LongSupplier neededBytes;
+    private final BooleanSupplier hasOversizedLog;
 
-    private Storage(WalletDatabase database, LongSupplier freeBytes, LongSupplier neededBytes) {
+    private Storage(
+            WalletDatabase database,
+            LongSupplier freeBytes,
+            LongSupplier neededBytes,
+            BooleanSupplier hasOversizedLog) {
         this.database = database;
         this.freeBytes = freeBytes;
         this.neededBytes = neededBytes;
+        this.hasOversizedLog = hasOversizedLog;
     }
 
     /** The disk of a database server is not known. */
     static Storage ofServer(WalletDatabase database) {
-        return new Storage(database, () -> Long.MAX_VALUE, () -> 0);
+        return new Storage(database, () -> Long.MAX_VALUE, () -> 0, () -> false);
     }
 
     /**
@@ -37,11 +44,19 @@ final class Storage {
     static Storage ofFile(WalletDatabase database, Path directory, long logPages, LongSupplier freeBytes) {
         long fullLog = logPages * database.number("PRAGMA page_size");
         File log = directory.resolve("wallet.db-wal").toFile();
-        return new Storage(database, freeBytes, () -> Math.max(0, fullLog - log.length()) + fullLog + RESERVE_BYTES);
+        return new Storage(
+                database,
+                freeBytes,
+                () -> Math.max(0, fullLog - log.length()) + fullLog + RESERVE_BYTES,
+                () -> log.length() > fullLog);
     }
 
     /** Returns why the database is not writable, if it is not. */
     Optional<String> trouble() {
+        if (hasOversizedLog.getAsBoolean() && freeBytes.getAsLong() < neededBytes.getAsLong()) {
+            // The log shrinks by itself only during writes, and an unready wallet gets no clients.
+            database.truncateLog();
+        }
         long free = freeBytes.getAsLong();
         long needed = neededBytes.getAsLong();
         if (free < needed) {

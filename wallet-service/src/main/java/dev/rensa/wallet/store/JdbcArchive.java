@@ -183,6 +183,9 @@ public final class JdbcArchive implements Archive {
         } catch (RejectedRowException e) {
             throw new BackupException(
                     WalletProblem.BACKUP_DAMAGED, "the rows of the backup are inconsistent: nothing was restored");
+        } finally {
+            // The log holds the whole database a second time.
+            database.afterTransaction(database::truncateLog);
         }
     }
 

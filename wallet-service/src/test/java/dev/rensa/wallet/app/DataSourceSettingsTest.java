@@ -31,6 +31,7 @@ class DataSourceSettingsTest {
         "foreign_keys, 1",
         "cache_size, -32768",
         "page_size, 1024",
+        "journal_size_limit, 41943040",
         "wal_autocheckpoint, 32000"
     })
     void shouldWriteWithTheseSettings(String setting, long value) {

@@ -3,10 +3,14 @@ package dev.rensa.wallet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.service.database.DataDirectory;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.WalletDatabase;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +41,28 @@ class StorageTest {
 
         free.set(neededMib << 20);
         assertThat(storage.trouble()).isEmpty();
+    }
+
+    @Test
+    void shouldEmptyALogThatFillsTheDiskWhenItsReaderHasEnded() throws SQLException {
+        SQLiteDataSource source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite:" + directory.resolve("wallet.db") + "?journal_mode=WAL");
+        WalletDatabase database = new WalletDatabase(source);
+        File log = directory.resolve("wallet.db-wal").toFile();
+        Storage storage = Storage.ofFile(database, directory, 10, () -> (9 << 20) - log.length());
+        database.update("CREATE TABLE payment (content BLOB)");
+        try (Connection backup = source.getConnection()) {
+            backup.setAutoCommit(false);
+            assertThat(new Sql(backup).number("SELECT COUNT(*) FROM payment")).isZero();
+            database.update("INSERT INTO payment VALUES (zeroblob(2000000))");
+            assertThat(storage.trouble()).isPresent();
+
+            backup.setAutoCommit(true);
+
+            assertThat(storage.trouble()).isEmpty();
+            assertThat(log).isEmpty();
+            assertThat(database.number("SELECT COUNT(*) FROM payment")).isOne();
+        }
     }
 
     @Test
