@@ -20,6 +20,7 @@
 
     <modules>
         <module>protocol</module>
+        <module>host</module>
         <module>service-base</module>
         <module>node-service</module>
         <module>wallet-service</module>
@@ -37,7 +38,8 @@
         <!-- The date that files in archives bear, so that the same sources give the same archives and images. -->
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-        <!-- The line with long-term support. -->
+        <!-- The line with long-term support. From 3.38 a service on loopback refuses other hosts, which stops tablets and
+            proxies. Set quarkus.http.host-validation.require-localhost=false with that upgrade, and run ChangingAddressesIT. -->
         <quarkus.version>3.33.2</quarkus.version>
         <!-- Security patches of the versions that Quarkus names. Remove each one when Quarkus has caught up. -->
         <jackson.version>2.21.9</jackson.version>
@@ -122,6 +124,11 @@
             <dependency>
                 <groupId>dev.rensa</groupId>
                 <artifactId>rensa-protocol</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.rensa</groupId>
+                <artifactId>rensa-host</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

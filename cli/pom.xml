@@ -29,6 +29,10 @@
         </dependency>
         <dependency>
             <groupId>dev.rensa</groupId>
+            <artifactId>rensa-host</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.rensa</groupId>
             <artifactId>rensa-transport</artifactId>
         </dependency>
         <dependency>

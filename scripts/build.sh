@@ -23,7 +23,7 @@ build_native_artifact() {
 # The first source that passes the given tests of find. The first argument names modules, separated by spaces.
 build_sources() {
     local module paths=("$root/pom.xml" "$root/service-base/src/pages")
-    for module in protocol service-base client transport $1; do
+    for module in protocol host service-base client transport $1; do
         paths+=("$root/$module"/{pom.xml,src/main})
     done
     shift
@@ -170,15 +170,44 @@ build_prepare() {
 }
 
 build_check_nothing_runs() {
-    ! build_network_runs || fail "The running network uses the files that would be rebuilt. Stop it first: ./rensa down."
+    ! build_network_runs \
+        || fail "The running network uses the files that would be rebuilt. Stop it first: $build_stop_command."
 }
 
-# After a restart of the machine, a service's number may belong to another program.
+# Records in the checkout that the network of this folder runs on its jars. A checkout that cannot be written is not rebuilt.
+build_note_network() {
+    local sum
+    build_has_sources || return 0
+    sum=$(printf '%s' "$home" | cksum)
+    { mkdir -p "$root/target/networks" && printf '%s' "$home" >"$root/target/networks/${sum%% *}"; } 2>/dev/null || true
+}
+
+# Whether the network of this or of another folder runs on the jars. Sets build_stop_command.
 build_network_runs() {
-    local file id
-    for file in "$home"/run/*.pid; do
+    local record folder
+    build_stop_command='./rensa down'
+    ! build_folder_runs "$home" '' || return 0
+    for record in "$root"/target/networks/*; do
+        folder=$(cat "$record" 2>/dev/null) && [ -n "$folder" ] || continue
+        # Another checkout may have started it since. The command line with an AOT cache names no jar.
+        if build_folder_runs "$folder" "$root/" || build_folder_runs "$folder" -XX:AOTCache=; then
+            build_stop_command="RENSA_HOME=$(printf '%q' "$folder") ./rensa down"
+            return 0
+        fi
+        # A first start creates its folder after the record.
+        [ -d "$folder" ] || find "$record" -user "$UID" -mmin +1 -delete 2>/dev/null || true
+    done
+    return 1
+}
+
+# Takes a folder, and a text that the command line must contain. After a restart of the machine, a service's number may
+# belong to another program.
+build_folder_runs() {
+    local file id line
+    for file in "$1"/run/*.pid; do
         id=$(cat "$file" 2>/dev/null) && [ -n "$id" ] || continue
-        case $(build_process_command "$id") in *-Drensa.*data-dir=*) return 0 ;; esac
+        line=$(build_process_command "$id")
+        [[ $line != *-Drensa.*data-dir=* || $line != *"$2"* ]] || return 0
     done
     return 1
 }

@@ -18,6 +18,7 @@ cli_run() {
         demo) unset RENSA_WALLET_URL ;;
     esac
     cli_is_usable || build_alone cli_build_if_unusable >&2 || exit
+    case $command in up | start | units) build_note_network ;; esac
     cli_start "$command" "$@"
 }
 
@@ -66,10 +67,10 @@ cli_build_network() {
 
 cli_build_services() {
     # Tests and images rebuild the files that the services would run on.
-    build_network_runs || build_wait_for_lock
+    build_folder_runs "$home" '' || build_wait_for_lock
     build_is_stale || return 0
     if build_network_runs; then
-        say "The sources are newer than the running network. ./rensa down and ./rensa up build them."
+        say "The sources are newer than the running network. $build_stop_command and ./rensa up build them."
         return
     fi
     # The command line refuses wrong options before the long build. Only a likely mistake is worth a build of its own.

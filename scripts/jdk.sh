@@ -1,18 +1,26 @@
 # Finds a JDK that is new enough, or fetches one after asking. Sets JAVA_HOME, jdk_version and jdk_origin.
 
 JDK_RELEASE=25
-# The release that the project is built and tested with.
-JDK_DOWNLOAD_VERSION=25.0.3+9
+# Dependabot does not see this version, so each release of Rensa raises it.
+JDK_DOWNLOAD_VERSION=25.0.5.1+2
 
 jdk_use() {
     if jdk_find; then
         export JAVA_HOME
         return
     fi
+    jdk_require_glibc
     jdk_download
     jdk_accept "$home/jdk" "downloaded by ./rensa" \
         || fail "What was downloaded to $home/jdk is not a JDK $JDK_RELEASE: delete that folder and install one from https://adoptium.net."
     export JAVA_HOME
+}
+
+# The downloaded JDK and the library for signatures do not load with musl.
+jdk_require_glibc() {
+    case $OSTYPE in
+        *musl*) fail "Rensa's services need glibc, and this system has musl, as Alpine does. Use a system or a container such as Debian." ;;
+    esac
 }
 
 jdk_find() {

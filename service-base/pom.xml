@@ -19,6 +19,10 @@
             <artifactId>rensa-protocol</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.rensa</groupId>
+            <artifactId>rensa-host</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-smallrye-openapi</artifactId>
         </dependency>

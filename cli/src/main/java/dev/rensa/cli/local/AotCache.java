@@ -1,5 +1,6 @@
 package dev.rensa.cli.local;
 
+import dev.rensa.host.AtomicFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -111,7 +112,7 @@ public final class AotCache {
         for (Path outdated : DurableFiles.list(folder, kind.word() + "-*")) {
             DurableFiles.deleteTree(outdated);
         }
-        DurableFiles.move(recorded, folder.resolve(name));
+        AtomicFile.move(recorded, folder.resolve(name));
         checked.remove(kind);
     }
 

@@ -3,6 +3,7 @@ package dev.rensa.cli.local;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.host.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,11 +39,12 @@ public record ChainSwap(ProcessName target, String trustedBlock, String aside) {
 
     /** The caller holds the lock, and no node runs. */
     public void commit(NetworkHome home) throws IOException {
+        DataLocks.requireNoOtherUser(home, home.nodesWithChains());
         JsonObject record = JsonObject.EMPTY
                 .with("node", target.number())
                 .with("trustedBlock", trustedBlock)
                 .with("aside", aside);
-        DurableFiles.sync(home.data(target));
+        AtomicFile.syncFolder(home.data(target));
         DurableFiles.write(recordFile(home), record.toJson());
         complete(home);
     }
@@ -97,9 +99,9 @@ public record ChainSwap(ProcessName target, String trustedBlock, String aside) {
         DurableFiles.write(home.trustedBlockFile(), trustedBlock + "\n");
         if (Files.exists(restored)) {
             for (ProcessName node : home.nodesWithChains()) {
-                DurableFiles.move(home.chain(node), home.data(node).resolve(aside));
+                AtomicFile.move(home.chain(node), home.data(node).resolve(aside));
             }
-            DurableFiles.move(restored, home.chain(target));
+            AtomicFile.move(restored, home.chain(target));
         }
         DurableFiles.delete(recordFile(home));
     }

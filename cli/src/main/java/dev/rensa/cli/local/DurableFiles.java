@@ -1,17 +1,14 @@
 package dev.rensa.cli.local;
 
+import dev.rensa.host.AtomicFile;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +16,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/** Small files and folders of a network. A write or a move happens whole or not at all, also in a power cut. */
+/** Small files and folders of a network. A write creates missing folders, and uses {@link AtomicFile}. */
 public final class DurableFiles {
 
     private DurableFiles() {}
@@ -28,27 +25,20 @@ public final class DurableFiles {
         write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    public static void write(Path file, byte[] content, FileAttribute<?>... attributes) throws IOException {
-        Path unfinished = Files.createDirectories(file.getParent()).resolve(file.getFileName() + ".new");
-        Files.deleteIfExists(unfinished);
-        Files.write(Files.createFile(unfinished, attributes), content);
-        sync(unfinished);
-        move(unfinished, file);
+    public static void write(Path file, byte[] content) throws IOException {
+        Files.createDirectories(file.getParent());
+        AtomicFile.write(file, content);
     }
 
     /** Writes a file that only its owner can read. */
     public static void writeSecret(Path file, byte[] content) throws IOException {
-        write(file, content, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    }
-
-    public static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        sync(to.resolveSibling(""));
+        Files.createDirectories(file.getParent());
+        AtomicFile.writeSecret(file, content);
     }
 
     static void delete(Path file) throws IOException {
         Files.delete(file);
-        sync(file.resolveSibling(""));
+        AtomicFile.syncFolder(file.resolveSibling(""));
     }
 
     /** Deletes a file or a folder if it exists. It follows no link. */
@@ -91,11 +81,5 @@ public final class DurableFiles {
         }
         return properties.stringPropertyNames().stream()
                 .collect(Collectors.toMap(name -> name, properties::getProperty));
-    }
-
-    static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 }

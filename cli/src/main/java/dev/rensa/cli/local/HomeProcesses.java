@@ -2,6 +2,7 @@ package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.host.HostAddresses;
 import dev.rensa.protocol.member.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,16 +17,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Starts and stops the services of a network. They outlive the command that has started them. */
 public final class HomeProcesses {
 
     /**
-     * Ctrl+C and a closed terminal reach all programs of a command, but must end only its waiting. Java cannot start a
-     * program with ignored signals. The shell then becomes the service, which leaves them ignored.
+     * Signals for the caller's job or terminal must not reach a service, and Java cannot start a new session. macOS has
+     * no setsid, but has Perl. Each program replaces the one before, so the process id stays.
      */
-    private static final List<String> DETACHED = List.of("bash", "-c", "trap '' INT HUP; exec \"$@\"", "rensa");
+    private static final List<String> DETACHED = List.of("bash", "-c", """
+            trap '' INT HUP
+            command -v setsid >/dev/null && exec setsid "$@"
+            command -v perl >/dev/null && exec perl -e 'use POSIX; setsid; exec @ARGV or die $!' -- "$@"
+            exec "$@"
+            """, "rensa");
 
     private final NetworkHome home;
     private final Terminal terminal;
@@ -79,7 +86,14 @@ public final class HomeProcesses {
         if (!names.isEmpty()) {
             requireNoUnits();
         }
+        requireNoOtherUser(names);
         requireFreePorts(names, network, advice);
+    }
+
+    /** The caller holds the lock, so a program of a restore belongs to one that was killed. */
+    private void requireNoOtherUser(List<ProcessName> names) throws IOException {
+        ChainSwap.endLeftPrograms(home);
+        DataLocks.requireNoOtherUser(home, names);
     }
 
     private void requireFreePorts(List<ProcessName> names, NetworkSettings network, String advice) throws IOException {
@@ -103,12 +117,19 @@ public final class HomeProcesses {
         String setting = name.isNode() ? LaunchSettings.PEER_HOST : LaunchSettings.SERVE_HOST;
         String host = LaunchSettings.ofService(name, home, network).toMap().getOrDefault(setting, NetworkSettings.HOST);
         int port = name.isNode() ? network.peerPort(name) : network.httpPort(name);
-        if (!host.equals(NetworkSettings.HOST) && MachineAddresses.isTaken(host, port)) {
+        if (!host.equals(NetworkSettings.HOST) && isTaken(host, port)) {
             throw CommandFailure.refused(
                     "port-taken",
                     name + " cannot listen at " + new Endpoint(host, port)
                             + ". Another program has this port, or only root may use it.");
         }
+    }
+
+    /** The service itself may have the port on loopback, so a wildcard stands for the other addresses. */
+    private static boolean isTaken(String host, int port) {
+        return HostAddresses.own(host).stream()
+                .flatMap(HostAddresses::withoutWildcard)
+                .anyMatch(address -> HostAddresses.has(address) && !HostAddresses.canBind(address, port));
     }
 
     /** systemd would start a stopped service again, and would not watch one that this command starts. */
@@ -117,10 +138,14 @@ public final class HomeProcesses {
                 .flatMap(each -> each.unit().map(unit -> unit.replaceFirst("-" + each.name() + "$", "")).stream())
                 .findFirst();
         if (target.isPresent()) {
+            // systemctl waits only for the units that it is given.
+            String services = home.settings().names().stream()
+                    .map(name -> " " + target.get() + "-" + name)
+                    .collect(Collectors.joining());
             throw CommandFailure.refused(
                     "run-by-systemd",
                     "systemd runs this network, so nothing was changed. Use systemctl stop, start or restart with "
-                            + target.get() + ".target.");
+                            + target.get() + ".target" + services + ".");
         }
     }
 
@@ -129,6 +154,7 @@ public final class HomeProcesses {
         if (RunningProcess.find(home, name).isPresent()) {
             throw CommandFailure.refused("already-running", name + " is already running. Stop it: ./rensa down.");
         }
+        requireNoOtherUser(List.of(name));
         requireFreePorts(List.of(name), home.settings(), "Stop that program first.");
         completeFolder();
         prepareFiles(name);
@@ -216,6 +242,7 @@ public final class HomeProcesses {
 
     /** Kills services with SIGKILL, or none if one of them does not run. */
     public void kill(List<ProcessName> names) throws IOException {
+        DataLocks.requireNoOtherUser(home, names);
         List<RunningProcess> victims = new ArrayList<>();
         for (ProcessName name : names) {
             victims.add(RunningProcess.find(home, name)
@@ -234,6 +261,12 @@ public final class HomeProcesses {
         List<RunningProcess> running = running();
         stop(running, report);
         Files.deleteIfExists(home.restartMark());
+        // Without that file, only a command such as node verify has the data.
+        DataLocks.requireNoOtherUser(
+                home,
+                ProcessName.all(ProcessName.MAX_NODES).stream()
+                        .filter(name -> Files.exists(home.pidFile(name)))
+                        .toList());
         return running.stream().map(RunningProcess::name).toList();
     }
 
@@ -265,8 +298,8 @@ public final class HomeProcesses {
                 "Stop the network and delete its chain, its wallets and its logs in " + home.folder() + "?",
                 "Nothing was deleted.");
         try (var _ = HomeAccess.lock(home, terminal)) {
+            requireNoOtherUser(ProcessName.all(ProcessName.MAX_NODES));
             stopAll(_ -> {});
-            ChainSwap.endLeftPrograms(home);
             home.deleteNetwork();
         }
     }
@@ -280,6 +313,7 @@ public final class HomeProcesses {
 
     private void forget(ProcessName name) throws IOException {
         Files.deleteIfExists(home.pidFile(name));
+        Files.deleteIfExists(home.unitScript(name));
         DurableFiles.deleteTree(home.temporary(name));
     }
 }

@@ -1,6 +1,7 @@
 package dev.rensa.cli.local;
 
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.host.HostAddresses;
 import dev.rensa.protocol.member.Endpoint;
 import dev.rensa.protocol.quorum.TrustedBlock;
 import java.io.IOException;
@@ -32,13 +33,23 @@ public final class LaunchSettings {
 
     private static final String ADVERTISED_HOST = "rensa.peer.advertised-host";
     private static final String WALLET_NODES = "rensa.wallet.nodes";
+    private static final String PUBLIC_URL = "rensa.wallet.public-url";
+    private static final String WALLET_URL = "rensa.explorer.wallet-url";
     private static final String PEERS = "rensa.discovery.static";
     private static final String CERTIFICATE = "quarkus.tls.serve.key-store.pem.0.cert";
     private static final String CERTIFICATE_KEY = "quarkus.tls.serve.key-store.pem.0.key";
 
     /** These decide who reaches a process. {@code up} restarts a process that runs with other values. */
-    private static final List<String> OF_LINKS =
-            List.of(PEER_HOST, ADVERTISED_HOST, PEERS, MEMBERS_FILE, SERVE_HOST, CERTIFICATE, CERTIFICATE_KEY);
+    private static final List<String> OF_LINKS = List.of(
+            PEER_HOST,
+            ADVERTISED_HOST,
+            PEERS,
+            MEMBERS_FILE,
+            SERVE_HOST,
+            PUBLIC_URL,
+            WALLET_URL,
+            CERTIFICATE,
+            CERTIFICATE_KEY);
 
     private static final String ONLY_LOOPBACK = "This port is open only on this machine. ./rensa up --serve ADDRESS"
             + " opens the wallet and the explorer to other devices.";
@@ -70,7 +81,7 @@ public final class LaunchSettings {
             case WALLET -> settings.withOwnNodes(nodes).ofWallet(home, network);
             case EXPLORER ->
                 settings.propose("rensa.explorer.nodes", nodes)
-                        .propose("rensa.explorer.wallet-url", forBrowsers(ProcessName.WALLET, home, network))
+                        .propose(WALLET_URL, forBrowsers(ProcessName.WALLET, home, network))
                         .served(name, home, network.links(), "rensa.explorer.allowed-hosts");
         };
     }
@@ -131,9 +142,9 @@ public final class LaunchSettings {
     /** A node-1 that listens elsewhere than on loopback still finds the folder's other nodes by its own probes. */
     private void ofPeers(ProcessName node, NetworkHome home, OutsideLinks links) throws IOException {
         Optional<String> host = links.find(LinkEntry.LISTEN).filter(_ -> node.equals(ProcessName.FIRST_NODE));
-        Optional<String> bound = host.flatMap(it -> MachineAddresses.toListenAt(it, home.hasMembers()));
+        Optional<String> bound = host.flatMap(_ -> links.peerHost(home.hasMembers()));
         require(PEER_HOST, bound.orElse(NetworkSettings.HOST), byOption("--listen"));
-        bound.ifPresent(_ -> propose(ADVERTISED_HOST, host.orElseThrow()));
+        host.ifPresent(it -> propose(ADVERTISED_HOST, it));
         String further = user.find(PEERS).map(given -> "," + given.value()).orElse("");
         links.find(LinkEntry.PEERS).ifPresent(peers -> set(PEERS, peers + further));
         if (home.hasMembers()) {
@@ -155,7 +166,7 @@ public final class LaunchSettings {
 
     private LaunchSettings ofWallet(NetworkHome home, NetworkSettings network) throws IOException {
         propose("rensa.wallet.explorer-url", forBrowsers(ProcessName.EXPLORER, home, network));
-        network.servedUrl(ProcessName.WALLET).ifPresent(url -> propose("rensa.wallet.public-url", url));
+        network.servedUrl(ProcessName.WALLET).ifPresent(url -> propose(PUBLIC_URL, url));
         // The key stays after --no-serve, because a wallet with a till's key admits nobody without a key.
         if (Files.exists(home.walletKeyFile()) && !user.hasWalletKey()) {
             set(WALLET_KEY_FILE, home.walletKeyFile());
@@ -176,8 +187,8 @@ public final class LaunchSettings {
             return this;
         }
         links.find(LinkEntry.SERVE).ifPresent(host -> {
-            require(SERVE_HOST, host, byOption("--serve"));
-            if (MachineAddresses.literal(host).isEmpty()) {
+            require(SERVE_HOST, links.serveHost().orElseThrow(), byOption("--serve"));
+            if (HostAddresses.literal(host).isEmpty()) {
                 propose(allowedHosts, host);
             }
         });

@@ -18,8 +18,12 @@ public enum LinkEntry {
     LISTEN,
     /** The port there, if the user or a member line has named it. A router may forward it to another one. */
     LISTEN_PORT,
+    /** The host of {@link #LISTEN}, if the user has given it with {@code --all-addresses}. */
+    LISTEN_EVERYWHERE,
     /** The host at which tablets reach the wallet and the explorer. */
     SERVE,
+    /** The host of {@link #SERVE}, if the user has given it with {@code --all-addresses}. */
+    SERVE_EVERYWHERE,
     CERTIFICATE,
     CERTIFICATE_KEY;
 

@@ -14,7 +14,7 @@ public record LogTail(List<String> lines) {
 
     private static final int READ_BYTES = 64 << 10;
     private static final int SHOWN_LINES = 20;
-    private static final Pattern ERROR_LEVEL = Pattern.compile("[ \"](ERROR|FATAL)[ \"]");
+    private static final Pattern ERROR_LEVEL = Pattern.compile("[ \"](ERROR|FATAL)[ \"]|^Terminating due to ");
 
     /** A log that cannot be read has no lines. */
     public static LogTail of(Path log) {

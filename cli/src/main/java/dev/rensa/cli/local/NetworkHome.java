@@ -119,6 +119,11 @@ public record NetworkHome(Path folder, Path root, Map<String, String> environmen
         return run().resolve(name + ".pid");
     }
 
+    /** The script with which systemd has last started a service. Another start deletes it. */
+    public Path unitScript(ProcessName name) {
+        return run().resolve(name + ".sh");
+    }
+
     /** A killed service leaves its unpacked libraries in its temporary folder, so each has one that can be deleted. */
     Path temporary(ProcessName name) {
         return run().resolve(name + ".tmp");

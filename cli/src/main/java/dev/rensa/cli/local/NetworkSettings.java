@@ -134,7 +134,11 @@ public record NetworkSettings(
     }
 
     public URI readiness(ProcessName name) {
-        return URI.create("http://" + HOST + ":" + managementPort(name) + "/q/health/ready");
+        return management(name).resolve("/q/health/ready");
+    }
+
+    URI management(ProcessName name) {
+        return URI.create("http://" + HOST + ":" + managementPort(name));
     }
 
     public int httpPort(ProcessName name) {

@@ -157,7 +157,9 @@ public final class NodeProgram {
                                 needsStore ? folders.createIn(systemTemporary(terminal)) : temporary);
         home.trustedBlock().ifPresent(block -> all.propose(LaunchSettings.TRUSTED_BLOCK, block));
         settings.forEach(all::set);
-        ServiceCommand command = new ServiceCommand(ServiceKind.NODE, all.toMap(), home.environment());
+        // A command reports a full heap itself, with its usual status.
+        ServiceCommand command = new ServiceCommand(ServiceKind.NODE, all.toMap(), home.environment())
+                .with(List.of("-XX:-ExitOnOutOfMemoryError"));
         return (node == null ? command.withoutHeapLimit() : command).ofJar(home.root());
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.cli.local;
 
+import dev.rensa.host.HostAddresses;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -61,6 +62,29 @@ public record OutsideLinks(Map<LinkEntry, String> entries) {
             changed.put(entry, value.toString());
         }
         return new OutsideLinks(changed);
+    }
+
+    /** The value of {@code rensa.peer.host} for node-1. Behind a router, only a closed network opens all addresses unasked. */
+    Optional<String> peerHost(boolean isClosed) {
+        return find(LinkEntry.LISTEN).map(host -> {
+            if (host.equals("localhost")) {
+                return NetworkSettings.HOST;
+            }
+            boolean needsAll = HostAddresses.literal(host)
+                    .map(address -> isClosed && !HostAddresses.has(address))
+                    .orElse(true);
+            return needsAll || host.equals(entries.get(LinkEntry.LISTEN_EVERYWHERE)) ? wildcard(host) : host;
+        });
+    }
+
+    /** The value of {@code rensa.serve.host}. */
+    Optional<String> serveHost() {
+        return find(LinkEntry.SERVE)
+                .map(host -> host.equals(entries.get(LinkEntry.SERVE_EVERYWHERE)) ? wildcard(host) : host);
+    }
+
+    private static String wildcard(String host) {
+        return host.contains(":") ? "::" : "0.0.0.0";
     }
 
     /** Whether nodes on other machines may belong to the network. */

@@ -24,22 +24,28 @@ public final class ProcessTable {
         NetworkSettings network = home.settings();
         List<String> remarks = new ArrayList<>();
         boolean anyRuns = false;
+        boolean anyIsElsewhere = false;
         for (ProcessName name : network.names()) {
             Optional<RunningProcess> process = RunningProcess.find(home, name);
-            String state = process.map(running -> state(running, network)).orElseGet(() -> down(name, network));
+            boolean isElsewhere = process.isEmpty() && DataLocks.isHeld(home, name);
+            String state = process.map(running -> state(running, network))
+                    .orElseGet(() -> isElsewhere
+                            ? "runs elsewhere: an unknown process has locked its data"
+                            : down(name, network));
             terminal.announce(String.format(Locale.ROOT, "  %-10s %-24s %s", name, network.url(name), state));
             anyRuns |= process.isPresent();
+            anyIsElsewhere |= isElsewhere;
+            process.flatMap(_ -> OpenAddresses.ask(name, network))
+                    .flatMap(OpenAddresses::describe)
+                    .ifPresent(remarks::add);
             // The commands kill and down delete that file.
-            if (process.isEmpty() && Files.exists(home.pidFile(name))) {
-                LogTail.of(home.log(name)).lastError().ifPresent(error -> {
-                    remarks.add(name + " has ended. Its last error: " + error);
-                    remarks.add("Remove the cause, and then run ./rensa start " + name + ".");
-                });
+            if (process.isEmpty() && !isElsewhere && Files.exists(home.pidFile(name))) {
+                remarks.addAll(whyEnded(name, home));
             }
         }
         if (ChainSwap.isUnfinished(home)) {
             remarks.add("A restore has not finished. ./rensa up completes it, and starts the network.");
-        } else if (!anyRuns && remarks.isEmpty()) {
+        } else if (!anyRuns && !anyIsElsewhere && remarks.isEmpty()) {
             remarks.add("Nothing is running. ./rensa up starts the network.");
         }
         if (!remarks.isEmpty()) {
@@ -47,6 +53,19 @@ public final class ProcessTable {
             remarks.forEach(remark -> terminal.say("  " + remark));
         }
         return anyRuns;
+    }
+
+    private static List<String> whyEnded(ProcessName name, NetworkHome home) {
+        LogTail log = LogTail.of(home.log(name));
+        if (Files.exists(home.unitScript(name))) {
+            // The log then holds only the command that shows the journal.
+            return List.of(name + " has ended. " + log.lastLine().orElse(""));
+        }
+        return log.lastError()
+                .map(error -> List.of(
+                        name + " has ended. Its last error: " + error,
+                        "Remove the cause, and then run ./rensa start " + name + "."))
+                .orElse(List.of());
     }
 
     private static String state(RunningProcess process, NetworkSettings network) {

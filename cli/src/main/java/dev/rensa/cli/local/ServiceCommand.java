@@ -29,6 +29,9 @@ public final class ServiceCommand {
     private static final List<String> QUICK_START =
             List.of("-XX:TieredStopAtLevel=1", "-XX:-BytecodeVerificationRemote");
 
+    /** A service may lose any thread to a full heap, and systemd restarts only a process that ends. */
+    private static final String EXIT_ON_FULL_HEAP = "-XX:+ExitOnOutOfMemoryError";
+
     private static final Pattern HEAP = Pattern.compile("-Xmx.*|-XX:Max(HeapSize|RAM|RAMPercentage)=.*");
     private static final Pattern COLLECTOR = Pattern.compile("-XX:[+-]Use(Serial|Parallel|G1|Z|Shenandoah)GC");
 
@@ -104,7 +107,7 @@ public final class ServiceCommand {
                         "not-built",
                         "RENSA_PACKAGING is native, but the " + kind.word()
                                 + " has no native program. Build it with ./rensa native."));
-        List<String> command = new ArrayList<>(List.of(program.toString(), heap()));
+        List<String> command = new ArrayList<>(List.of(program.toString(), heap(), EXIT_ON_FULL_HEAP));
         addSettings(command);
         return command;
     }
@@ -124,6 +127,7 @@ public final class ServiceCommand {
 
     private List<String> defaults() {
         List<String> defaults = new ArrayList<>(TUNING);
+        defaults.add(EXIT_ON_FULL_HEAP);
         if (limitsHeap) {
             defaults.add(heap());
         }

@@ -3,6 +3,7 @@ package dev.rensa.cli.member;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.UserFiles;
+import dev.rensa.host.AtomicFile;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.member.InvalidMemberException;
 import dev.rensa.protocol.member.MemberLine;
@@ -12,7 +13,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -103,17 +103,11 @@ record MemberListFile(Path path) {
     }
 
     private static void replace(Path file, String text) throws IOException {
-        Path aside = file.resolveSibling("." + file.getFileName() + ".new");
-        try {
-            // The node may run as another user, so the permissions must stay.
-            Files.copy(file, aside, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
-            Files.writeString(aside, text, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
-            Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel folder = FileChannel.open(file.resolveSibling("."))) {
-                folder.force(true);
-            }
-        } finally {
-            Files.deleteIfExists(aside);
+        try (AtomicFile next = new AtomicFile(file, "." + file.getFileName() + ".new")) {
+            // The node may run as another user.
+            next.keepPermissions();
+            Files.writeString(next.draft(), text);
+            next.commit();
         }
     }
 

@@ -104,7 +104,6 @@ public final class Status {
                 "Correct the cause, then restart each node that had it:",
                 standstills
                         .nodesWith(
-                                StandstillCode.CERTIFICATE_EXPIRED,
                                 StandstillCode.KEY_IN_USE,
                                 StandstillCode.RESTORE_MISSED,
                                 StandstillCode.TRUSTED_BLOCK_MISSING)

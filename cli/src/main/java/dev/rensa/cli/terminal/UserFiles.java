@@ -1,5 +1,6 @@
 package dev.rensa.cli.terminal;
 
+import dev.rensa.host.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,7 +11,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
@@ -104,14 +104,10 @@ public final class UserFiles {
     }
 
     private static void replace(Path file, Content content) throws IOException {
-        Path aside = file.resolveSibling(".rensa-" + UUID.randomUUID());
-        try {
-            // The copy has the permissions and the group of the file.
-            Files.copy(file, aside, StandardCopyOption.COPY_ATTRIBUTES);
-            fill(aside, content);
-            Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(aside);
+        try (AtomicFile next = new AtomicFile(file, ".rensa-" + UUID.randomUUID())) {
+            next.keepPermissions();
+            fill(next.draft(), content);
+            next.commit();
         }
     }
 

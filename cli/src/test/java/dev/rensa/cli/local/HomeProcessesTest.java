@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +103,26 @@ class HomeProcessesTest {
                 .content()
                 .contains("JAVA_TOOL_OPTIONS=-ea")
                 .doesNotContain("RENSA_");
+    }
+
+    @Test
+    void shouldGiveAServiceAProcessGroupOfItsOwn() throws IOException {
+        start("bash -c \"kill -0 -- -$$\" && echo leads a group; " + RUNS);
+
+        assertThat(test.home.log(NODE)).content().contains("leads a group");
+    }
+
+    @Test
+    void shouldEndAServiceWhoseHeapIsFullAndFindTheReason() throws Exception {
+        Path program =
+                test.write("Hungry.java", "void main() { try { IO.println(new long[1 << 28]); } catch (Error e) {} }");
+        List<String> command =
+                new ServiceCommand(ServiceKind.WALLET, Map.of(), Map.of()).ofJava(List.of(program.toString()));
+        Path log = test.home.log(ProcessName.WALLET);
+
+        assertThat(ServiceCommand.logging(command, log).start().waitFor()).isEqualTo(3);
+
+        assertThat(LogTail.of(log).lastError().orElseThrow()).contains("OutOfMemoryError");
     }
 
     @Test

@@ -89,6 +89,20 @@ class BuildLockTest {
                 """)).isEqualTo("stopped\nruns\nstopped");
     }
 
+    @Test
+    void shouldKnowTheNetworkOfAnotherFolderThatRunsOnItsJars() throws IOException {
+        assertThat(run("""
+                mkdir -p second/run
+                (home=$root/second; build_note_network)
+                sh -c 'touch began; until [ -e finish ]; do sleep 0.05; done' -Drensa.data-dir=data "$root/node.jar" &
+                echo $! >second/run/node-1.pid
+                await began
+                ! build_network_runs || echo "$build_stop_command"
+                touch finish; wait
+                build_network_runs || echo stopped
+                """)).endsWith("/second ./rensa down\nstopped");
+    }
+
     private String run(String lines) throws IOException {
         return ScriptParts.run(checkout, "console maven build", """
                 root=$home

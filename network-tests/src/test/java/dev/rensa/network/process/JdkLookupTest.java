@@ -122,4 +122,9 @@ class JdkLookupTest {
         assertThat(outcome.output()).startsWith("No JDK 25 or newer was found");
         assertThat(outcome.exitCode()).isEqualTo(1);
     }
+
+    @Test
+    void shouldDownloadNothingForASystemWithoutGlibc() {
+        assertThat(rensa.with("OSTYPE", "linux-musl").run("jdk").output()).contains("need glibc");
+    }
 }

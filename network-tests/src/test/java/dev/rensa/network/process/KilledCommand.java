@@ -23,9 +23,14 @@ final class KilledCommand {
 
     /** A step is a call that waits for a program that has just started, or that replaces, moves or deletes a file. */
     private static final Map<String, List<String>> STEPS = Map.of(
-            "java.lang.ProcessImpl", List.of("onExit"),
-            "dev.rensa.cli.local.DurableFiles", List.of("move", "delete"),
-            "dev.rensa.cli.local.ChainSwap", List.of("discardStages"));
+            "java.lang.ProcessImpl",
+            List.of("onExit"),
+            "dev.rensa.cli.local.DurableFiles",
+            List.of("delete"),
+            "dev.rensa.host.AtomicFile",
+            List.of("move"),
+            "dev.rensa.cli.local.ChainSwap",
+            List.of("discardStages"));
 
     private KilledCommand() {}
 

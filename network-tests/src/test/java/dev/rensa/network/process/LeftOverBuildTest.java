@@ -90,6 +90,7 @@ class LeftOverBuildTest {
                 "explorer-service",
                 "client",
                 "transport",
+                "host",
                 "cli")) {
             put(checkout, module + "/pom.xml");
             put(checkout, module + "/src/main/java/A.java");

@@ -1,19 +1,15 @@
 package dev.rensa.node.app;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.transaction.Transaction;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +26,6 @@ final class MempoolFile {
     private static final byte[] MAGIC = "RNSMPOOL".getBytes(StandardCharsets.US_ASCII);
     private static final int VERSION = 1;
     private static final int HEAD_BYTES = MAGIC.length + Short.BYTES + Integer.BYTES;
-    private static final int BUFFER_BYTES = 1 << 20;
 
     private static final Logger LOG = Logger.getLogger(MempoolFile.class);
 
@@ -43,43 +38,21 @@ final class MempoolFile {
         this.networkId = networkId;
     }
 
-    /**
-     * Writes a temporary file, syncs it and renames it, so that a crash or a power loss leaves the old file or the new
-     * one. From any thread.
-     */
+    /** Replaces the file. From any thread. */
     synchronized void save(List<Transaction> transactions) {
         if (closed) {
             return;
         }
-        Path aside = file.resolveSibling(file.getFileName() + ".new");
-        try {
-            write(aside, transactions);
-            Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        try (AtomicFile next = new AtomicFile(file)) {
+            try (OutputStream out = next.open()) {
+                out.write(head());
+                for (Transaction transaction : transactions) {
+                    out.write(transaction.toBytes());
+                }
+            }
+            next.commit();
         } catch (IOException e) {
             LOG.warnf("The mempool cannot be saved to %s: %s", file, e.getMessage());
-            drop(aside);
-        }
-    }
-
-    private void write(Path aside, List<Transaction> transactions) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                aside, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
-            out.write(head());
-            for (Transaction transaction : transactions) {
-                out.write(transaction.toBytes());
-            }
-            out.flush();
-            channel.force(true);
-        }
-    }
-
-    /** Deletes a partial file, which would only waste scarce disk space. */
-    private static void drop(Path aside) {
-        try {
-            Files.deleteIfExists(aside);
-        } catch (IOException e) {
-            LOG.warnf("%s cannot be deleted: %s", aside, e.getMessage());
         }
     }
 

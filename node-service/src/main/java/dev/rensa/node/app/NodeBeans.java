@@ -20,6 +20,7 @@ import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.service.http.event.EventLimits;
+import dev.rensa.service.listen.ListeningReport;
 import dev.rensa.service.tls.ExpiryGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
@@ -55,13 +56,13 @@ class NodeBeans {
         this.node = new RunningNode(config, version, vertx, clock, stream, counters);
         new NodeGauges(registry, node).register(stream);
         this.validatorGauges = new ValidatorGauges(registry);
-        NodeConfig.Tls tls = config.peer().tls();
-        ExpiryGauges.registerFiles(registry, "peer", tls.certificate(), tls.trust(), vertx);
+        ExpiryGauges.registerFiles(registry, "peer", node.peers.transport::certificates);
     }
 
     /** Runs before the observers with the default priority, one of which lets {@link NodeJobs} begin. */
-    void start(@Observes @Priority(Interceptor.Priority.APPLICATION) StartupEvent event) {
+    void start(@Observes @Priority(Interceptor.Priority.APPLICATION) StartupEvent event, ListeningReport report) {
         node.start();
+        report.show(node.peers.transport.listening());
     }
 
     void stop(@Observes ShutdownEvent event, MeterRegistry registry) {

@@ -17,21 +17,20 @@ import dev.rensa.node.peer.PeerTransportConfig;
 import dev.rensa.node.peer.link.LinkRule;
 import dev.rensa.node.peer.link.PeerEvents;
 import dev.rensa.node.peer.message.LocalTip;
+import dev.rensa.service.listen.ListeningPort;
+import dev.rensa.service.loop.WorkLoop;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletionException;
 import org.jboss.logging.Logger;
 
 /** The connections to other nodes, and the search for more. */
 final class PeerNetwork implements AutoCloseable {
-
-    private static final long START_SECONDS = 10;
 
     private static final Logger LOG = Logger.getLogger(PeerNetwork.class);
 
@@ -39,6 +38,9 @@ final class PeerNetwork implements AutoCloseable {
     final PeerTransport transport;
     final PeerSearch search;
     final PeerTransportConfig settings;
+
+    private final WorkLoop refreshing =
+            new WorkLoop("rensa-peer-port", ListeningPort.PERIOD, Duration.ZERO, this::refresh);
 
     PeerNetwork(
             NodeConfig config,
@@ -100,26 +102,35 @@ final class PeerNetwork implements AutoCloseable {
                     + "on test networks only.");
         }
         listen();
+        refreshing.start();
         search.begin();
+    }
+
+    Optional<PeerCertificate> certificate() {
+        return transport
+                .certificates()
+                .flatMap(inUse -> PeerCertificate.of(settings.tls().orElseThrow(), inUse));
     }
 
     @Override
     public void close() {
+        refreshing.close();
         search.close();
         transport.close();
     }
 
     private void listen() {
         try {
-            transport.start().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
+            transport.start().toCompletableFuture().join();
+        } catch (CompletionException e) {
             throw new CannotStartException("The node cannot listen for peers (rensa.peer.host, rensa.peer.port): "
                     + Objects.requireNonNullElse(e.getCause(), e).getMessage());
-        } catch (TimeoutException e) {
-            throw new CannotStartException("The node did not start listening for peers within " + START_SECONDS + " s");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
+    }
+
+    private void refresh() throws InterruptedException {
+        Thread.sleep(ListeningPort.PERIOD);
+        transport.refresh();
     }
 
     private static LocalTip localTip(ChainHead head) {

@@ -65,7 +65,6 @@ final class RunningNode {
 
     private final Membership members;
     private final InstantSource clock;
-    private final Optional<PeerCertificate> certificate;
     private volatile Optional<StandstillView> writeFailure = Optional.empty();
 
     /**
@@ -122,7 +121,6 @@ final class RunningNode {
                 new Invitations(chain, store.consensus, () -> memberFile.map(MemberFile::list)), writer);
         this.peers = new PeerNetwork(config, identity, facts, store, peerEvents, writer, book, members, vertx, clock);
         this.clock = clock;
-        this.certificate = PeerCertificate.of(config.peer().tls(), vertx);
         events.whenAddressesLearned(peers.search::learned);
         events.whenLinkEnded(peers.search::linkEnded);
         BlockMaker maker = new BlockMaker(writer, chain, logic.mempool, logic.core, this::progress, clock);
@@ -140,11 +138,12 @@ final class RunningNode {
 
     void start() {
         LOG.infof(
-                "Node %s of network %s (%s), height %d",
+                "Node %s of network %s (%s), height %d, key %s",
                 facts.name(),
                 store.chain.genesis().name(),
                 store.chain.networkHash().toHex().substring(0, 12),
-                store.chain.head().height());
+                store.chain.head().height(),
+                facts.nodeKey());
         writer.execute(logic.core::start);
         logic.quorum.ifPresent(it -> writer.execute(it::start));
         members.start(peers.transport::links, peers.search::permissionsChanged);
@@ -227,7 +226,7 @@ final class RunningNode {
                         .joinProblem()
                         .filter(_ -> !role.isAbandoned())
                         .or(role::standstill))
-                .map(found -> certificate
+                .map(found -> peers.certificate()
                         .map(it -> it.explain(found, clock.instant()))
                         .orElse(found))
                 .map(this::amongMembers);

@@ -1,5 +1,6 @@
 package dev.rensa.node.discovery;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.node.peer.AddressGroups;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -109,12 +109,11 @@ public final class AddressBook implements CandidateSource {
     public void save() {
         // Use a separate lock, so that lookups do not wait for the disk.
         synchronized (writing) {
-            Path aside = file.resolveSibling(FILE_NAME + ".new");
-            try {
+            try (AtomicFile next = new AtomicFile(file)) {
                 Optional<List<String>> lines = changedLines();
                 if (lines.isPresent()) {
-                    Files.write(aside, lines.get());
-                    Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                    Files.write(next.draft(), lines.get());
+                    next.commit();
                 }
             } catch (IOException e) {
                 LOG.debugf("the addresses of peers cannot be saved to %s: %s", file, e.getMessage());

@@ -1,5 +1,6 @@
 package dev.rensa.node.join;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.node.maintenance.MaintenanceException;
 import dev.rensa.node.maintenance.MaintenanceResult;
 import dev.rensa.node.maintenance.ResultCode;
@@ -14,11 +15,8 @@ import dev.rensa.protocol.text.Printable;
 import dev.rensa.service.output.FileErrors;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,12 +84,7 @@ public record JoinCommand(
             }
             Files.createDirectories(folder);
             for (Output each : files) {
-                Path aside = folder.resolve(each.file().getFileName() + ".new");
-                Files.writeString(aside, each.content());
-                try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.WRITE)) {
-                    channel.force(true);
-                }
-                Files.move(aside, each.file(), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFile.write(each.file(), each.content());
             }
         } catch (IOException e) {
             throw new MaintenanceException(

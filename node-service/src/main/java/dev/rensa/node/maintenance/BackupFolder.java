@@ -1,21 +1,19 @@
 package dev.rensa.node.maintenance;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
@@ -194,32 +192,14 @@ final class BackupFolder {
     }
 
     private boolean publish(String name, Content content) throws IOException {
-        Path unfinished = folder.resolve(UNFINISHED);
-        try {
-            try (FileChannel channel = FileChannel.open(
-                    unfinished,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.TRUNCATE_EXISTING)) {
-                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+        try (AtomicFile next = new AtomicFile(folder.resolve(name), UNFINISHED)) {
+            try (OutputStream out = next.open()) {
                 if (!content.write(out)) {
                     return false;
                 }
-                out.flush();
-                channel.force(true);
             }
-            moveDurably(unfinished, folder.resolve(name));
+            next.commit();
             return true;
-        } finally {
-            Files.deleteIfExists(unfinished);
-        }
-    }
-
-    /** Renames in one step, and returns when the new name would survive a power failure. */
-    static void moveDurably(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(to.toAbsolutePath().getParent())) {
-            directory.force(true);
         }
     }
 

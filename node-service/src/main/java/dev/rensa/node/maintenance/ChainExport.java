@@ -1,24 +1,19 @@
 package dev.rensa.node.maintenance;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteWriter;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 
 /** Writes the canonical chain into a file, one block after another: memory does not grow with the chain. */
 public final class ChainExport {
-    private static final int BUFFER_BYTES = 1 << 20;
 
     private ChainExport() {}
 
@@ -36,33 +31,18 @@ public final class ChainExport {
         if (Files.exists(file)) {
             throw new MaintenanceException(file + " already exists; it is not overwritten. Choose another name.");
         }
-        Path unfinished = file.resolveSibling(file.getFileName() + ".part");
+        AtomicFile export = new AtomicFile(file, file.getFileName() + ".part");
         ChainHead head = chain.head();
-        try (Unfinished _ = new Unfinished(unfinished)) {
-            try (FileChannel channel = FileChannel.open(
-                    unfinished,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.TRUNCATE_EXISTING)) {
-                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+        try (export) {
+            try (OutputStream out = export.open()) {
                 write(chain, head, out, progress);
-                out.flush();
-                channel.force(true);
             }
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+            export.commit();
         } catch (IOException e) {
-            throw new MaintenanceException("The file " + unfinished + " cannot be written: " + e.getMessage()
+            throw new MaintenanceException("The file " + export.draft() + " cannot be written: " + e.getMessage()
                     + ". Free some space or choose another path, and export again.");
         }
         progress.say("Exported " + head.height() + " blocks to " + file + "; the last one is " + head.hash() + ".");
-    }
-
-    /** Deletes the temporary file if the export does not complete. */
-    private record Unfinished(Path file) implements AutoCloseable {
-        @Override
-        public void close() throws IOException {
-            Files.deleteIfExists(file);
-        }
     }
 
     static void write(ChainView chain, ChainHead head, OutputStream out, ProgressBar progress) throws IOException {

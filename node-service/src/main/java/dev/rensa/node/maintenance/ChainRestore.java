@@ -1,5 +1,6 @@
 package dev.rensa.node.maintenance;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.maintenance.ChainFileReader.RawBlock;
@@ -124,7 +125,7 @@ public final class ChainRestore {
                 built.consensus().restore(restored);
                 storage.persist();
             }
-            BackupFolder.moveDurably(unfinished, chainDirectory);
+            AtomicFile.move(unfinished, chainDirectory);
             describe(built);
             progress.say(
                     restored.height() > built.headers().last().height()
@@ -152,7 +153,7 @@ public final class ChainRestore {
                 built = build(storage, true);
                 storage.persist();
             }
-            BackupFolder.moveDurably(unfinished, chainDirectory);
+            AtomicFile.move(unfinished, chainDirectory);
             describe(built);
             progress.say("The blocks are imported. Start the node, and it gets the later ones from its peers.");
             return built;

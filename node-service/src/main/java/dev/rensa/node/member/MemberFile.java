@@ -1,5 +1,6 @@
 package dev.rensa.node.member;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.protocol.member.InvalidMemberException;
 import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
@@ -133,9 +134,9 @@ public final class MemberFile {
     private void save(MemberList good) {
         try {
             if (historyFile.isPresent()) {
-                ReplacedFile.write(historyFile.get(), history.toText());
+                AtomicFile.write(historyFile.get(), history.toText());
             }
-            ReplacedFile.write(copy, good.toText());
+            AtomicFile.write(copy, good.toText());
             isSaved = true;
         } catch (IOException e) {
             if (isSaved) {

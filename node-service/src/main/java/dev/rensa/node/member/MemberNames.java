@@ -1,5 +1,6 @@
 package dev.rensa.node.member;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.member.MemberLine;
@@ -96,7 +97,7 @@ public final class MemberNames {
         }
         claims = next;
         try {
-            ReplacedFile.write(
+            AtomicFile.write(
                     file,
                     next.entrySet().stream()
                             .map(claim -> claim.getKey().toHex() + " " + claim.getValue() + "\n")

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
@@ -9,20 +10,13 @@ import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteStatement;
 import dev.rensa.service.secret.GitIgnore;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Set;
 
 /**
  * The private key that identifies a node. It is stored in the data directory, is readable only by its owner, and is
@@ -95,17 +89,10 @@ public final class NodeIdentity {
 
     /** Writes the key atomically, so that a crash leaves a complete key or none. */
     private static void create(Path file) throws IOException {
-        Path aside = file.resolveSibling(FILE_NAME + ".new");
-        Files.deleteIfExists(aside);
         byte[] secret = randomSecret();
         byte[] text = (HexFormat.of().formatHex(secret) + "\n").getBytes(StandardCharsets.US_ASCII);
-        try (FileChannel channel = FileChannel.open(
-                aside, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownerOnly(file))) {
-            ByteBuffer buffer = ByteBuffer.wrap(text);
-            while (buffer.hasRemaining()) {
-                channel.write(buffer);
-            }
-            channel.force(true);
+        try {
+            AtomicFile.writeSecret(file, text);
         } catch (FileAlreadyExistsException e) {
             throw new IOException(
                     "another process is creating " + file + ": two nodes cannot share a data directory", e);
@@ -113,16 +100,6 @@ public final class NodeIdentity {
             Arrays.fill(secret, (byte) 0);
             Arrays.fill(text, (byte) 0);
         }
-        Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /** Uses mode 0600 where supported. Other file systems rely on the directory's permissions. */
-    private static FileAttribute<?>[] ownerOnly(Path file) {
-        return file.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
     }
 
     private static byte[] randomSecret() {

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.host.HostAddresses;
 import dev.rensa.node.peer.link.LinkRule;
 import dev.rensa.node.peer.link.PeerEvents;
 import dev.rensa.node.peer.link.PeerLink;
@@ -12,6 +13,9 @@ import dev.rensa.node.peer.tls.TlsSessions;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.limit.RateLimitedLog;
+import dev.rensa.service.listen.BoundHost;
+import dev.rensa.service.listen.ListeningPort;
+import dev.rensa.service.tls.PemFiles;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -71,9 +75,8 @@ public final class PeerTransport implements AutoCloseable {
     private final ConnectionScope scope;
     private final ExecutorService decoders;
     private final TlsSessions tls;
-    private final NetServer server;
+    private final ListeningPort listening;
     private final NetClient client;
-    private volatile int listenPort;
 
     /** As the other constructor, for a node that allows every peer. */
     public PeerTransport(
@@ -133,7 +136,7 @@ public final class PeerTransport implements AutoCloseable {
                 config,
                 identity,
                 tip,
-                () -> listenPort,
+                this::listenPort,
                 clock,
                 nanoTime,
                 links,
@@ -146,17 +149,25 @@ public final class PeerTransport implements AutoCloseable {
                 log);
         this.tls = new TlsSessions(
                 config.tls(), config.tlsRequired(), config.limits().handshakeTimeoutMillis());
-        this.server = vertx.createNetServer(serverOptions());
+        this.listening = new ListeningPort(
+                "rensa.peer.host=" + config.bindHost(),
+                config.bindPort(),
+                new BoundHost(config.bindHost())::addresses,
+                HostAddresses::has,
+                this::listen);
         this.client = vertx.createNetClient(clientOptions());
     }
 
-    private NetServerOptions serverOptions() {
-        return new NetServerOptions()
-                .setHost(config.bindHost())
-                .setPort(config.bindPort())
+    private Future<ListeningPort.OpenServer> listen(InetSocketAddress address) {
+        NetServer server = vertx.createNetServer(new NetServerOptions()
                 .setAcceptBacklog(BACKLOG)
                 .setTcpKeepAlive(true)
-                .setTcpNoDelay(true);
+                .setTcpNoDelay(true));
+        return server.connectHandler(this::accept)
+                .exceptionHandler(e -> LOG.debug("a connection failed before it was open", e))
+                .listen(address.getPort(), address.getAddress().getHostAddress())
+                .onFailure(_ -> server.close())
+                .map(_ -> new ListeningPort.OpenServer(server.actualPort(), server::close));
     }
 
     private NetClientOptions clientOptions() {
@@ -166,22 +177,32 @@ public final class PeerTransport implements AutoCloseable {
         return options;
     }
 
-    /** Listens; fails if the address cannot be bound, for example because another process listens there. */
+    /** Listens. It fails if another process has the port, but not for a missing address. Not for an event loop. */
     public CompletionStage<Void> start() {
-        return server.connectHandler(this::accept)
-                .exceptionHandler(e -> LOG.debug("a connection failed before it was open", e))
-                .listen()
-                .<Void>map(bound -> {
-                    listenPort = bound.actualPort();
-                    LOG.infof("node %s listens for peers on %s:%d", ownKey, config.bindHost(), listenPort);
-                    return null;
-                })
-                .toCompletionStage();
+        return listening
+                .refresh()
+                .map(CompletableFuture::<Void>failedFuture)
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
-    /** The port that peers can dial; 0 before {@link #start()} has completed. */
+    /** Follows renewed certificates and changed addresses. Not for an event loop. */
+    public void refresh() {
+        tls.renew();
+        listening.refresh();
+    }
+
+    public ListeningPort listening() {
+        return listening;
+    }
+
+    /** The certificates in use; empty without an authority. */
+    public Optional<PemFiles> certificates() {
+        return tls.certificates();
+    }
+
+    /** The port that peers can dial; 0 until the system has chosen one. */
     public int listenPort() {
-        return listenPort;
+        return listening.port();
     }
 
     public NodeKey nodeKey() {
@@ -403,7 +424,7 @@ public final class PeerTransport implements AutoCloseable {
         }
         open.forEach(link -> links.remove(link, rejection));
         // Close them last, because that cuts their connections and would drop the goodbyes.
-        server.close();
+        listening.close();
         client.close();
         decoders.shutdownNow();
     }

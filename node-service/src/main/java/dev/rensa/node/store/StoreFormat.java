@@ -1,14 +1,10 @@
 package dev.rensa.node.store;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.node.chain.storage.StorageException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -146,22 +142,7 @@ final class StoreFormat {
                 cause);
     }
 
-    /**
-     * Writes a temporary file, syncs it and renames it, so that neither a crash nor a power loss leaves an empty file.
-     */
     private static void write(Path file, int version) throws IOException {
-        Path unfinished = file.resolveSibling(FILE + ".new");
-        ByteBuffer text = ByteBuffer.wrap((version + "\n").getBytes(StandardCharsets.US_ASCII));
-        try (FileChannel channel = FileChannel.open(
-                unfinished,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING)) {
-            while (text.hasRemaining()) {
-                channel.write(text);
-            }
-            channel.force(true);
-        }
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFile.write(file, version + "\n");
     }
 }

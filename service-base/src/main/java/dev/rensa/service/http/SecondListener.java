@@ -1,21 +1,27 @@
 package dev.rensa.service.http;
 
+import dev.rensa.host.HostAddresses;
+import dev.rensa.service.listen.BoundHost;
+import dev.rensa.service.listen.ListeningPort;
+import dev.rensa.service.listen.ListeningReport;
+import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.service.tls.TlsRenewals;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.tls.runtime.config.TlsConfigUtils;
 import io.quarkus.vertx.http.runtime.VertxHttpRecorder;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.LockSupport;
+import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
-import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the same routes at a further address, for tablets and phones. Quarkus has one host for HTTP and HTTPS. Moving
@@ -24,22 +30,20 @@ import org.jboss.logging.Logger;
 @Singleton
 public final class SecondListener {
 
-    private static final Logger LOG = Logger.getLogger(SecondListener.class);
     private static final String TLS_NAME = "serve";
-
-    /** A machine can get its address after the service has started. */
-    private static final Duration RETRY = Duration.ofSeconds(5);
 
     private final Vertx vertx;
     private final TlsRenewals tls;
     private final Config config;
 
-    private volatile boolean stopped;
+    private final ListeningReport report;
+    private volatile @Nullable WorkLoop loop;
 
-    SecondListener(Vertx vertx, TlsRenewals tls, Config config) {
+    SecondListener(Vertx vertx, TlsRenewals tls, Config config, ListeningReport report) {
         this.vertx = vertx;
         this.tls = tls;
         this.config = config;
+        this.report = report;
     }
 
     /** Begins to listen if the settings ask for it, with the limits of the first listener. */
@@ -52,40 +56,44 @@ public final class SecondListener {
             tls.configuration(TLS_NAME).ifPresent(keys -> TlsConfigUtils.configure(options.setSsl(true), keys));
             // A TLS configuration offers HTTP/2 by default, and the limits for bodies need HTTP/1.1.
             options.setUseAlpn(false);
-            Thread.ofPlatform().name("second-listener").daemon().start(() -> keepTrying(options));
+            BoundHost bound = new BoundHost(host);
+            keepOpen(new ListeningPort(
+                    "rensa.serve.host=" + host,
+                    port,
+                    () -> port == first.getPort() ? beside(first.getHost(), bound) : bound.addresses(),
+                    HostAddresses::has,
+                    address -> listen(options, address)));
         });
     }
 
     void stop(@Observes ShutdownEvent event) {
-        stopped = true;
+        Optional.ofNullable(loop).ifPresent(WorkLoop::close);
     }
 
-    private void keepTrying(HttpServerOptions options) {
-        String place = options.getHost() + " port " + options.getPort();
-        for (boolean isFirst = true; !stopped; isFirst = false) {
-            try {
-                listen(options);
-                LOG.infof("Also listening on %s, %s TLS", place, options.isSsl() ? "with" : "without");
-                return;
-            } catch (UnknownHostException | CompletionException e) {
-                if (isFirst) {
-                    LOG.warnf(
-                            "Other machines cannot reach this service at %s (rensa.serve.host): %s. It keeps trying.",
-                            place, e.getMessage());
-                }
-                LockSupport.parkNanos(RETRY.toNanos());
-            }
-        }
+    /** The first listener has the port at its own address, so a wildcard stands for each of the others. */
+    private static List<InetAddress> beside(String firstHost, BoundHost bound) {
+        List<InetAddress> taken = HostAddresses.resolve(firstHost);
+        return bound.addresses().stream()
+                .flatMap(HostAddresses::withoutWildcard)
+                .filter(address -> !taken.contains(address))
+                .toList();
     }
 
-    /** The system resolves the name, because Vert.x knows no multicast DNS. Vert.x closes the server when it stops. */
-    private void listen(HttpServerOptions options) throws UnknownHostException {
-        String address = InetAddress.getByName(options.getHost()).getHostAddress();
+    private void keepOpen(ListeningPort port) {
+        WorkLoop refreshing = new WorkLoop("second-listener", ListeningPort.PERIOD, Duration.ZERO, () -> {
+            port.refresh();
+            report.show(port);
+            Thread.sleep(ListeningPort.PERIOD);
+        });
+        loop = refreshing;
+        refreshing.start();
+    }
+
+    /** Vert.x closes the server when it stops, so that running requests can end first. */
+    private Future<ListeningPort.OpenServer> listen(HttpServerOptions options, InetSocketAddress address) {
         HttpServer server = vertx.createHttpServer(options).requestHandler(VertxHttpRecorder.getRootHandler());
-        server.listen(options.getPort(), address)
+        return server.listen(address.getPort(), address.getAddress().getHostAddress())
                 .onFailure(_ -> server.close())
-                .toCompletionStage()
-                .toCompletableFuture()
-                .join();
+                .map(_ -> new ListeningPort.OpenServer(server.actualPort(), server::close));
     }
 }

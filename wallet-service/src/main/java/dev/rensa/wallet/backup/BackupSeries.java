@@ -1,14 +1,13 @@
 package dev.rensa.wallet.backup;
 
+import dev.rensa.host.AtomicFile;
 import dev.rensa.service.database.LockFile;
 import dev.rensa.service.secret.GitIgnore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -109,26 +108,16 @@ public final class BackupSeries {
         }
     }
 
-    private void write(Path file, Backups backups, String passphrase) throws IOException {
-        Path unfinished = folder.resolve(UNFINISHED);
-        try {
-            backups.write(Files.newOutputStream(unfinished), passphrase);
-            try (FileChannel written = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-                written.force(true);
+    private static void write(Path file, Backups backups, String passphrase) throws IOException {
+        try (AtomicFile next = new AtomicFile(file, UNFINISHED)) {
+            try (OutputStream out = next.open()) {
+                backups.write(out, passphrase);
             }
-            try (InputStream content = Files.newInputStream(unfinished);
+            try (InputStream content = Files.newInputStream(next.draft());
                     Backups.Opened backup = backups.open(content, passphrase)) {
                 backup.verify();
             }
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(unfinished);
-        }
-        // The new name must be on the disk before an old file is deleted. Windows cannot open a folder.
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            try (FileChannel names = FileChannel.open(folder)) {
-                names.force(true);
-            }
+            next.commit();
         }
     }
 

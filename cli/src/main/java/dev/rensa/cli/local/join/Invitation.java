@@ -2,9 +2,10 @@ package dev.rensa.cli.local.join;
 
 import dev.rensa.cli.local.FirstNode;
 import dev.rensa.cli.local.FolderGroup;
-import dev.rensa.cli.local.MachineAddresses;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
+import dev.rensa.cli.local.OpenAddresses;
+import dev.rensa.cli.local.ProcessName;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -22,8 +23,9 @@ public final class Invitation {
     public static Optional<String> line(NetworkHome home) throws IOException {
         NetworkSettings network = home.settings();
         Optional<Endpoint> address = network.peerAddress()
-                .filter(it -> MachineAddresses.toListenAt(it.host(), home.hasMembers())
-                        .isPresent());
+                .filter(_ -> OpenAddresses.ask(ProcessName.FIRST_NODE, network)
+                        .flatMap(OpenAddresses::problem)
+                        .isEmpty());
         if (address.isEmpty()) {
             return Optional.empty();
         }

@@ -97,7 +97,7 @@ public final class SystemdUnits {
                 quoted("JAVA_HOME=" + System.getProperty("java.home")),
                 quoted("RENSA_PACKAGING=" + terminal.variable("RENSA_PACKAGING").orElse("jvm")),
                 argument(home.root().resolve("rensa")),
-                argument(script(name)));
+                argument(home.unitScript(name)));
     }
 
     /** Writes the script that becomes the service. It leaves the process id where the other commands look for it. */
@@ -106,7 +106,7 @@ public final class SystemdUnits {
             List<String> command = new ArrayList<>(new HomeProcesses(home, terminal).prepareForUnit(name));
             command.add(1, RunningProcess.UNIT_OPTION + unit(name));
             DurableFiles.write(home.log(name), "systemd has this log: journalctl --unit " + unit(name) + "\n");
-            DurableFiles.write(script(name), """
+            DurableFiles.write(home.unitScript(name), """
                 set -e
                 unset RENSA_HOME RENSA_PACKAGING
                 cd %s
@@ -121,10 +121,6 @@ public final class SystemdUnits {
 
     private String unit(ProcessName name) {
         return prefix + "-" + name;
-    }
-
-    private Path script(ProcessName name) {
-        return home.run().resolve(name + ".sh");
     }
 
     private static String quoted(Object value) {

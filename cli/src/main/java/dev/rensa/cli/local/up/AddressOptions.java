@@ -2,10 +2,11 @@ package dev.rensa.cli.local.up;
 
 import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.local.LinkEntry;
-import dev.rensa.cli.local.MachineAddresses;
 import dev.rensa.cli.local.NetworkSettings;
+import dev.rensa.cli.local.OpenAddresses;
 import dev.rensa.cli.local.OutsideLinks;
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.host.HostAddresses;
 import dev.rensa.protocol.member.Endpoint;
 import dev.rensa.protocol.member.MemberLine;
 import java.io.IOException;
@@ -43,6 +44,12 @@ final class AddressOptions {
     @Nullable
     String serve;
 
+    @Option(
+            names = "--all-addresses",
+            description = "with --listen or --serve: only announce ADDRESS, and open the port at all addresses of"
+                    + " this machine, as a router, a cloud or WSL needs it")
+    boolean opensAll;
+
     @Option(names = "--certificate", paramLabel = "FILE", description = "with --serve: a PEM certificate for HTTPS")
     @Nullable
     Path certificate;
@@ -59,27 +66,33 @@ final class AddressOptions {
         if ((listen != null && stopsListening) || (serve != null && stopsServing)) {
             throw CommandFailure.usage("An option and its --no- form contradict each other: leave one of them out.");
         }
+        if (opensAll && listen == null && serve == null) {
+            throw CommandFailure.usage("--all-addresses needs --listen or --serve.");
+        }
         return withCertificate(withServing(withListening(last, isClosed)));
     }
 
-    private OutsideLinks withListening(OutsideLinks links, boolean isClosed) throws IOException {
+    private OutsideLinks withListening(OutsideLinks links, boolean isClosed) {
         if (listen == null) {
-            return stopsListening ? links.with(LinkEntry.LISTEN, null) : links;
+            return stopsListening ? links.with(LinkEntry.LISTEN, null).with(LinkEntry.LISTEN_EVERYWHERE, null) : links;
         }
-        boolean hasPort =
-                listen.contains(":") && MachineAddresses.literal(listen).isEmpty();
+        boolean hasPort = listen.contains(":") && HostAddresses.literal(listen).isEmpty();
         Optional<Endpoint> whole = hasPort ? Optional.of(MemberLine.parseAddress(listen)) : Optional.empty();
         String host = host("--listen", whole.map(Endpoint::host).orElse(listen));
-        if (!isClosed) {
+        boolean isKnownName = HostAddresses.literal(host).isEmpty()
+                && !HostAddresses.resolve(host).isEmpty();
+        if (!isClosed && !opensAll && !isKnownName) {
             requireOwn(host);
         }
-        OutsideLinks listening = links.with(LinkEntry.LISTEN, host);
+        OutsideLinks listening =
+                links.with(LinkEntry.LISTEN, host).with(LinkEntry.LISTEN_EVERYWHERE, opensAll ? host : null);
         return whole.map(it -> listening.with(LinkEntry.LISTEN_PORT, it.port())).orElse(listening);
     }
 
-    private OutsideLinks withServing(OutsideLinks links) throws IOException {
+    private OutsideLinks withServing(OutsideLinks links) {
         if (stopsServing) {
             return links.with(LinkEntry.SERVE, null)
+                    .with(LinkEntry.SERVE_EVERYWHERE, null)
                     .with(LinkEntry.CERTIFICATE, null)
                     .with(LinkEntry.CERTIFICATE_KEY, null);
         }
@@ -87,12 +100,24 @@ final class AddressOptions {
             return links;
         }
         String host = host("--serve", serve);
-        requireOwn(host);
-        if (InetAddress.getAllByName(host)[0].equals(InetAddress.ofLiteral(NetworkSettings.HOST))) {
-            throw CommandFailure.usage("No tablet can reach " + host + ". Give another address of this machine. "
-                    + MachineAddresses.describe());
+        if (!opensAll) {
+            requireOwn(host);
+            requireReachable(host);
         }
-        return links.with(LinkEntry.SERVE, host);
+        return links.with(LinkEntry.SERVE, host).with(LinkEntry.SERVE_EVERYWHERE, opensAll ? host : null);
+    }
+
+    /** Debian and Ubuntu give the machine's own name the address 127.0.1.1. */
+    private static void requireReachable(String host) {
+        boolean isLocalName = HostAddresses.literal(host).isEmpty()
+                && HostAddresses.own(host)
+                        .filter(InetAddress::isLoopbackAddress)
+                        .isPresent();
+        if (isLocalName || host.equals(NetworkSettings.HOST)) {
+            throw CommandFailure.usage("No tablet can reach " + host
+                    + ", which means loopback here. Give another address of this machine. " + OpenAddresses.ofMachine()
+                    + (isLocalName ? " If the tablets know this machine by that name, add --all-addresses." : ""));
+        }
     }
 
     private OutsideLinks withCertificate(OutsideLinks links) throws IOException {
@@ -115,22 +140,24 @@ final class AddressOptions {
                 .with(LinkEntry.CERTIFICATE_KEY, certificateKey.toAbsolutePath());
     }
 
-    private static String host(String option, String text) throws IOException {
+    private static String host(String option, String text) {
         String host = text.toLowerCase(Locale.ROOT).replaceFirst("^\\[(.*)]$", "$1");
-        boolean isUsable = MachineAddresses.literal(host)
+        boolean isUsable = HostAddresses.literal(host)
                 .map(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
                 .orElse(!host.contains(":"));
         if (!isUsable || !Endpoint.isHost(host)) {
             throw CommandFailure.usage(option + " takes the address at which others reach this machine, not '" + text
-                    + "'. " + MachineAddresses.describe());
+                    + "'. " + OpenAddresses.ofMachine());
         }
         return host;
     }
 
-    private static void requireOwn(String host) throws IOException {
-        if (!MachineAddresses.has(host)) {
+    private static void requireOwn(String host) {
+        if (HostAddresses.own(host).isEmpty()) {
             throw CommandFailure.refused(
-                    "unknown-address", host + " is not an address of this machine. " + MachineAddresses.describe());
+                    "unknown-address",
+                    host + " is not an address of this machine. " + OpenAddresses.ofMachine()
+                            + " If a router or a cloud forwards that address to this machine, add --all-addresses.");
         }
     }
 }

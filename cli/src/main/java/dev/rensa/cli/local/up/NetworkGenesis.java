@@ -6,6 +6,7 @@ import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NodeProgram;
 import dev.rensa.cli.local.ValidatorSecrets;
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.host.AtomicFile;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
@@ -112,10 +113,10 @@ final class NetworkGenesis {
         Path document = made.resolve(home.genesis().getFileName());
         for (Path file : DurableFiles.list(made, "*")) {
             if (!file.equals(document)) {
-                DurableFiles.move(file, home.network().resolve(file.getFileName()));
+                AtomicFile.move(file, home.network().resolve(file.getFileName()));
             }
         }
-        DurableFiles.move(document, home.genesis());
+        AtomicFile.move(document, home.genesis());
         DurableFiles.deleteTree(made);
     }
 

@@ -7,7 +7,6 @@ import dev.rensa.cli.local.HomeAccess;
 import dev.rensa.cli.local.HomeProcesses;
 import dev.rensa.cli.local.LaunchSettings;
 import dev.rensa.cli.local.LinkEntry;
-import dev.rensa.cli.local.MachineAddresses;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.NodeProgram;
@@ -22,7 +21,6 @@ import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The command {@code up}: starts what is missing of a network. It changes nothing until all checks have passed. */
 public final class NetworkStart {
@@ -160,14 +158,11 @@ public final class NetworkStart {
         return plan.links().has(LinkEntry.NETWORK) ? 0 : genesis.validators();
     }
 
-    /** Running services must not be stopped for a port that they cannot get. A name may lead to the one they have. */
+    /** Running services must not be stopped for a port that they cannot get. */
     private void requireFreeNewAddresses(NetworkSettings network) throws IOException {
         for (ProcessName name : List.of(ProcessName.FIRST_NODE, ProcessName.WALLET, ProcessName.EXPLORER)) {
             LinkEntry entry = name.isNode() ? LinkEntry.LISTEN : LinkEntry.SERVE;
-            Optional<String> host = network.links()
-                    .find(entry)
-                    .filter(_ -> !home.settings().links().has(entry));
-            if (host.flatMap(MachineAddresses::literal).isPresent() && MachineAddresses.has(host.orElseThrow())) {
+            if (network.links().has(entry) && !home.settings().links().has(entry)) {
                 processes.requireFreeOutside(name, network);
             }
         }

@@ -4,9 +4,9 @@ import dev.rensa.cli.local.FirstNode;
 import dev.rensa.cli.local.IsolationWarning;
 import dev.rensa.cli.local.LaunchSettings;
 import dev.rensa.cli.local.LinkEntry;
-import dev.rensa.cli.local.MachineAddresses;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NetworkSettings;
+import dev.rensa.cli.local.OpenAddresses;
 import dev.rensa.cli.local.ProcessName;
 import dev.rensa.cli.local.join.Invitation;
 import dev.rensa.cli.terminal.Terminal;
@@ -71,10 +71,7 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
     }
 
     private void showTill() throws IOException {
-        Optional<String> host = network.links().find(LinkEntry.SERVE);
-        if (host.isPresent() && !MachineAddresses.has(host.get())) {
-            noteLost(host.get(), "no tablet reaches it", "--serve");
-        } else if (host.isPresent()) {
+        if (network.links().has(LinkEntry.SERVE) && !warnIfClosed(ProcessName.WALLET)) {
             String till = network.servedUrl(ProcessName.WALLET).orElseThrow() + "/till";
             terminal.say("");
             terminal.say("Tablets and phones reach these addresses. docs/shop.md shows how a till gets its key.");
@@ -102,11 +99,7 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
 
     private void showInvitation() throws IOException {
         Optional<String> host = network.links().find(LinkEntry.LISTEN);
-        if (host.isEmpty()) {
-            return;
-        }
-        if (MachineAddresses.toListenAt(host.get(), home.hasMembers()).isEmpty()) {
-            noteLost(host.get(), "its node only dials others", "--listen");
+        if (host.isEmpty() || warnIfClosed(ProcessName.FIRST_NODE)) {
             return;
         }
         terminal.say("");
@@ -117,8 +110,9 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
         terminal.say(Invitation.line(home).orElse("node-1 does not answer at the moment. Repeat ./rensa up."));
     }
 
-    private void noteLost(String host, String effect, String option) throws IOException {
-        terminal.note("This machine does not have the address " + host + " now, so " + effect + ". "
-                + MachineAddresses.describe() + " ./rensa up " + option + " ADDRESS changes the address.");
+    private boolean warnIfClosed(ProcessName name) {
+        Optional<String> problem = OpenAddresses.ask(name, network).flatMap(OpenAddresses::problem);
+        problem.ifPresent(terminal::note);
+        return problem.isPresent();
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.ProcessName;
+import dev.rensa.cli.local.ProcessTable;
 import dev.rensa.cli.local.TestHome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,10 +71,14 @@ class SystemdUnitsTest {
                 new ProcessBuilder("bash", test.home.run().resolve("node-1.sh").toString()).start();
         try {
             assertThat(service.inputReader().readLine()).contains("-Drensa.trusted-block=7:ab:9");
-            assertThatThrownBy(() -> test.processes().stopAll(_ -> {})).hasMessageContaining("bank.target");
+            assertThatThrownBy(() -> test.processes().stopAll(_ -> {})).hasMessageContaining("bank.target bank-node-1");
             assertThatThrownBy(() -> test.processes().start(List.of(ProcessName.WALLET)))
                     .hasMessageContaining("bank.target");
             assertThatThrownBy(() -> units.prepare(NODE)).hasMessageContaining("already running");
+
+            service.destroyForcibly().onExit().join();
+            ProcessTable.print(test.home, test.terminal);
+            assertThat(test.output()).containsPattern("node-1 has ended.*journalctl --unit bank-node-1");
         } finally {
             service.destroyForcibly();
         }

@@ -189,6 +189,9 @@ class OtherMachinesTest {
         "--listen 0.0.0.0, at which others reach",
         "--listen localhost:x, not a number",
         "--serve 127.0.0.1, No tablet",
+        "--serve localhost, add --all-addresses",
+        "--serve 203.0.113.7, add --all-addresses",
+        "--all-addresses, needs --listen or --serve",
         "--certificate c, need each other",
         "--join join123456789abc, checksum",
         "--validator '@/shop', needs --genesis or --join",
@@ -285,13 +288,29 @@ class OtherMachinesTest {
     @Test
     void shouldListenBehindARouterOnlyInAClosedNetwork() throws IOException {
         test.home.remember(test.home.settings().with(OutsideLinks.NONE.with(LinkEntry.LISTEN, ABSENT)));
-        assertThat(settings(NODE)).containsEntry("rensa.peer.host", "127.0.0.1");
+        assertThat(settings(NODE)).containsEntry("rensa.peer.host", ABSENT);
 
         test.write("network/members.txt", bank.toString());
         assertThat(settings(NODE))
                 .containsEntry("rensa.peer.host", "0.0.0.0")
                 .containsEntry("rensa.peer.advertised-host", ABSENT)
                 .containsEntry("quarkus.http.host", "127.0.0.1");
+    }
+
+    @Test
+    void shouldOpenAllAddressesOnlyForTheAddressThatWasGivenWithThatOption() throws IOException {
+        start("--listen " + ABSENT + " --serve " + ABSENT + " --all-addresses");
+        start("");
+        assertThat(settings(NODE))
+                .containsEntry("rensa.peer.host", "0.0.0.0")
+                .containsEntry("rensa.peer.advertised-host", ABSENT);
+
+        start("--listen 127.0.0.1");
+
+        assertThat(settings(NODE)).containsEntry("rensa.peer.host", "127.0.0.1");
+        assertThat(settings(ProcessName.WALLET))
+                .containsEntry("rensa.serve.host", "0.0.0.0")
+                .containsEntry("rensa.wallet.public-url", "http://" + ABSENT + ":8057");
     }
 
     @Test

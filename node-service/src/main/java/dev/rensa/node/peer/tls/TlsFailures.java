@@ -56,7 +56,7 @@ public final class TlsFailures {
             return tls("the peer does not use TLS, but this node requires it (rensa.peer.tls)");
         }
         if (find(failure, CertificateExpiredException.class) != null) {
-            return tls("the peer's certificate has expired: renew it, and restart that node");
+            return tls("the peer's certificate has expired: renew it");
         }
         if (find(failure, CertPathBuilderException.class) != null
                 || find(failure, CertificateException.class) != null) {

@@ -3,25 +3,18 @@ package dev.rensa.node.peer.tls;
 import dev.rensa.node.peer.message.Frames;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.verdict.RejectionReason;
-import io.netty.buffer.ByteBufAllocator;
+import dev.rensa.service.tls.PemFiles;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
-import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.NotSslRecordException;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.impl.ContextInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.NetSocketInternal;
 import java.nio.channels.ClosedChannelException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -29,7 +22,7 @@ import javax.net.ssl.SSLSession;
 
 /**
  * Starts TLS on connections that are already open, so that half-open ones count as handshakes and errors can be
- * reported. The files are read once, at start.
+ * reported.
  */
 public final class TlsSessions {
 
@@ -43,6 +36,7 @@ public final class TlsSessions {
         SSLEngine create(boolean dialed);
     }
 
+    private final Optional<CertifiedTls> certified;
     private final Engines engines;
     private final boolean allowsPlain;
     private final long timeoutMillis;
@@ -56,44 +50,20 @@ public final class TlsSessions {
      * @throws IllegalArgumentException with a message that names the file
      */
     public TlsSessions(Optional<PeerTls> authority, boolean required, long timeoutMillis) {
-        this.engines = authority.map(TlsSessions::certified).orElseGet(() -> new NodeKeyTls()::engine);
+        this.certified = authority.map(CertifiedTls::new);
+        this.engines = certified.<Engines>map(it -> it::engine).orElseGet(() -> new NodeKeyTls()::engine);
         this.allowsPlain = authority.isEmpty() && !required;
         this.timeoutMillis = timeoutMillis;
     }
 
-    private static Engines certified(PeerTls tls) {
-        Map.of("certificate", tls.certificate(), "key", tls.key(), "trust store", tls.trust())
-                .forEach(TlsSessions::requireReadable);
-        try {
-            SslContext serving = builder(tls, true)
-                    .clientAuth(tls.mutual() ? ClientAuth.REQUIRE : ClientAuth.NONE)
-                    .build();
-            SslContext dialing = builder(tls, false).build();
-            return dialed -> (dialed ? dialing : serving).newEngine(ByteBufAllocator.DEFAULT);
-        } catch (SSLException | IllegalArgumentException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new IllegalArgumentException(
-                    "the TLS certificate " + tls.certificate() + ", its key " + tls.key() + " or the trust store "
-                            + tls.trust() + " cannot be used: " + cause.getMessage(),
-                    e);
-        }
+    /** Reads the files again. Open connections keep their sessions. */
+    public void renew() {
+        certified.ifPresent(CertifiedTls::renew);
     }
 
-    private static SslContextBuilder builder(PeerTls tls, boolean serves) {
-        SslContextBuilder builder = serves
-                ? SslContextBuilder.forServer(
-                        tls.certificate().toFile(), tls.key().toFile())
-                : SslContextBuilder.forClient()
-                        .keyManager(tls.certificate().toFile(), tls.key().toFile());
-        return builder.trustManager(tls.trust().toFile())
-                .sslProvider(SslProvider.JDK)
-                .protocols(VERSION);
-    }
-
-    private static void requireReadable(String name, Path file) {
-        if (!Files.isReadable(file)) {
-            throw new IllegalArgumentException("the TLS " + name + " " + file + " cannot be read");
-        }
+    /** The certificates in use; empty without an authority. */
+    public Optional<PemFiles> certificates() {
+        return certified.map(CertifiedTls::files);
     }
 
     /** Whether a dial that failed so should be repeated without TLS, because the listener seems to be an older node. */

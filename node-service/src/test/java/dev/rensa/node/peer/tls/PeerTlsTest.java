@@ -265,6 +265,33 @@ class PeerTlsTest {
     }
 
     @Test
+    void shouldUseRenewedFilesOnceTheyAreCompleteAndKeepItsLinks() throws Exception {
+        TestCertificates.Pair own = new TestCertificates.Pair(
+                Files.copy(first.certificate(), directory.resolve("own.crt")),
+                Files.copy(first.key(), directory.resolve("own.key")));
+        PeerTls files = own.trusting(true, first);
+        PeerNode renewed = node(1, files);
+        var former = renewed.transport.certificates().orElseThrow().certificates();
+
+        Files.write(files.certificate(), Files.readAllBytes(second.certificate()));
+        Files.write(files.trust(), Files.readAllBytes(second.certificate()));
+        renewed.transport.refresh();
+        assertThat(renewed.dial(node(2, first.trusting(true, first)))).isInstanceOf(DialOutcome.Connected.class);
+
+        Files.write(files.key(), Files.readAllBytes(second.key()));
+        renewed.transport.refresh();
+        Files.writeString(files.trust(), "");
+        renewed.transport.refresh();
+        assertThat(renewed.dial(node(3, second.trusting(true, second)))).isInstanceOf(DialOutcome.Connected.class);
+        assertThat(renewed.transport.links()).hasSize(2);
+        assertThat(node(4, second.trusting(true, second)).dial(renewed)).isInstanceOf(DialOutcome.Connected.class);
+        assertThat(node(5, first.trusting(true, second)).dial(renewed)).isInstanceOf(DialOutcome.Refused.class);
+        assertThat(renewed.transport.certificates().orElseThrow().certificates())
+                .hasSize(1)
+                .isNotEqualTo(former);
+    }
+
+    @Test
     void shouldNameTheFileThatItCannotUse() throws Exception {
         Path noKey = Files.writeString(directory.resolve("no.key"), "nothing");
 
