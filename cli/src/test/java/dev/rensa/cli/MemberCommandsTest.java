@@ -20,7 +20,6 @@ class MemberCommandsTest {
     private static final String SHOP = "c6047f9441ed7d6d3045406e95c07cd85c778e4b8cef3ca7abac09b95c709ee5";
     private static final String SHOP_TEXT = ValidatorKeyText.of(PublicKey.fromHex(SHOP));
     private static final String LIST = "# Founders\nbank=" + BANK + " # ours\n";
-    private static final String ADDED = " # added \\S+Z\n";
 
     private final Path file;
     private final ScriptedWallet node = new ScriptedWallet()
@@ -43,16 +42,16 @@ class MemberCommandsTest {
     @Test
     void shouldAddReadmitAndRemoveAMemberAndKeepTheOtherLines() {
         assertThat(members("add shop=" + SHOP).status()).isZero();
-        assertThat(file).content().matches(LIST + "shop=" + SHOP_TEXT + ADDED);
+        assertThat(file).hasContent(LIST + "shop=" + SHOP_TEXT + "\n# revision 1");
         assertThat(members("list --json").status()).isZero();
 
         knows("'listed':true", "'role':'voted-out','removedAt':7");
         assertThat(members("add shop=" + SHOP + " --node-url " + node.url()).status())
                 .isZero();
-        assertThat(file).content().matches(LIST + "shop=" + SHOP_TEXT + " reader-after=7" + ADDED);
+        assertThat(file).hasContent(LIST + "shop=" + SHOP_TEXT + " reader-after=7\n# revision 2");
 
         assertThat(members("remove " + SHOP_TEXT).status()).isZero();
-        assertThat(file).hasContent(LIST);
+        assertThat(file).hasContent(LIST + "# revision 3");
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import dev.rensa.cli.terminal.UserFiles;
 import dev.rensa.host.AtomicFile;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.member.InvalidMemberException;
+import dev.rensa.protocol.member.ListRevision;
 import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
 import java.io.IOException;
@@ -14,8 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +36,7 @@ record MemberListFile(Path path) {
     }
 
     /**
-     * Adds a member, or updates the line with the same name and key. A new line gets the time as its comment, so a node
-     * can tell it from a removed line that a rollback has brought back.
+     * Adds a member, or updates the line with the same name and key.
      *
      * @param removedAt the block that voted the key out, if it is to be a reader again
      */
@@ -59,8 +57,7 @@ record MemberListFile(Path path) {
                         : "";
                 throw new CommandFailure(ExitStatus.USAGE, e.code(), e.getMessage() + advice);
             }
-            return joined(Stream.concat(
-                    text.lines(), Stream.of(line + " # added " + Instant.now().truncatedTo(ChronoUnit.MILLIS))));
+            return joined(Stream.concat(text.lines(), Stream.of(line)));
         });
     }
 
@@ -95,7 +92,7 @@ record MemberListFile(Path path) {
             Path lock = file.resolveSibling("." + file.getFileName() + ".lock");
             try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     var _ = channel.lock()) {
-                replace(file, change.apply(text()));
+                replace(file, revised(change.apply(text())));
             }
         } catch (IOException e) {
             throw failure("changed", e);
@@ -109,6 +106,11 @@ record MemberListFile(Path path) {
             Files.writeString(next.draft(), text);
             next.commit();
         }
+    }
+
+    /** The revision lets a node recognise an earlier list after a rollback. */
+    private static String revised(String text) {
+        return ListRevision.set(text, ListRevision.of(text) + 1);
     }
 
     private String text() throws IOException {

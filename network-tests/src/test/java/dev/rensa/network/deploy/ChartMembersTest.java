@@ -29,6 +29,12 @@ class ChartMembersTest {
     Path directory;
 
     @Test
+    void shouldLetTheNodesRefuseAnEarlierList() {
+        assertThat(MEMBER.object("StatefulSet", "rensa-node").pod().findValuesAsText("name"))
+                .contains("RENSA_MEMBERS_STAY_REMOVED");
+    }
+
+    @Test
     void shouldRestartNoPodForAChangeOfTheList() throws IOException {
         String longer = "\uFEFF" + list(MEMBER.objects()) + "\r\n audit.eu=" + KEY
                 + "@[2001:db8::1]:7600 reader-after=7 # new\r\n";

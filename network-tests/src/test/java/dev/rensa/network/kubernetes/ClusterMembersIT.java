@@ -79,21 +79,11 @@ class ClusterMembersIT {
             assertThat(peers(network)).containsExactly("shop");
             List<String> containers = containers(namespace);
 
-            Namespace.run(
-                    Namespace.ROOT.resolve("rensa").toString(),
-                    "members",
-                    "add",
-                    auditor.read("member.txt"),
-                    "--file=" + list);
-            network.install("--reuse-values", "--set-file=members.list=" + list);
-            // A changed annotation makes the kubelet update the pod's files at once.
-            namespace.kubectl("annotate", "pod", "rensa-node-0", "members=changed");
+            changeMembers(namespace, "add", auditor.read("member.txt"));
 
             network.await("the auditor is connected", () -> peers(network).contains("auditor"));
 
-            network.install(
-                    "--reuse-values", "--set-file=members.list=" + shop.folder().resolve("members.txt"));
-            namespace.kubectl("annotate", "pod", "rensa-node-0", "auditor=removed");
+            changeMembers(namespace, "remove", "auditor");
             network.await("the auditor is cut off", () -> !peers(network).contains("auditor"));
             namespace.helm("rollback", "rensa");
             namespace.kubectl("annotate", "pod", "rensa-node-0", "release=earlier");
@@ -104,6 +94,14 @@ class ClusterMembersIT {
                     .containsExactlyInAnyOrder("bank", "shop");
             assertThat(containers(namespace)).hasSize(2).isEqualTo(containers);
         }
+    }
+
+    private void changeMembers(Namespace namespace, String command, String member) {
+        Path list = directory.resolve("members.txt");
+        Namespace.run(Namespace.ROOT.resolve("rensa").toString(), "members", command, member, "--file=" + list);
+        new Installation(namespace).install("--reuse-values", "--set-file=members.list=" + list);
+        // A changed annotation makes the kubelet update the pod's files at once.
+        namespace.kubectl("annotate", "pod", "rensa-node-0", command + "=done");
     }
 
     private void startOutside(GeneratedFiles member) throws IOException {

@@ -2,6 +2,7 @@ package dev.rensa.node.member;
 
 import dev.rensa.host.AtomicFile;
 import dev.rensa.protocol.member.InvalidMemberException;
+import dev.rensa.protocol.member.ListRevision;
 import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
 import dev.rensa.service.output.FileErrors;
@@ -11,8 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
@@ -21,20 +20,17 @@ import org.jspecify.annotations.Nullable;
 /** The list of members that is in force. One thread reloads it, and any thread reads it. */
 public final class MemberFile {
 
-    /** The copy in the data directory, for a start with a broken file. */
+    /** The copy in the data directory, for a start with a broken file. Its comments hold the {@link MemberHistory}. */
     static final String COPY = "members-last-good.txt";
-
-    /** The {@link MemberHistory} in the data directory. */
-    static final String HISTORY = "members-history.txt";
 
     private static final Logger LOG = Logger.getLogger(MemberFile.class);
 
     private final Path file;
     private final Path copy;
-    private final Optional<Path> historyFile;
-    private MemberHistory history = MemberHistory.EMPTY;
+    private final boolean staysRemoved;
+    private MemberHistory history;
 
-    private volatile MemberList list = MemberList.EMPTY;
+    private volatile MemberList list;
     private volatile Optional<String> problem = Optional.empty();
     private Reading last;
     private @Nullable Reading applied;
@@ -51,22 +47,19 @@ public final class MemberFile {
     /**
      * Reads the file, or else the copy of the last good list.
      *
-     * @param staysRemoved whether a removed member needs a new admission, because the file may go back in time
+     * @param staysRemoved whether a file that is older than the list in force is refused
      * @throws IOException with a message for the operator, if neither can be used
      */
     public MemberFile(Path file, Path dataDirectory, boolean staysRemoved) throws IOException {
         this.file = file;
         this.copy = dataDirectory.resolve(COPY);
-        this.historyFile = Optional.of(dataDirectory.resolve(HISTORY)).filter(_ -> staysRemoved);
-        if (historyFile.filter(Files::exists).isPresent()) {
-            history = MemberHistory.parse(Files.readString(historyFile.get()));
-        }
+        this.staysRemoved = staysRemoved;
+        Reading saved = read(copy, null);
+        this.list = saved.list();
+        this.history = MemberHistory.of(saved.text());
         this.last = read(file, null);
-        if (last.fault().isPresent()) {
-            list = read(copy, null).list();
-            if (list.members().isEmpty()) {
-                throw new IOException(describe(last.fault().get()));
-            }
+        if (last.fault().isPresent() && list.members().isEmpty()) {
+            throw new IOException(describe(last.fault().get()));
         }
         apply(last);
     }
@@ -75,7 +68,7 @@ public final class MemberFile {
         return list;
     }
 
-    /** Why the file, or a part of it, is not in force. */
+    /** Why the file is not in force. */
     public Optional<String> problem() {
         return problem;
     }
@@ -92,51 +85,29 @@ public final class MemberFile {
     }
 
     private void apply(Reading reading) {
-        Optional<String> found = reading.fault().isPresent()
-                ? Optional.of(describe(reading.fault().get()) + " The last good list stays in force.")
-                : putInForce(reading);
+        long revision = ListRevision.of(reading.text());
+        Optional<String> found = reading.fault()
+                .or(() -> history.objection(reading.list(), revision).filter(_ -> staysRemoved))
+                .map(fault -> describe(fault) + " The last good list stays in force.");
         if (!found.equals(problem)) {
             found.ifPresentOrElse(LOG::warn, () -> LOG.infof("The list of members %s can be used again", file));
+        }
+        if (found.isEmpty()) {
+            history = history.after(list, reading.list(), revision);
+            save(reading.list());
+            list = reading.list();
+            LOG.infof(
+                    "The list of members names %s",
+                    list.members().stream().map(MemberLine::name).collect(Collectors.joining(", ")));
         }
         problem = found;
         applied = reading;
     }
 
-    /** Returns why some members are left out. */
-    private Optional<String> putInForce(Reading reading) {
-        List<MemberLine> members = new ArrayList<>(reading.list().members());
-        List<MemberLine> refused = List.of();
-        if (historyFile.isPresent()) {
-            MemberHistory.Verdict verdict = history.judge(reading.text());
-            refused = verdict.refused();
-            history = verdict.next();
-        }
-        members.removeAll(refused);
-        MemberList next = new MemberList(members, reading.list().readersAfter());
-        save(next);
-        if (!next.equals(list)) {
-            list = next;
-            LOG.infof("The list of members names %s", names(members));
-        }
-        return refused.isEmpty()
-                ? Optional.empty()
-                : Optional.of("The list of members " + file
-                        + " has lines that were removed earlier, as after a rollback: " + names(refused)
-                        + ". They do not count. Remove them with rensa members remove. To admit such a member again, then run"
-                        + " rensa members add.");
-    }
-
-    private static String names(List<MemberLine> members) {
-        return members.stream().map(MemberLine::name).collect(Collectors.joining(", "));
-    }
-
     /** A full disk must not keep a removed member connected, so the list counts without its copy. */
     private void save(MemberList good) {
         try {
-            if (historyFile.isPresent()) {
-                AtomicFile.write(historyFile.get(), history.toText());
-            }
-            AtomicFile.write(copy, good.toText());
+            AtomicFile.write(copy, history.addTo(good.toText()));
             isSaved = true;
         } catch (IOException e) {
             if (isSaved) {

@@ -1,64 +1,55 @@
 package dev.rensa.node.member;
 
-import dev.rensa.protocol.member.MemberLine;
+import dev.rensa.protocol.member.ListRevision;
 import dev.rensa.protocol.member.MemberList;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Tells a member that was admitted again from one that an earlier list has brought back. An admission is a key with the
- * comment of its line. A removed key returns only with a comment that it has never had.
+ * Recognises a list of members that is older than the one in force.
  *
- * @param present the keys of the list in force, in hexadecimal
- * @param admissions all that were ever in force, as {@code KEY#COMMENT}
+ * @param removed the keys that were removed in this revision, in hexadecimal. An edit by hand may keep the revision
  */
-record MemberHistory(Set<String> present, Set<String> admissions) {
+record MemberHistory(long revision, Set<String> removed) {
 
-    static final MemberHistory EMPTY = new MemberHistory(Set.of(), Set.of());
+    private static final String REMOVED = "# removed ";
 
-    /** Reads what {@link #toText} has written. */
-    static MemberHistory parse(String text) {
+    /** Reads the comments that {@link #addTo} has written. */
+    static MemberHistory of(String list) {
         return new MemberHistory(
-                text.lines().filter(line -> !line.contains("#")).collect(Collectors.toSet()),
-                text.lines().filter(line -> line.contains("#")).collect(Collectors.toSet()));
+                ListRevision.of(list),
+                list.lines()
+                        .filter(line -> line.startsWith(REMOVED))
+                        .map(line -> line.substring(REMOVED.length()))
+                        .collect(Collectors.toSet()));
     }
 
-    String toText() {
-        return Stream.concat(present.stream(), admissions.stream())
-                .sorted()
-                .map(entry -> entry + "\n")
-                .collect(Collectors.joining());
+    String addTo(String list) {
+        return ListRevision.set(
+                list + removed.stream().map(key -> REMOVED + key + "\n").collect(Collectors.joining()), revision);
     }
 
-    /**
-     * What follows from a list.
-     *
-     * @param refused the members that were removed, and not admitted again
-     * @param next the history once the other members are in force
-     */
-    record Verdict(List<MemberLine> refused, MemberHistory next) {}
+    /** Why a list with this revision is an earlier one, and what to do. */
+    Optional<String> objection(MemberList list, long itsRevision) {
+        Optional<String> sign = itsRevision < revision
+                ? Optional.of("It is older than the list in force")
+                : list.members().stream()
+                        .filter(member -> itsRevision == revision
+                                && removed.contains(member.key().toHex()))
+                        .findFirst()
+                        .map(member -> "It names the removed member " + member.name());
+        return sign.map(
+                it -> it + ", as after a rollback. Install the present list. If this list is right, add the line '"
+                        + ListRevision.line(revision + 1) + "' to it.");
+    }
 
-    /** Judges the text of a valid list. */
-    Verdict judge(String list) {
-        List<MemberLine> refused = new ArrayList<>();
-        Set<String> keys = new TreeSet<>();
-        Set<String> all = new TreeSet<>(admissions);
-        for (String line : list.lines().toList()) {
-            for (MemberLine member : MemberList.parse(line).members()) {
-                String key = member.key().toHex();
-                String comment = line.contains("#") ? line.substring(line.indexOf('#') + 1) : "";
-                boolean isNew = all.add(key + "#" + comment.strip());
-                if (isNew || present.contains(key)) {
-                    keys.add(key);
-                } else {
-                    refused.add(member);
-                }
-            }
-        }
-        return new Verdict(refused, new MemberHistory(keys, all));
+    /** The history after one list has replaced another. */
+    MemberHistory after(MemberList former, MemberList next, long nextRevision) {
+        Set<String> keys = new TreeSet<>(nextRevision == revision ? removed : Set.of());
+        former.members().forEach(member -> keys.add(member.key().toHex()));
+        next.members().forEach(member -> keys.remove(member.key().toHex()));
+        return new MemberHistory(nextRevision, keys);
     }
 }

@@ -50,42 +50,39 @@ class MemberFileTest {
         assertThat(file.problem()).isEmpty();
     }
 
-    @Test
-    void shouldIgnoreEveryEarlierLineOfARemovedMemberAlsoOverARestart() throws IOException {
-        Path path = Files.writeString(folder.resolve("members.txt"), BANK + "\n" + SHOP);
-        MemberFile file = new MemberFile(path, folder, true);
-        change(file, BANK, SHOP + " # audits us");
-        change(file, BANK);
-
-        for (String earlier : List.of(SHOP, SHOP + "@shop.example:7400 # audits us")) {
-            change(file, BANK + "@bank.example:7400", earlier);
-
-            for (MemberFile each : List.of(file, new MemberFile(path, folder, true))) {
-                assertThat(each.list()).isEqualTo(MemberList.parse(BANK + "@bank.example:7400"));
-                assertThat(each.problem().orElseThrow()).contains("shop");
-            }
-        }
-    }
-
+    /** A list is written as its revision, with a + if it names the shop. */
     @ParameterizedTest
-    @CsvSource({"true,# added again", "false,''"})
-    void shouldAdmitARemovedMemberAgain(boolean staysRemoved, String comment) throws IOException {
-        Path path = Files.writeString(folder.resolve("members.txt"), BANK + "\n" + SHOP);
+    @CsvSource({
+        "true,  0+ 1 0+,    1,  true",
+        "true,  1 0+,       1,  true",
+        "true,  0+ 0 0+,    0,  true",
+        "true,  0+ 1 1+,    1,  true",
+        "true,  0 1+ 0,     1+, true",
+        "true,  0 1+ 0 1+,  1+, false",
+        "true,  0+ 1 2+,    2+, false",
+        "false, 0+ 1 0+,    0+, false"
+    })
+    void shouldRefuseAnEarlierListAlsoOverARestart(
+            boolean staysRemoved, String lists, String inForce, boolean hasProblem) throws IOException {
+        List<String> steps = List.of(lists.split(" ", -1));
+        Path path = Files.writeString(folder.resolve("members.txt"), textOf(steps.getFirst()));
         MemberFile file = new MemberFile(path, folder, staysRemoved);
-        change(file, BANK);
 
-        change(file, BANK, SHOP + comment);
+        for (String step : steps) {
+            Files.writeString(path, textOf(step));
+            file.reload();
+            file.reload();
+        }
 
         for (MemberFile each : List.of(file, new MemberFile(path, folder, staysRemoved))) {
-            assertThat(each.list().members()).hasSize(2);
-            assertThat(each.problem()).isEmpty();
+            assertThat(each.list()).isEqualTo(MemberList.parse(textOf(inForce)));
+            assertThat(each.problem().isPresent()).isEqualTo(hasProblem);
         }
     }
 
-    private void change(MemberFile file, String... lines) throws IOException {
-        Files.write(folder.resolve("members.txt"), List.of(lines));
-        file.reload();
-        file.reload();
+    private static String textOf(String list) {
+        String members = list.endsWith("+") ? BANK + "\r\n" + SHOP : BANK;
+        return list.startsWith("0") ? members : "# revision " + list.charAt(0) + "\r\n" + members;
     }
 
     @Test

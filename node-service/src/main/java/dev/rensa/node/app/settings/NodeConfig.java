@@ -35,7 +35,7 @@ public interface NodeConfig {
      */
     Optional<Path> membersFile();
 
-    /** Whether a line that was removed from that list counts again only with a new comment. */
+    /** Whether the node refuses a list that is older than the one in force, as after a rollback. */
     @WithDefault("false")
     boolean membersStayRemoved();
 
