@@ -87,6 +87,34 @@ class ClusterLedgerIT {
     }
 
     @Test
+    void shouldRestoreToTheValueOfAnotherRestore() {
+        GeneratedFiles files =
+                GeneratedFiles.by(directory, "genesis", "--name=points", "--validators=1", "--heartbeat=2");
+        files.applySecrets(namespace);
+        createBackupClaim();
+        network.install(
+                files.values(),
+                WITH_BACKUP,
+                Installation.SHORT_LIVED,
+                "--set=wallet.enabled=false,explorer.enabled=false");
+        awaitHeightAbove(0);
+        network.backUp("last");
+        long lost = network.askNode(0, "/status").required("height").asLong();
+        network.install("--reuse-values", "--set=node.stopped=true");
+        namespace.kubectl("delete", "pvc", "data-rensa-node-0");
+        String value = network.restoreFirstNode();
+        namespace.kubectl("delete", "pvc", "data-rensa-node-0");
+
+        network.install("--reuse-values", value);
+        namespace.apply(namespace.field("configmap/rensa-backup", ".data.restore-agreed"));
+
+        assertThat(Installation.trustedBlockIn(network.awaitJob("rensa-restore")))
+                .isEqualTo(value);
+        network.install("--reuse-values", "--set=node.stopped=false");
+        awaitHeightAbove(lost);
+    }
+
+    @Test
     void shouldBringBackTheNodeThatKeepsAllBlocks() {
         String claim = "pvc/data-rensa-node-1";
         GeneratedFiles files =
@@ -100,9 +128,7 @@ class ClusterLedgerIT {
                 "--set=node.history.window=30d,node.history.keepAll={1},node.history.allBlocksSize=11Gi");
         assertThat(sizeOf(claim)).isEqualTo("11Gi");
         String validator = namespace.field("pod/rensa-node-0", ".metadata.uid");
-        network.await(
-                "there are blocks",
-                () -> network.askNode(0, "/status").path("height").asLong() > 1);
+        awaitHeightAbove(1);
 
         network.deleteVolume(1);
         network.awaitAgreement(2);
@@ -155,6 +181,12 @@ class ClusterLedgerIT {
                 .isEqualTo(member.amount());
         assertThat(namespace.ofPods(Installation.PODS, ".status.containerStatuses[0].restartCount"))
                 .containsOnly("0");
+    }
+
+    private void awaitHeightAbove(long height) {
+        network.await(
+                "there are blocks above " + height,
+                () -> network.askNode(0, "/status").path("height").asLong() > height);
     }
 
     private void createBackupClaim() {

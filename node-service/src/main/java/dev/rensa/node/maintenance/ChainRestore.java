@@ -116,13 +116,14 @@ public final class ChainRestore {
                     + " backup first, with the command backup.");
         }
         Path unfinished = chainDirectory.resolveSibling("restore-scratch");
+        Instant start = clock.instant();
         return withScratch(unfinished, () -> {
             Built built;
             TrustedBlock restored;
             try (RocksStorage storage = RocksStorage.open(unfinished, false)) {
                 built = build(storage, wantsAllBlocks);
                 restored = agreed.isPresent() ? requireCovered(built, agreed.get()) : restorePoint(built);
-                built.consensus().restore(restored);
+                built.consensus().restore(restored, start);
                 storage.persist();
             }
             AtomicFile.move(unfinished, chainDirectory);
@@ -256,19 +257,12 @@ public final class ChainRestore {
         }
     }
 
-    /**
-     * Former validators can sign any state, so a folder without a trust anchor's block shows nothing. The value of a
-     * restore must also fit folders that begin later. Its slot refuses the lost history among their blocks.
-     */
+    /** Former validators can sign any state, so a folder without the trusted block shows nothing. */
     private void requireBelow(StateFile state, TrustedBlock block) throws IOException {
         Optional<BlockHeader> found = block.height() == state.height()
                 ? Optional.of(state.proof().checkpoint())
                 : folder.headerAt(block.height());
-        if (found.isEmpty() && block.slot() > 0) {
-            progress.say("The backup begins after the restore of rensa.trusted-block, so that block cannot prove its"
-                    + " validators. Check that the validators below are yours.");
-            return;
-        }
+
         BlockHeader header = found.orElseThrow(() -> new MaintenanceException("The backup lacks the block of"
                 + " rensa.trusted-block=" + block + ", so it may belong to another history. Name a block above "
                 + state.height() + ". If you trust this folder, run without this setting."));

@@ -85,7 +85,7 @@ final class StateBackup {
             return false;
         }
         progress.say("The node lacks the first blocks, so the backup begins with that state.");
-        trusted.filter(block -> block.slot() == 0 && block.height() < checkpointOf(position.height()))
+        trusted.filter(block -> block.height() < checkpointOf(position.height()))
                 .ifPresent(_ -> progress.say("The backup begins above rensa.trusted-block. To verify or restore it,"
                         + " name a later block, such as the one with which it ends."));
         return true;

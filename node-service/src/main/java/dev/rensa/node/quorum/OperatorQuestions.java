@@ -191,7 +191,7 @@ final class OperatorQuestions {
                 ? question(
                         StandstillCode.RESTORE_WAITING,
                         "The ledger was restored up to block " + height + ", and a validator is missing or was late."
-                                + " If the ledger has made blocks since then and lost them, restore the backup again."
+                                + " If the ledger has made blocks since then and lost them, restore again with a new value."
                                 + " Otherwise confirm that this validator may vote." + doubts,
                         "It continues the ledger after block " + height + ". The ledger can split if a copy of this"
                                 + " validator runs, or if the restored ledger has already gone on elsewhere.",

@@ -31,6 +31,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupTest {
     private static final Instant LATER = Instant.ofEpochMilli(FinalChain.START_MILLIS + 3_600_000);
@@ -322,17 +324,19 @@ class BackupTest {
         }
     }
 
-    @Test
-    void shouldLetARestoredStoreBeginAtAnyLaterTime() {
+    @ParameterizedTest
+    @CsvSource({"59,true", "61,false"})
+    void shouldLetAStoreBeginLaterOnlyIfItWasRestoredInTime(long minutes, boolean begins) {
         backUp(node.grow(1).source());
-        TrustedBlock value = restorer(LATER).restore(store()).trustedBlock();
+        TrustedBlock value = TrustedBlock.restoredAt(node.chain().head().header(), LATER);
+        restorer(LATER.plusSeconds(60 * minutes)).to(Optional.of(value)).restore(store());
 
         try (RocksStorage storage = RocksStorage.open(store())) {
             VotingConsensus votes =
                     new VotingConsensus(node.chain().genesis(), node.chain().networkHash(), storage);
             votes.trust(value, LATER.plusSeconds(100_000));
 
-            assertThat(votes.beginsAgainAt(value.hash())).isTrue();
+            assertThat(votes.beginsAgainAt(value.hash())).isEqualTo(begins);
         }
     }
 

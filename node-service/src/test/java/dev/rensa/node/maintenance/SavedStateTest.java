@@ -270,7 +270,8 @@ class SavedStateTest {
     @Test
     void shouldKeepTheValueOfARestoreWhenItsBlockIsPruned() {
         trusted = Optional.of(restoreNode(60));
-        node.grow(140).pruneBelow(21);
+        backUp(node.grow(140).source());
+        node.pruneBelow(21);
         FinalChain newcomer = chain();
         newcomer.consensus().trust(trusted.get());
 
@@ -280,16 +281,6 @@ class SavedStateTest {
         assertStore(145);
         assertThat(node.chain().proveBase(145, 12).flatMap(newcomer.consensus().bases()::verify))
                 .isPresent();
-    }
-
-    @Test
-    void shouldRefuseALostHistoryThatBeginsAboveTheRestore() {
-        TrustedBlock restore = TrustedBlock.restoredAt(node.chain().head().header(), LATER);
-        node.grow(140).pruneBelow(21);
-        backUp(node.source());
-        trusted = Optional.of(restore);
-
-        assertRefused(() -> restorer().restore(store()), "the history that was lost");
     }
 
     @Test

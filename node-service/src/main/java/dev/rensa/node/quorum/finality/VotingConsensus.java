@@ -106,14 +106,22 @@ public final class VotingConsensus extends FinalHeaderRules {
     /** The same for a node that starts at this time. The value of a restore stays set, so its permission must lapse. */
     public void trust(TrustedBlock block, Instant start) {
         trust(block);
-        isRestoreOver = start.isAfter(block.restoreTime().plus(RESTORE_TIME))
-                && !Arrays.equals(storage.get(Column.META, RESTORE_KEY), markOf(block));
+        isRestoreOver = isLate(block, start) && !Arrays.equals(storage.get(Column.META, RESTORE_KEY), markOf(block));
     }
 
-    /** The same for a store that this restore has built. That store will have every vote of its node since the restore. */
-    public void restore(TrustedBlock block) {
+    /**
+     * The same for a store that a restore began to build at this time. If that was in time, the store will have every vote of its node since the
+     * restore. A later run may repeat the value of a ledger that has gone on.
+     */
+    public void restore(TrustedBlock block, Instant start) {
         trust(block);
-        storage.commit(new StorageBatch().put(Column.META, RESTORE_KEY, markOf(block)));
+        if (!isLate(block, start)) {
+            storage.commit(new StorageBatch().put(Column.META, RESTORE_KEY, markOf(block)));
+        }
+    }
+
+    private static boolean isLate(TrustedBlock restore, Instant start) {
+        return start.isAfter(restore.restoreTime().plus(RESTORE_TIME));
     }
 
     private static byte[] markOf(TrustedBlock restore) {
