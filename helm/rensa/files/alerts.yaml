@@ -213,7 +213,11 @@ groups:
           description: The value counts as false. The first lines of the log name the setting.
           runbook: docs/operations.md, RensaSettingMistyped
       - alert: RensaCertificateExpiring
-        expr: (min by (namespace, rensa, pod, configuration, kind) (rensa_tls_expiry_seconds) - time()) / 86400 < 14
+        # cert-manager renews when a third of the lifetime is left, which can be less than 14 days.
+        expr: >-
+          (min by (namespace, rensa, pod, configuration, kind) (rensa_tls_expiry_seconds) - time()) / 86400 < 14
+          unless on (namespace, rensa, pod, configuration, kind)
+          rensa_tls_expiry_seconds - time() > rensa_tls_lifetime_seconds / 4
         for: 15m
         labels:
           severity: warning
