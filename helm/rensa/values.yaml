@@ -49,10 +49,8 @@ image:
   pullSecrets: []
 
 security:
-  # -- User and group of all processes; `null` lets the platform choose. On OpenShift the default does that too
-  runAsUser: 10001
-  # -- Whether user 10001 applies on OpenShift too. The service account then needs an SCC that permits it
-  keepUserOnOpenShift: false
+  # -- User and group of all processes; `null` lets the platform choose. `auto` means `null` on OpenShift, and 10001 elsewhere
+  runAsUser: auto
 
 serviceAccount:
   # -- Whether to create a service account. Its token is not mounted, because no pod uses the Kubernetes API
@@ -301,7 +299,7 @@ explorer:
     # -- Key within the Secret
     key: password
   persistence:
-    # -- Whether the index has a volume. It can be rebuilt from the nodes. With `node.history.window` the claim is never deleted, because they may lack old blocks
+    # -- Whether the index has a volume. It can be rebuilt from the nodes. While `node.history.window` is set, Helm keeps the claim, because they may lack old blocks
     enabled: true
     # -- Size of the volume. docs/sizing.md says how long it lasts
     size: 5Gi

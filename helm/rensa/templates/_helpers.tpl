@@ -143,11 +143,12 @@ Takes (dict "root" $ "component" "node" "set" (dict …)).
 {{- end }}
 {{- end }}
 
-{{/* OpenShift gives each namespace its own range of users, and refuses the chart's default. */}}
+{{/* OpenShift gives each namespace its own range of users, and refuses all others. */}}
 {{- define "rensa.podSecurity" -}}
-{{- $isDefault := and (eq (int .Values.security.runAsUser) 10001) (not .Values.security.keepUserOnOpenShift) -}}
+{{- $user := .Values.security.runAsUser }}
+{{- if eq (toString $user) "auto" }}{{ $user = .Capabilities.APIVersions.Has "security.openshift.io/v1" | ternary 0 10001 }}{{ end -}}
 runAsNonRoot: true
-{{- with and (not (and $isDefault (.Capabilities.APIVersions.Has "security.openshift.io/v1"))) .Values.security.runAsUser }}
+{{- with $user }}
 runAsUser: {{ . | int64 }}
 runAsGroup: {{ . | int64 }}
 fsGroup: {{ . | int64 }}

@@ -200,7 +200,8 @@ data:
       {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $allBlocks) | nindent 6 }}
   restore: |
     {{- include "rensa.restoreNodes" (dict "root" $) | nindent 4 }}
-  {{- if include "rensa.overriddenAt" (list $ "node" "rensa.trusted-block") }}
+  {{- $trusted := include "rensa.override" (list $ "node" "rensa.trusted-block") | fromJson }}
+  {{- if or $trusted.valueFrom (regexMatch `^\d+:[[:xdigit:]]{64}:\d+$` (get $trusted "value")) }}
   restore-agreed: |
     {{- include "rensa.restoreNodes" (dict "root" $ "isAgreed" true) | nindent 4 }}
   {{- end }}

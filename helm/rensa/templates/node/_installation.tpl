@@ -21,8 +21,9 @@ The user's false replaces both variables. The user's true does not, because it w
       name: {{ include "rensa.fullname" . }}-installation
       key: new-network
       optional: true
-# The nodes run in the profile prod, so this overrides the variable above.
-- name: _PROD_RENSA_NEW_NETWORK
+{{- $profile := get (include "rensa.override" (list . "node" "quarkus.profile") | fromJson) "value" | default "prod" }}
+# A setting for the active profile overrides the variable above.
+- name: _{{ include "rensa.variable" (splitList "," $profile | last | trim) }}_RENSA_NEW_NETWORK
   valueFrom:
     configMapKeyRef:
       name: {{ include "rensa.rolledBackName" . }}

@@ -4,7 +4,8 @@
 {{- /* An upgrade never adds it, because Helm cannot roll back to a kept object that the present revision lacks. */}}
 {{- /* For the same reason it stays in the release when the values lose the validators. */}}
 {{- $ours := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $earlier) .Release.Name }}
-{{- if or $ours (and $validators (or .Release.IsInstall $earlier)) }}
+{{- $isBlind := and $validators (not (include "rensa.seesCluster" .)) }}
+{{- if or $ours $isBlind (and $validators (or .Release.IsInstall $earlier)) }}
 # It stays when the release is deleted, so that a reinstallation does not count as the first start of these validators.
 apiVersion: v1
 kind: ConfigMap
@@ -24,15 +25,16 @@ data:
   {{- /* An upgrade ends the first start. It remembers a reinstallation, and that nodes of this network have run. */}}
   {{- $nodes := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-node" (include "rensa.fullname" .)) }}
   {{- $hasRun := dig "status" "readyReplicas" 0 $nodes }}
-  {{- if .Release.IsInstall }}
+  {{- if $isBlind }}
   {{- /* Without a view of the cluster, every rendering looks like the first. Only the user can then call the network new. */}}
-  {{- $isKnown := or (include "rensa.seesCluster" .) (eq (include "rensa.givenNewNetwork" .) "true") }}
-  new-network: {{ and (not $isSame) (not (empty $isKnown)) | quote }}
+  new-network: {{ eq (include "rensa.givenNewNetwork" .) "true" | quote }}
+  {{- else if .Release.IsInstall }}
+  new-network: {{ not $isSame | quote }}
   {{- else if and $isSame (or $hasRun (eq (get $kept "new-network") "false")) }}
   new-network: "false"
   {{- end }}
 {{- end }}
-{{- if and $validators (include "rensa.seesCluster" .) }}
+{{- if and $validators (not $isBlind) }}
 ---
 # A rollback renders nothing, and brings back the new-network of its revision. This hook overrides that value first.
 # Its object belongs to no revision, so it stays.

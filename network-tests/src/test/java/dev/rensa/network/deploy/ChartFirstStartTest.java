@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When the chart lets validators without blocks begin a ledger. */
 @Tag("system")
@@ -50,6 +52,7 @@ class ChartFirstStartTest {
         List<Manifest> disposable = QUORUM.render("--set=node.config.rensa\\.new-network=true");
 
         assertThat(isNew(QUORUM.objects())).isEqualTo("false");
+        assertThat(isNew(QUORUM.render("--is-upgrade"))).isEqualTo("false");
         assertThat(isNew(disposable)).isEqualTo("true");
         assertThat(disposable).noneMatch(ChartFirstStartTest::isMark);
     }
@@ -71,6 +74,15 @@ class ChartFirstStartTest {
         assertThat(Scenario.find(QUORUM.render("--is-upgrade"), "StatefulSet", "rensa-node")
                         .pod())
                 .isEqualTo(pod);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',_PROD_RENSA_NEW_NETWORK", "node.config.quarkus\\.profile=staging,_STAGING_RENSA_NEW_NETWORK"})
+    void shouldGiveTheMarkOfARollbackToTheActiveProfile(String values, String variable) {
+        assertThat(Scenario.find(QUORUM.render("--set=" + values), "StatefulSet", "rensa-node")
+                        .pod()
+                        .findValuesAsText("name"))
+                .contains(variable);
     }
 
     private List<Manifest> render(boolean isUpgrade, String values, ExistingObject... existing) throws IOException {

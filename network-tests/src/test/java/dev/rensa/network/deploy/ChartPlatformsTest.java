@@ -33,7 +33,7 @@ class ChartPlatformsTest {
         "'',''",
         "security.runAsUser=null,''",
         "security.runAsUser=1000660000,1000660000",
-        "security.keepUserOnOpenShift=true,10001"
+        "security.runAsUser=10001,10001"
     })
     void shouldLetOpenShiftReplaceOnlyTheDefaultUser(String values, String user) {
         List<Manifest> objects = QUORUM.render("--api-versions=security.openshift.io/v1", "--set=" + values);
