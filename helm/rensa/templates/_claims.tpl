@@ -8,7 +8,10 @@ storageClassName: {{ . }}
 {{- end }}
 {{- end }}
 
-{{/* A claim that the StatefulSet uses instead of creating one. Takes (dict "root" $ "pod" "4"), and optionally "isHook". */}}
+{{/*
+A claim that the StatefulSet uses instead of creating one. Takes (dict "root" $ "pod" "4"), and optionally "isHook", or the
+"persistence" of an existing claim.
+*/}}
 {{- define "rensa.nodeClaim" -}}
 {{- $ownSize := and (has .pod (include "rensa.keepAll" .root | fromJsonArray)) (include "rensa.allBlocksSize" .root) }}
 {{- $persistence := deepCopy .root.Values.node.persistence }}
@@ -28,7 +31,7 @@ metadata:
     {{- end }}
     {{- include "rensa.notPruned" . | nindent 4 }}
 spec:
-  {{- include "rensa.claim" $persistence | nindent 2 }}
+  {{- include "rensa.claim" (.persistence | default $persistence) | nindent 2 }}
 {{- end }}
 
 {{/* The claim of a service with SQLite. Takes (dict "root" $ "component" "wallet" "isKept" whether it outlives the release). */}}

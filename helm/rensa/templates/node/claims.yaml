@@ -20,12 +20,31 @@ StatefulSet creates a lost one again without the resource policy. The import cre
 {{- end }}
 {{- end }}
 {{- end }}
-{{- /* The chart of 0.5 has these claims in the release, and lists them. Helm deletes one that leaves it without the policy. */}}
-{{- $list := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-node-claims" (include "rensa.fullname" .)) }}
-{{- range $name := dig "data" "claims" "" $list | splitList " " | compact }}
+{{- /* The chart of 0.5 has these claims in the release, and lists them. They stay, because Helm could not roll back otherwise. */}}
+{{- $list := printf "%s-node-claims" (include "rensa.fullname" .) }}
+{{- $staying := list }}
+{{- range $name := lookup "v1" "ConfigMap" .Release.Namespace $list | dig "data" "claims" "" | splitList " " | compact }}
 {{- with lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $name }}
-{{- if ne (dig "metadata" "annotations" "helm.sh/resource-policy" "" .) "keep" }}
+{{- $pod := splitList "-" $name | last }}
+{{- if and (include "rensa.allBlocksSize" $) (has $pod (include "rensa.keepAll" $ | fromJsonArray)) }}
+{{- $staying = append $staying $name }}
+{{- $class := and $.Values.node.persistence.storageClass .spec.storageClassName }}
+---
+{{ include "rensa.nodeClaim" (dict "root" $ "pod" $pod "persistence" (dict "size" .spec.resources.requests.storage "storageClass" $class)) }}
+{{- else if ne (dig "metadata" "annotations" "helm.sh/resource-policy" "" .) "keep" }}
 {{- fail (printf "This upgrade would delete the claim %s and its blocks. Run the following, which keeps it, and repeat this command.\nkubectl --namespace %s annotate pvc %[1]s helm.sh/resource-policy=keep --overwrite" $name $.Release.Namespace) }}
 {{- end }}
 {{- end }}
+{{- end }}
+{{- with $staying }}
+---
+# Tells the next upgrade which claims of the nodes belong to the release.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $list }}
+  labels:
+    {{- include "rensa.labels" (dict "root" $ "component" "node") | nindent 4 }}
+data:
+  claims: {{ join " " . | quote }}
 {{- end }}

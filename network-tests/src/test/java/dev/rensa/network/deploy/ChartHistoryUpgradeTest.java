@@ -45,11 +45,23 @@ class ChartHistoryUpgradeTest {
         assertThat(besideClaim("", size, values, "")).isEmpty();
     }
 
+    /** Helm cannot roll back to a kept object that the present revision lacks. */
+    @Test
+    void shouldKeepTheClaimOfAnEarlierReleaseAsItIs() throws IOException {
+        List<Manifest> rendered = besideClaim("", "300Gi", "", CLAIM);
+
+        Manifest claim = Scenario.find(rendered, "PersistentVolumeClaim", CLAIM);
+        assertThat(claim.at("/spec/resources/requests/storage").asText()).isEqualTo("300Gi");
+        Manifest list = Scenario.find(rendered, "ConfigMap", "rensa-node-claims");
+        assertThat(list.at("/data/claims").asText()).isEqualTo(CLAIM);
+    }
+
     @Test
     void shouldLetOnlyAProtectedClaimLeaveAnEarlierRelease() throws IOException {
-        assertThatThrownBy(() -> besideClaim("", "240Gi", "", CLAIM))
+        assertThatThrownBy(() -> besideClaim("", "240Gi", "node.history.allBlocksSize=", CLAIM))
                 .hasMessageContaining("annotate pvc data-rensa-node-4 helm.sh/resource-policy=keep");
-        assertThat(besideClaim("keep", "240Gi", "", CLAIM)).isEmpty();
+        assertThat(besideClaim("keep", "240Gi", "node.history.allBlocksSize=", CLAIM))
+                .isEmpty();
     }
 
     @Test
