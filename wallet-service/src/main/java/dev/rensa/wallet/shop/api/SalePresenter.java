@@ -15,6 +15,7 @@ import dev.rensa.wallet.shop.sale.totals.TillDay;
 import dev.rensa.wallet.shop.sale.totals.TillJournal;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Shows sales. */
@@ -36,8 +37,15 @@ final class SalePresenter {
     SaleViews.SalePage page(TillDay day, @Nullable Sale before, int limit) {
         boolean recovering = sales.isRecovering();
         TillJournal.DayPage page = journal.read(day, before, limit);
+        Set<String> awaiting =
+                sales.awaitingRefunds(page.sales().stream().map(it -> it.sale()).toList());
         List<SaleViews.SaleView> views = page.sales().stream()
-                .map(it -> sale(it.sale(), it.day(), false, false, recovering))
+                .map(it -> sale(
+                        it.sale(),
+                        it.day(),
+                        false,
+                        false,
+                        recovering || awaiting.contains(it.sale().terms().id())))
                 .toList();
         return new SaleViews.SalePage(
                 day.day().toString(),

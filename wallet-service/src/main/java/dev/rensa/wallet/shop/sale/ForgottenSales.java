@@ -40,11 +40,7 @@ public final class ForgottenSales {
 
     /** Refuses while a stored sale may lack points or refunds that the ledger has. */
     void requireWhole(Sale.Terms sale) {
-        phase.require(() -> isWhole(sale));
-    }
-
-    boolean isWhole(Sale.Terms sale) {
-        return areExamined(sale.network(), sale.holder()) && !sales.isReturning(sale.id());
+        phase.require(() -> areExamined(sale.network(), sale.holder()) && !sales.isReturning(sale.id()));
     }
 
     /** Empty only if the sale cannot return any more. */

@@ -16,6 +16,7 @@ import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,16 @@ import org.jspecify.annotations.Nullable;
  */
 record FoundRefund(
         TransactionId id, Day day, long atMillis, long refunded, long revoked, List<AssetOperation> operations) {
+
+    /** The ids of stored refunds derive from it, so it must never change. */
+    private static final String UNREAD = "unread ";
+
+    /** Whether a refund was stored without its operations, which alone name its request. */
+    static boolean wasUnread(Sale sale, SaleRefund refund) {
+        return refund.origin().foundIn() != null
+                && IntStream.range(0, sale.refunds().size())
+                        .anyMatch(number -> refund.id().equals(SaleRefund.id(sale, UNREAD + number)));
+    }
 
     /**
      * Reads it as the next refund of a sale.
@@ -115,9 +126,10 @@ record FoundRefund(
     private SaleRefund blank(Sale sale, @Nullable RefundMemo memo, @Nullable PublicKey stranger) {
         boolean isNew = memo != null
                 && sale.refunds().stream().noneMatch(each -> each.id().equals(memo.id()));
+        String kind = operations.isEmpty() ? UNREAD : "found ";
         String name = memo != null && isNew
                 ? memo.id()
-                : SaleRefund.id(sale, "found " + sale.refunds().size());
+                : SaleRefund.id(sale, kind + sale.refunds().size());
         Origin origin = Optional.ofNullable(memo)
                 .flatMap(it -> sale.refund(it.id()))
                 .filter(request -> !request.step().isFailed())

@@ -13,6 +13,7 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.AssetOperation.Revoke;
 import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.asset.LotSums;
 import dev.rensa.wallet.asset.NamedSale;
@@ -40,6 +41,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -128,6 +130,30 @@ public final class LedgerRefunds {
             }
         }
         return sale;
+    }
+
+    /**
+     * Searches the refunds that were stored without their operations for the one of a request.
+     *
+     * @throws ProblemException if such a refund still cannot be read
+     */
+    Optional<SaleRefund> unreadOf(Sale sale, String requestId) {
+        return sale.refunds().stream()
+                .filter(each -> !each.step().isFailed() && FoundRefund.wasUnread(sale, each))
+                .filter(each -> readAgain(sale, each).stream()
+                        .flatMap(operation -> RefundMemo.in(operation, sale).stream())
+                        .anyMatch(memo -> memo.id().equals(requestId)))
+                .findFirst();
+    }
+
+    private List<AssetOperation> readAgain(Sale sale, SaleRefund refund) {
+        return minedAs(sale, Objects.requireNonNull(refund.origin().foundIn()))
+                .map(mined -> operationsIn(sale.terms().network(), block(mined.height()), mined))
+                .filter(operations -> !operations.isEmpty())
+                .orElseThrow(() -> new ProblemException(
+                        WalletProblem.HISTORY_MISSING,
+                        "order " + sale.terms().order() + " has a refund whose block no node has, and this request may"
+                                + " repeat it: add an archive node, or undo all of the sale"));
     }
 
     /** The part of a card's shift that concerns a sale. Takes all refunds of the card. */
@@ -324,12 +350,14 @@ public final class LedgerRefunds {
                     .flatMap(transfers::find)
                     .map(Transfer::height);
         }
-        Sale sale = sales.find(saleId).orElseThrow();
+        return minedAs(sales.find(saleId).orElseThrow(), found).map(ReversalView::height);
+    }
+
+    private Optional<ReversalView> minedAs(Sale sale, TransactionId found) {
         Set<TransactionId> ids = SaleTransfers.of(sale, transfers).ids();
         return reconciliation.reversalsOf(sale.terms().network(), sale.terms().asset(), ids).stream()
                 .filter(each -> each.transaction().equals(found.toHex()))
-                .findFirst()
-                .map(ReversalView::height);
+                .findFirst();
     }
 
     /** The height of the last block that the database has. */

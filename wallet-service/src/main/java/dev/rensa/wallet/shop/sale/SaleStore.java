@@ -8,6 +8,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Stores sales, their refunds and the daily sums of tills. Safe for concurrent threads and replicas. */
@@ -82,6 +83,9 @@ public interface SaleStore {
 
     /** Whether it is such a sale, and its refunds are not read yet. */
     boolean isReturning(String id);
+
+    /** Those of these sales whose refunds have yet to be read from the ledger. */
+    Set<String> awaitingRefunds(List<String> ids);
 
     /** Gives earned points to a sale that has returned without any. Only then it runs more, in the same transaction. */
     void addEarned(String id, long units, Runnable more);

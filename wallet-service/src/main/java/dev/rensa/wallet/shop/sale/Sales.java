@@ -41,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -365,7 +366,15 @@ public final class Sales {
 
     /** The same for one sale. */
     public boolean isRecovering(Sale sale) {
-        return isRecovering() || !forgotten.isWhole(sale.terms());
+        return isRecovering()
+                || !forgotten.areExamined(sale.terms().network(), sale.terms().holder())
+                || !awaitingRefunds(List.of(sale)).isEmpty();
+    }
+
+    /** The ids of the sales whose refunds are still being read, which can outlast the recovery phase. */
+    public Set<String> awaitingRefunds(List<Sale> sales) {
+        return store.awaitingRefunds(
+                sales.stream().map(each -> each.terms().id()).toList());
     }
 
     /**

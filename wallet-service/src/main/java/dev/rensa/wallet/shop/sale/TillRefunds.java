@@ -200,8 +200,18 @@ public final class TillRefunds {
             orders.requireRecovered(known.terms().asset());
             forgotten.requireWhole(known.terms());
             RefundOrders.Turn turn = orders.turn(store.find(saleId).orElseThrow(), Holding.of(known.terms()), true);
-            return earlier(turn.sale(), part, key).orElseGet(() -> begin(seller, turn, part, key));
+            return earlier(turn.sale(), part, key)
+                    .or(() -> earlierUnread(turn.sale(), part, key))
+                    .orElseGet(() -> begin(seller, turn, part, key));
         });
+    }
+
+    /** A whole refund takes only what is left, so it needs no such search. */
+    private Optional<Refunded> earlierUnread(Sale sale, Part part, @Nullable String key) {
+        if (key == null || part.isWhole()) {
+            return Optional.empty();
+        }
+        return ledger.unreadOf(sale, SaleRefund.id(sale, key)).map(refund -> new Refunded(sale, refund.id(), true));
     }
 
     private Refunded begin(Seller seller, RefundOrders.Turn turn, Part part, @Nullable String key) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -159,6 +160,12 @@ public final class JdbcSaleStore implements SaleStore {
     @Override
     public boolean isReturning(String id) {
         return database.number("SELECT returned FROM sale" + BY_ID + " AND reconcile_at IS NOT NULL", id) == 1;
+    }
+
+    @Override
+    public Set<String> awaitingRefunds(List<String> ids) {
+        return Set.copyOf(
+                database.textsAmong("SELECT id FROM sale WHERE reconcile_at IS NOT NULL AND id IN ", List.of(), ids));
     }
 
     @Override

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tills go on while the wallet's database or the ledger has gone back. */
@@ -377,6 +378,37 @@ class RecoveringShopTest {
         cafe.undo("coat", 50L, null, "return");
 
         assertThat(cafe.balance()).isEqualTo(352);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 2, 50, ", "0, 80, , 30"})
+    void shouldRepeatNoPartialRefundFromSkippedBlocks(long spent, long earned, Long returned, Long takenBack) {
+        handOver(cafe.issuer, account("issuer"));
+        cafe.sell("coat", spent, earned);
+        TestDatabase snapshot = cafe.snapshot();
+        cafe.undo("coat", returned, takenBack, "return");
+        long balance = cafe.balance();
+        cafe.putBack(snapshot);
+        cafe.shop.node.joinFromSnapshot();
+        cafe.shop.recover();
+
+        assertRefused("history-missing", () -> cafe.refund("coat", returned, takenBack, "return"));
+        cafe.shop.node.fetchOldBlocks();
+
+        assertThat(cafe.refund("coat", returned, takenBack, "return").repeated())
+                .isTrue();
+        cafe.undo("coat", null, 1L, "another");
+        assertThat(cafe.balance()).isEqualTo(balance - 1);
+    }
+
+    @Test
+    void shouldKeepTheMarkWhileTheRefundCannotBeRead() {
+        forgetARefundOf50();
+        cafe.shop.node.setBrokenBlock(cafe.chain.height());
+
+        cafe.shop.runUntil(() -> !cafe.shop.sales.isRecovering());
+
+        assertThat(cafe.shop.sales.isRecovering(cafe.sale("coat"))).isTrue();
     }
 
     private void forgetARefundOf50() {
