@@ -124,7 +124,10 @@ final class PeerSearch implements AutoCloseable {
         this.pauses = new SearchPauses(intervalMillis);
         this.firstPeer = new FirstPeer(
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), this::isConnected, discovery::candidates);
-        this.redial = new Redial(transport, schedule, this::dialKnown);
+        this.redial = new Redial(transport, schedule, lost -> {
+            discovery.retry(lost);
+            dialKnown();
+        });
         discovery.onLateResult(this::dialKnown);
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Dials again when a link is lost: at once, and then often for some minutes. The periodic search follows afterwards.
@@ -29,10 +30,10 @@ final class Redial {
 
     private final PeerTransport transport;
     private final ScheduledExecutorService schedule;
-    private final Runnable dial;
+    private final Consumer<Set<NodeKey>> dial;
     private final Map<NodeKey, Integer> attemptsLeft = new HashMap<>();
 
-    Redial(PeerTransport transport, ScheduledExecutorService schedule, Runnable dial) {
+    Redial(PeerTransport transport, ScheduledExecutorService schedule, Consumer<Set<NodeKey>> dial) {
         this.transport = transport;
         this.schedule = schedule;
         this.dial = dial;
@@ -58,7 +59,7 @@ final class Redial {
         attemptsLeft.replaceAll((_, left) -> left - 1);
         if (!attemptsLeft.isEmpty()) {
             var _ = schedule.schedule(this::attempt, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-            dial.run();
+            dial.accept(attemptsLeft.keySet());
         }
     }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -282,8 +283,17 @@ final class CandidateTable {
 
     /** Ends the backoff of the addresses at which one side did not permit the other. */
     synchronized void retryUnpermitted(long nowMillis) {
-        entries.replaceAll((_, entry) -> entry.rejection()
-                .filter(why -> why.reason() == RejectionReason.NODE_KEY_NOT_ALLOWED && !entry.dialing())
+        retry(_ -> true, Set.of(RejectionReason.NODE_KEY_NOT_ALLOWED), nowMillis);
+    }
+
+    /** Ends the backoff of these addresses, if they did not respond. */
+    synchronized void retrySilent(Predicate<PeerAddress> chosen, long nowMillis) {
+        retry(chosen, SILENCE, nowMillis);
+    }
+
+    private void retry(Predicate<PeerAddress> chosen, Set<RejectionReason> reasons, long nowMillis) {
+        entries.replaceAll((address, entry) -> entry.rejection()
+                .filter(why -> reasons.contains(why.reason()) && !entry.dialing() && chosen.test(address))
                 .map(why -> entry.refused(why, entry.nodeKey(), 0, nowMillis))
                 .orElse(entry));
     }

@@ -209,6 +209,11 @@ public final class Discovery {
         table.retryUnpermitted(clock.millis());
     }
 
+    /** Lets the next run dial the former addresses of these nodes, also if they did not respond last time. */
+    public void retry(Set<NodeKey> lost) {
+        table.retrySilent(address -> hadAny(address, lost), clock.millis());
+    }
+
     /** Whether a run is in progress that does not admit another one yet. */
     public boolean isRunning() {
         return running.get() != null;

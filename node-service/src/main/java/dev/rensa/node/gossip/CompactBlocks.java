@@ -212,7 +212,7 @@ public final class CompactBlocks {
         if (attempt.rebuild.isComplete()) {
             validate(attempt);
         } else {
-            relay.rebuilds().add(rebuild, () -> ask(attempt), () -> validate(attempt));
+            relay.rebuilds().add(rebuild, true, () -> ask(attempt), () -> validate(attempt));
         }
     }
 
@@ -226,12 +226,18 @@ public final class CompactBlocks {
     /** Starts the block's timeout. Attempts by further peers do not extend it. */
     private Map<NodeKey, Attempt> firstAttempt(BlockHash hash) {
         Map<NodeKey, Attempt> tried = new LinkedHashMap<>();
+        expireLater(hash, tried);
+        return tried;
+    }
+
+    private void expireLater(BlockHash hash, Map<NodeKey, Attempt> tried) {
         timers.after(TIMEOUT_MILLIS, () -> {
-            if (tried.equals(attempts.get(hash))) {
+            if (tried.values().stream().anyMatch(attempt -> relay.rebuilds().isWaiting(attempt.rebuild))) {
+                expireLater(hash, tried);
+            } else if (tried.equals(attempts.get(hash))) {
                 giveUp(hash);
             }
         });
-        return tried;
     }
 
     /**

@@ -5,6 +5,8 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
@@ -19,16 +21,13 @@ public final class OpenRebuilds {
     /** It leaves time for a request before the leader's timeout. */
     private static final long WAIT_MILLIS = 1_500;
 
-    /** No request waits for this time after a wait in vain, so false announcements delay few blocks. */
-    private static final long DISTRUST_MILLIS = 60_000;
-
     /** Each arriving transaction is hashed once for each. Further blocks request their transactions at once. */
     private static final int MAX_OPEN = 16;
 
+    private final BooleanSupplier mayWaitLonger;
     private final Timers timers;
     private final IntSupplier underWay;
     private final Map<Rebuild, Open> open = new LinkedHashMap<>();
-    private boolean isDistrusting;
 
     private static final class Open {
         private final Runnable request;
@@ -49,7 +48,8 @@ public final class OpenRebuilds {
     }
 
     /** {@code underWay} counts the transactions that validators were asked for and have not delivered yet. */
-    public OpenRebuilds(Timers timers, IntSupplier underWay) {
+    public OpenRebuilds(Timers timers, IntSupplier underWay, BooleanSupplier mayWaitLonger) {
+        this.mayWaitLonger = mayWaitLonger;
         this.timers = timers;
         this.underWay = underWay;
     }
@@ -57,14 +57,15 @@ public final class OpenRebuilds {
     /**
      * Takes an incomplete block.
      *
+     * @param isFinal false for a proposal, whose wait is never extended
      * @param request asks the block's sender for the rest; it runs at most once, perhaps within this call
      * @param whenComplete runs if arriving transactions complete the block
      */
-    public void add(Rebuild rebuild, Runnable request, Runnable whenComplete) {
+    public void add(Rebuild rebuild, boolean isFinal, Runnable request, Runnable whenComplete) {
         Open added = new Open(request, whenComplete);
         if (open.size() < MAX_OPEN) {
             open.put(rebuild, added);
-            timers.after(WAIT_MILLIS, () -> expire(added));
+            expireLater(rebuild, isFinal);
         }
         if (!open.containsKey(rebuild) || !isExpected(rebuild)) {
             added.requestOnce();
@@ -94,16 +95,22 @@ public final class OpenRebuilds {
     }
 
     private boolean isExpected(Rebuild rebuild) {
-        return !isDistrusting && rebuild.missing() > FEW && underWay.getAsInt() >= rebuild.missing() / 2;
+        return rebuild.missing() > FEW && underWay.getAsInt() >= rebuild.missing() / 2;
     }
 
-    private void expire(Open waiting) {
-        if (open.values().remove(waiting) && !waiting.isRequested) {
-            if (!isDistrusting) {
-                isDistrusting = true;
-                timers.after(DISTRUST_MILLIS, () -> isDistrusting = false);
+    /** Whether a block still waits for relayed transactions, instead of requesting them. */
+    boolean isWaiting(Rebuild rebuild) {
+        Open waiting = open.get(rebuild);
+        return waiting != null && !waiting.isRequested;
+    }
+
+    private void expireLater(Rebuild rebuild, boolean isFinal) {
+        timers.after(WAIT_MILLIS, () -> {
+            if (isFinal && isWaiting(rebuild) && isExpected(rebuild) && mayWaitLonger.getAsBoolean()) {
+                expireLater(rebuild, true);
+            } else {
+                Optional.ofNullable(open.remove(rebuild)).ifPresent(Open::requestOnce);
             }
-            waiting.requestOnce();
-        }
+        });
     }
 }

@@ -63,6 +63,7 @@ public final class TransactionRelay {
     private final RecentTransactions young;
     private final ValidatorPush push;
     private final OpenRebuilds rebuilds;
+    private final BurstPatience patience;
 
     private long flushedMillis;
     private boolean flushing;
@@ -89,7 +90,11 @@ public final class TransactionRelay {
         this.offers = new Offers(mempool, secret);
         this.young = new RecentTransactions(secret);
         this.push = new ValidatorPush(peers.values(), clock, timers, listener, this::announceIfWaiting);
-        this.rebuilds = new OpenRebuilds(timers, this::askedOfValidators);
+        this.patience = new BurstPatience(
+                timers,
+                () -> peers.keySet().stream()
+                        .anyMatch(key -> isDeliveringValidator(key) && requests.askedOf(key) > OpenRebuilds.FEW));
+        this.rebuilds = new OpenRebuilds(timers, this::askedOfValidators, patience::mayWaitLonger);
     }
 
     /** Names the present validators of a quorum network, and this node. */
@@ -121,6 +126,11 @@ public final class TransactionRelay {
 
     boolean isValidator(RelayPeer peer) {
         return push.isValidator(peer);
+    }
+
+    private boolean isDeliveringValidator(NodeKey key) {
+        RelayPeer peer = peers.get(key);
+        return peer != null && isValidator(peer) && peer.link().isDelivering();
     }
 
     private int askedOfValidators() {
@@ -463,6 +473,7 @@ public final class TransactionRelay {
 
     private void askAgain() {
         ShortIdRequests outgoing = new ShortIdRequests();
+        requests.extendDeadlines(clock.millis(), key -> isDeliveringValidator(key) && patience.mayWaitLonger());
         requests.askAgain(clock.millis(), outgoing);
         send(outgoing);
     }

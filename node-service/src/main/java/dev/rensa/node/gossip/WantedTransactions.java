@@ -2,11 +2,13 @@ package dev.rensa.node.gossip;
 
 import dev.rensa.node.peer.message.NodeKey;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,6 +157,19 @@ final class WantedTransactions {
             entry.announcers.add(announcer);
             announcer.wanted++;
         }
+    }
+
+    /** Gives the overdue requests to some peers another timeout. */
+    void extendDeadlines(long nowMillis, Predicate<NodeKey> mayTakeLonger) {
+        Map<NodeKey, Boolean> decided = new HashMap<>();
+        wanted.forEachValue(entry -> {
+            Announcer late = entry.askedOf;
+            if (late != null
+                    && nowMillis >= entry.deadlineMillis
+                    && decided.computeIfAbsent(late.key(), mayTakeLonger::test)) {
+                entry.deadlineMillis = nowMillis + TIMEOUT_MILLIS;
+            }
+        });
     }
 
     /** Gives up on peers that did not deliver in time, and chooses which peer to ask next. */

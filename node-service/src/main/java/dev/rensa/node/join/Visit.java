@@ -39,6 +39,9 @@ final class Visit implements PeerEvents, AutoCloseable {
     /** A program that has just started is slow at its first handshake, which may then time out. */
     private static final int MAX_DIALS = 3;
 
+    /** An inviter that only trickles has ten minutes for an answer. */
+    private static final int MAX_WAITS = 10;
+
     private final JoinText text;
     private final JoinFailures failures;
     private final Vertx vertx;
@@ -117,8 +120,8 @@ final class Visit implements PeerEvents, AutoCloseable {
     Message ask(Message request) {
         answer = new CompletableFuture<>();
         admitted.join().send(request);
-        while (!hasOutcome()) {
-            if (admitted.join().millisSinceDelivery() >= PendingRequest.MAX_SILENCE_MILLIS) {
+        for (int waits = 1; !hasOutcome(); waits++) {
+            if (waits == MAX_WAITS || admitted.join().millisSinceDelivery() >= PendingRequest.MAX_SILENCE_MILLIS) {
                 throw failure(new Rejection(RejectionReason.TIMED_OUT, "it has stopped answering"));
             }
         }

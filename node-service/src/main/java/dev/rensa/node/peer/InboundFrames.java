@@ -6,6 +6,7 @@ import dev.rensa.node.peer.message.FrameType;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.limit.MinimumPace;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class InboundFrames implements FrameGate {
     static final int MIN_BYTES_PER_SECOND = 256 * 1024;
 
     /** How long it may stall while others wait for that memory. */
-    static final long CROWDED_GRACE_NANOS = 2_000_000_000L;
+    static final long CROWDED_GRACE_MILLIS = 2_000;
 
     /**
      * The maximum share of one peer in the budget. One address, and all unsolicited messages together, get twice that.
@@ -46,7 +47,6 @@ final class InboundFrames implements FrameGate {
     /** The owner of the quota for unsolicited messages. This quota leaves room for responses. */
     private static final Object UNASKED = new Object();
 
-    private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long NEVER = Long.MIN_VALUE;
 
     /** A complete frame. Call {@link #done} from any thread to release its memory when it is no longer needed. */
@@ -96,8 +96,9 @@ final class InboundFrames implements FrameGate {
     private volatile boolean paused;
 
     private ReceiveBudget.@Nullable Share share;
-    private long frameBegunNanos;
-    private boolean isHarmless;
+
+    /** Null unless the present frame is long enough to need a minimum speed. */
+    private @Nullable MinimumPace pace;
 
     /** When a part of a long frame last arrived. */
     private volatile long deliveredNanos = NEVER;
@@ -158,13 +159,12 @@ final class InboundFrames implements FrameGate {
         return paused;
     }
 
-    /** Whether a large frame arrives too slowly for the peers that wait for its memory. */
+    /** Whether a large frame arrives too slowly. Only the time counts in which other peers wait for its memory. */
     boolean isOverdue(long nowNanos) {
-        if (share == null || paused || isHarmless || !share.isWaitedFor()) {
-            return false;
-        }
-        return nowNanos - frameBegunNanos
-                > CROWDED_GRACE_NANOS + frames.arrivedBytes() * NANOS_PER_SECOND / MIN_BYTES_PER_SECOND;
+        return share != null
+                && pace != null
+                && !paused
+                && pace.isTooSlow(TimeUnit.NANOSECONDS.toMillis(nowNanos), share.isWaitedFor(), frames.arrivedBytes());
     }
 
     /** From any thread. */
@@ -211,9 +211,12 @@ final class InboundFrames implements FrameGate {
             if (!share.isGranted()) {
                 return false;
             }
-            frameBegunNanos = nanoTime.getAsLong();
-            deliveredNanos = frameBegunNanos;
-            isHarmless = length <= (type.isAnswer() ? harmlessBytes : harmlessBytes / SHARED_PART);
+            deliveredNanos = nanoTime.getAsLong();
+            boolean isHarmless = length <= (type.isAnswer() ? harmlessBytes : harmlessBytes / SHARED_PART);
+            pace = isHarmless
+                    ? null
+                    : new MinimumPace(
+                            MIN_BYTES_PER_SECOND, CROWDED_GRACE_MILLIS, TimeUnit.NANOSECONDS.toMillis(deliveredNanos));
         }
         requests.answered(type);
         return true;
@@ -248,6 +251,7 @@ final class InboundFrames implements FrameGate {
 
     private void hand(byte[] payload) {
         ReceiveBudget.Share held = share;
+        pace = null;
         share = null;
         inFlight.add(payload.length);
         sink.accept(new Incoming(payload, () -> {
@@ -274,7 +278,7 @@ final class InboundFrames implements FrameGate {
         }
         boolean wasPaused = paused;
         paused = false;
-        frameBegunNanos = nanoTime.getAsLong();
+
         drain();
         if (isOpen() && wasPaused && !paused) {
             socket.resume();

@@ -81,7 +81,7 @@ final class OutgoingQueue {
         if (queued == frame.length) {
             progressNanos = nanoTime.getAsLong();
         }
-        watch.sent(FrameType.ofNumber(frame[Integer.BYTES] & 0xff));
+        watch.sent(FrameType.ofNumber(frame[Integer.BYTES] & 0xff), frame.length);
         write(frame, afterwards);
         return true;
     }

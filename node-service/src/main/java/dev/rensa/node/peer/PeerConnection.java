@@ -318,8 +318,8 @@ final class PeerConnection implements PeerLink, MessageDelivery.Receiver {
         }
         LinkWatch.Due due = watch.check(TimeUnit.NANOSECONDS.toMillis(now), (long)
                 heartbeat.latencyMillis().orElse(0));
-        if (watch.isDead() && hasSignsOfLife()) {
-            timeOut("did not react for " + LinkWatch.DEAD_MILLIS + " ms");
+        if (watch.shouldClose() && hasSignsOfLife()) {
+            timeOut("did not react for at least " + LinkWatch.DEAD_MILLIS + " ms");
         } else if (heartbeat.isSilent()) {
             timeOut("sent nothing for " + scope.limits().silenceMillis() + " ms");
         } else if (heartbeat.isStalled(stalled)) {

@@ -171,7 +171,8 @@ final class Proposals {
         Rebuild begun = search.rebuilds.get(link);
         if (begun != null) {
             // A full link drops an answer, but a slow one still has it.
-            if (!link.isDelivering()) {
+            if (!link.isDelivering()
+                    || !owed.getOrDefault(link, new ArrayDeque<>()).contains(offer.hash())) {
                 ask(link, begun);
             }
             return false;
@@ -181,7 +182,7 @@ final class Proposals {
             return end(search, link, rebuild);
         }
         search.rebuilds.put(link, rebuild);
-        open.add(rebuild, () -> ask(link, rebuild), () -> {
+        open.add(rebuild, false, () -> ask(link, rebuild), () -> {
             end(search, link, rebuild);
             whenLate.run();
         });

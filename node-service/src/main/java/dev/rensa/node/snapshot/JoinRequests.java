@@ -78,8 +78,7 @@ final class JoinRequests {
 
     /** Whether an answer may be on its way over a slow line. */
     boolean areBeingAnswered() {
-        return peers.values().stream()
-                .anyMatch(peer -> !peer.requests().isEmpty() && peer.link().isDelivering());
+        return peers.values().stream().anyMatch(peer -> peer.link().isDelivering());
     }
 
     /** Data of the state has come, or another state was chosen. */

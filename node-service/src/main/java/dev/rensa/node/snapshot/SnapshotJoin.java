@@ -30,9 +30,6 @@ public final class SnapshotJoin {
      */
     static final long CHOOSING_MILLIS = 10_000;
 
-    /** If no peer has a suitable state within this time, every block is applied instead. */
-    static final long NO_STATE_TIMEOUT_MILLIS = 60_000;
-
     /**
      * An import is undone if its peers deliver nothing for this long. That happens when all nodes with the state were
      * restarted. The next state may take two checkpoint intervals, or never come if no node mines.
@@ -58,6 +55,7 @@ public final class SnapshotJoin {
     /** The last time at which data was stored or no peer was connected. */
     private long progressMillis;
 
+    private RootsRequest rootsRequest;
     private volatile SnapshotProgress progress;
 
     /**
@@ -88,6 +86,7 @@ public final class SnapshotJoin {
         this.requests = new JoinRequests(clock, timers, this::release, this::goOn);
         this.beganMillis = clock.millis();
         this.progressMillis = beganMillis;
+        this.rootsRequest = new RootsRequest(requests, beganMillis);
         this.progress = new SnapshotProgress(State.NONE, chain.baseHeight(), 0);
         if (imports.target().filter(target::resume).isPresent()) {
             plan.restart(imports.done());
@@ -159,6 +158,7 @@ public final class SnapshotJoin {
         boolean headersHere = claims.isBestHeaderHere();
         if (headersHere && !requests.haveNoPeers() && chain.installer().mayImport() && target.chooseOrKeep()) {
             beganMillis = clock.millis();
+            rootsRequest = new RootsRequest(requests, beganMillis);
             enter(State.ROOTS);
             askForRoots();
         } else if (headersHere && clock.millis() - beganMillis > CHOOSING_MILLIS) {
@@ -180,16 +180,10 @@ public final class SnapshotJoin {
 
     private void askForRoots() {
         moveOn();
-        long limitMillis = requests.areBeingAnswered() ? IMPORT_STALL_MILLIS : NO_STATE_TIMEOUT_MILLIS;
-        if (!imports.isUnderWay() && clock.millis() - beganMillis > limitMillis) {
+        if (!imports.isUnderWay() && rootsRequest.hasFailed(clock.millis())) {
             giveUp();
-            return;
-        }
-        Message request = new Message.GetStateRoots(target.hash());
-        for (JoinPeer peer : requests.free(target.hash())) {
-            if (!peer.owes(request)) {
-                requests.ask(peer, request);
-            }
+        } else {
+            rootsRequest.send(target.hash(), clock.millis());
         }
     }
 

@@ -40,6 +40,9 @@ final class BodySync {
     /** The same while its peer delivers. */
     private static final long OVERTAKE_DELIVERY_MILLIS = 2_000;
 
+    /** The same if the speed of the other peer is unknown. Only a trial tells a slow peer from a slow line. */
+    private static final long UNTRIED_MILLIS = 8_000;
+
     /** Bytes of bodies that are being checked; meanwhile no more are asked for. A few seconds of work for two cores. */
     static final long MAX_CHECKING_BYTES = 16L << 20;
 
@@ -213,7 +216,7 @@ final class BodySync {
 
     /**
      * Also requests an overdue lowest body elsewhere, so that the slowest peer does not set the pace. A peer that
-     * delivers is overtaken only by one that has been twice as fast, because the slow line may be this node's own.
+     * delivers is overtaken only by one that may be twice as fast, because the slow line may be this node's own.
      */
     private void overtake(List<SyncPeer> free) {
         Optional<BlockEntry> lowest = window.lowest();
@@ -230,7 +233,7 @@ final class BodySync {
         }
 
         for (SyncPeer peer : free) {
-            if ((!isDelivering || now - slow.wantedMillis >= 2 * peer.answerMillis())
+            if ((!isDelivering || mayBeFaster(peer, slow))
                     && !peer.owes(lowest.get().hash())
                     && peer.mayHave(lowest.get(), now)
                     && send(peer, lowestFor(peer, lowest.get()), slow.wantedMillis)) {
@@ -238,6 +241,12 @@ final class BodySync {
                 return;
             }
         }
+    }
+
+    private boolean mayBeFaster(SyncPeer peer, BodyRequest slow) {
+        return peer.answerMillis() < 0
+                ? clock.millis() - slow.sentMillis() >= UNTRIED_MILLIS
+                : clock.millis() - slow.wantedMillis >= 2 * peer.answerMillis();
     }
 
     /** A whole request, because several slow peers may each hold a few of the next bodies. */

@@ -2,6 +2,7 @@ package dev.rensa.node.sync;
 
 import dev.rensa.node.chain.HeaderBranch;
 import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.peer.link.AnswersInOrder;
 import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.link.PendingRequest;
@@ -71,8 +72,8 @@ final class SyncPeer {
     /** The end of the backoff, after which the peer may be asked for headers again. */
     long headersNotBeforeMillis;
 
-    /** How long its last answer with bodies took; 0 before the first. */
-    private long answerMillis;
+    /** How long its last long answer took; -1 before the first. */
+    private long answerMillis = -1;
 
     /** Bytes of bodies per second, of the last answers; 0 before the first and after a failure. */
     private long bytesPerSecond;
@@ -249,7 +250,7 @@ final class SyncPeer {
     void noteSpeed(long bytes, long elapsedMillis) {
         long speed = bytes * 1_000 / Math.max(1, elapsedMillis);
         bytesPerSecond = bytesPerSecond == 0 ? speed : (3 * bytesPerSecond + speed) / 4;
-        answerMillis = elapsedMillis;
+        answerMillis = bytes >= AnswersInOrder.FILL_BYTES / 2 ? elapsedMillis : answerMillis;
     }
 
     /** As far as we know, it has this body. */

@@ -18,8 +18,8 @@
 ///
 /// **The lowest missing body is requested from two peers.** It decides when the chain advances. After half a
 /// second without data, another peer gets the same request, and the first response counts. A peer that delivers has
-/// two seconds, or twice the time of the other peer's last answer. No fixed speed is expected, because the slow line
-/// may be this node's own.
+/// two seconds, or twice the time of the other peer's last long answer, or eight seconds if there was none. No fixed
+/// speed is expected, because the slow line may be this node's own.
 ///
 /// **One peer cannot use up the response memory.** A peer has one response under way at a time. Bodies and
 /// accounts end at about 256 KiB, because only the sender knows their sizes. Blocks and accounts

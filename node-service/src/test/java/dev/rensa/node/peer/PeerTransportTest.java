@@ -83,7 +83,7 @@ class PeerTransportTest {
         assertThat(atB.key()).isEqualTo(a.key());
         assertThat(atB.outbound()).isFalse();
         assertThat(atB.name()).isEqualTo("node-1");
-        assertThat(atB.agent()).isEqualTo("rensa-test/1");
+        assertThat(atB.agent()).isEqualTo(PeerNode.AGENT);
         assertThat(atB.listenAddress()).isEqualTo(Optional.of(a.address()));
         assertThat(atB.height()).isEqualTo(7);
     }

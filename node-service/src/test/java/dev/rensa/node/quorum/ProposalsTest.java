@@ -27,7 +27,7 @@ class ProposalsTest {
     private final List<Block> arrived = new ArrayList<>();
     private final Proposals proposals = new Proposals(
             _ -> {},
-            new OpenRebuilds((_, _) -> () -> {}, () -> 0),
+            new OpenRebuilds((_, _) -> () -> {}, () -> 0, () -> false),
             new Random(1),
             (block, _) -> arrived.add(block),
             () -> {});

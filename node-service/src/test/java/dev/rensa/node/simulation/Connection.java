@@ -6,6 +6,7 @@ import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.FrameType;
 import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
@@ -124,7 +125,7 @@ final class Connection {
             long watchedMillis = count * LinkWatch.CHECK_MILLIS;
             LinkWatch.Due due = watch.check(now, 2 * latencyMillis());
             boolean hasSigns = info.knowsLinkRules() && otherEnd().info.knowsLinkRules();
-            if ((watch.isDead() && hasSigns)
+            if ((watch.shouldClose() && hasSigns)
                     || Math.min(watchedMillis, now - heardMillis) > PeerLimits.DEFAULT.silenceMillis()) {
                 disconnect(BROKEN);
             } else if (due == LinkWatch.Due.PING || watchedMillis % PeerLimits.DEFAULT.pingIntervalMillis() == 0) {
@@ -237,7 +238,7 @@ final class Connection {
         private void expect(Message message, long additionalMillis) {
             long now = world.schedule().nowMillis();
             readyAtMillis = Math.max(readyAtMillis, now + latencyMillis() + additionalMillis);
-            otherEnd().watch.sent(FrameType.of(message));
+            otherEnd().watch.sent(FrameType.of(message), MessageCodec.expectedBytes(message));
             at(readyAtMillis, () -> inflow.add(message));
         }
 

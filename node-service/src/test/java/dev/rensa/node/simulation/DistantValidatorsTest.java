@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Four validators with a round trip of 150 ms, and links that are narrow, missing or dead. All times are simulated. */
 class DistantValidatorsTest {
@@ -106,15 +108,16 @@ class DistantValidatorsTest {
         assertThat(payer.standstill()).map(StandstillView::code).contains("validators-missing");
     }
 
-    @Test
-    void shouldReceiveABurstOnlyOnceWhoeverLeads() {
-        network.limit(node(3), 250_000);
+    @ParameterizedTest
+    @ValueSource(longs = {250_000, 100_000, 50_000})
+    void shouldReceiveABurstOnlyOnceWhoeverLeads(long bytesPerSecond) {
+        network.limit(node(3), bytesPerSecond);
         long burstBytes = 1_000L * world.money().payments(0, 1).getFirst().size();
         for (int turn = 0; turn < 4; turn++) {
             long before = network.lineTo(node(3)).carriedBytes();
 
             pay(1_000);
-            world.runFor(5_000);
+            world.runFor(20_000);
 
             assertThat(network.lineTo(node(3)).carriedBytes() - before).isBetween(burstBytes, burstBytes * 3 / 2);
         }

@@ -21,7 +21,7 @@ class SlowLineTest {
     private final SimulatedNode source = world.nodes().getFirst();
 
     @ParameterizedTest
-    @CsvSource({"1, 2, 3000", "3, 24, 100000"})
+    @CsvSource({"1, 2, 3000", "4, 5, 125000", "3, 24, 100000"})
     void shouldCatchUpNearlyAsFastAsItsLine(int peers, int blocks, long bytesPerSecond) {
         long bytes = share(peers, blocks, 1_000);
         int dials = network.dials();
@@ -34,7 +34,8 @@ class SlowLineTest {
 
     @Test
     void shouldTakeACheckpointWhoseRootsNeedOverAMinute() {
-        share(1, 60, 1);
+        share(4, 60, 1);
+        int dials = network.dials();
         SimulatedNode newcomer = world.addJoiner();
         network.limit(newcomer, 20_000);
         // The padding takes as long as the 2 MB of roots that a large ledger has.
@@ -45,7 +46,7 @@ class SlowLineTest {
 
         assertThat(millisToCatchUp(newcomer)).isGreaterThan(PendingRequest.MAX_SILENCE_MILLIS);
         assertThat(newcomer.chain().baseHeight()).isPositive();
-        assertThat(network.dials()).isOne();
+        assertThat(network.dials()).isEqualTo(dials + 4);
     }
 
     @Test
@@ -59,7 +60,21 @@ class SlowLineTest {
 
         network.heal();
 
-        assertThat(millisToCatchUp(newcomer)).isLessThan(20_000);
+        assertThat(millisToCatchUp(newcomer)).isLessThan(40_000);
+    }
+
+    @Test
+    void shouldKeepALongAnswerThroughAStall() {
+        share(1, 2, 1_000);
+        SimulatedNode newcomer = world.addNode(Mischief.NONE);
+        network.limit(newcomer, 10_000);
+        world.runFor(10_000);
+
+        network.stall(newcomer, 12_000);
+        source.mine();
+        millisToCatchUp(newcomer);
+
+        assertThat(network.dials()).isOne();
     }
 
     /** Gives so many nodes a chain, and returns the bytes of its payments. */

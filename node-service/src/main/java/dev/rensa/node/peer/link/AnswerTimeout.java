@@ -6,7 +6,7 @@ package dev.rensa.node.peer.link;
  */
 public final class AnswerTimeout implements Timers.Cancellable {
 
-    /** A peer that only trickles holds a request no longer. It stays connected, and its late answer still counts. */
+    /** A peer that only trickles holds a request for at most this time. Its late answer still counts. */
     public static final long MAX_MILLIS = 30_000;
 
     private final Timers timers;

@@ -16,6 +16,14 @@ public final class LinkWatch {
     /** TCP repeats a lost packet about three times in this time. Two round trips are added. */
     public static final long DEAD_MILLIS = 5_000;
 
+    /** The same while a long frame may be under way, because a new connection would begin it again. */
+    private static final long DEAD_IN_TRANSFER_MILLIS = 20_000;
+
+    /** A sender cannot see how far its frame has come. One of this length counts as under way for the time below. */
+    private static final int LONG_BYTES = 64 << 10;
+
+    private static final long TRANSFER_MILLIS = 60_000;
+
     /** A PONG is never answered, and this one matches no PING. */
     public static final Message SIGN_OF_LIFE = new Message.Pong(0);
 
@@ -27,7 +35,9 @@ public final class LinkWatch {
     private volatile boolean hasNewFrame;
     private volatile boolean isDead;
     private long waitedMillis;
-    private long checkedMillis;
+    private volatile long checkedMillis;
+    private volatile long sendsUntilMillis = Long.MIN_VALUE;
+    private boolean isInFrame;
 
     /** What a check asks the connection to send. */
     public enum Due {
@@ -41,7 +51,10 @@ public final class LinkWatch {
     }
 
     /** Call it before the frame leaves. */
-    public void sent(FrameType type) {
+    public void sent(FrameType type, int bytes) {
+        if (bytes > LONG_BYTES) {
+            sendsUntilMillis = checkedMillis + TRANSFER_MILLIS;
+        }
         hasNewBytes = false;
         hasNewFrame = false;
         if (type != FrameType.PONG) {
@@ -52,6 +65,7 @@ public final class LinkWatch {
     /** Bytes have come, or none could because reading is paused. */
     public void heard() {
         hasNewBytes = true;
+        isInFrame = true;
         isWaiting = false;
         isDead = false;
         waitedMillis = 0;
@@ -59,6 +73,7 @@ public final class LinkWatch {
 
     /** The bytes have completed a frame. */
     public void received(FrameType type) {
+        isInFrame = false;
         hasNewBytes = false;
         if (type != FrameType.PONG) {
             hasNewFrame = true;
@@ -79,5 +94,11 @@ public final class LinkWatch {
 
     public boolean isDead() {
         return isDead;
+    }
+
+    /** Whether a new connection is better than waiting. */
+    public boolean shouldClose() {
+        boolean isInTransfer = isInFrame || checkedMillis < sendsUntilMillis;
+        return isDead && (!isInTransfer || waitedMillis >= DEAD_IN_TRANSFER_MILLIS);
     }
 }

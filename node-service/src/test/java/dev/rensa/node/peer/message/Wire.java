@@ -121,10 +121,14 @@ public final class Wire implements AutoCloseable {
     }
 
     public static Handshake handshake(int key, boolean dialed, byte[] binding) {
+        return handshake(key, dialed, binding, "wire/1");
+    }
+
+    public static Handshake handshake(int key, boolean dialed, byte[] binding, String agent) {
         NodeIdentity identity = PeerNode.identity(key);
         LocalTip tip = new LocalTip(0, PeerNode.NETWORK, Work.ZERO);
         Hello hello =
-                new Hello(PeerNode.NETWORK, identity.nodeKey(), Hash.ZERO, 0, Optional.empty(), "wire", "wire/1", tip);
+                new Hello(PeerNode.NETWORK, identity.nodeKey(), Hash.ZERO, 0, Optional.empty(), "wire", agent, tip);
         return new Handshake(identity, dialed, hello, binding, _ -> Optional.empty(), _ -> Optional.empty());
     }
 }

@@ -1,0 +1,49 @@
+package dev.rensa.node.snapshot;
+
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.protocol.crypto.BlockHash;
+
+/**
+ * Decides who is asked for the bucket roots. They have up to 2 MiB, so copies from all peers would crowd a slow line.
+ * One peer is asked first, and all others when it does not deliver. Writer thread only.
+ */
+final class RootsRequest {
+
+    /** A peer that only trickles delays a join by this time, and only once. */
+    private static final long ALONE_MILLIS = 120_000;
+
+    /** If no peer has a suitable state within this time, every block is applied instead. */
+    private static final long NO_STATE_MILLIS = 60_000;
+
+    /** The same while answers are arriving. */
+    private static final long SLOW_LINE_MILLIS = 900_000;
+
+    private final JoinRequests requests;
+    private long sinceMillis;
+    private boolean hasAskedOne;
+    private boolean asksAll;
+
+    RootsRequest(JoinRequests requests, long nowMillis) {
+        this.requests = requests;
+        this.sinceMillis = nowMillis;
+    }
+
+    void send(BlockHash state, long nowMillis) {
+        Message request = new Message.GetStateRoots(state);
+        long aloneMillis = requests.areBeingAnswered() ? ALONE_MILLIS : PeerLink.DELIVERY_PAUSE_MILLIS;
+        if (!asksAll && nowMillis - sinceMillis >= aloneMillis) {
+            asksAll = true;
+            sinceMillis = nowMillis;
+        }
+        for (JoinPeer peer : requests.free(state)) {
+            if ((asksAll || !hasAskedOne) && !peer.owes(request)) {
+                hasAskedOne |= requests.ask(peer, request);
+            }
+        }
+    }
+
+    boolean hasFailed(long nowMillis) {
+        return asksAll && nowMillis - sinceMillis > (requests.areBeingAnswered() ? SLOW_LINE_MILLIS : NO_STATE_MILLIS);
+    }
+}
