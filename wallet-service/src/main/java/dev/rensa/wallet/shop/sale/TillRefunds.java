@@ -124,14 +124,18 @@ public final class TillRefunds {
 
     private static Optional<Refunded> earlier(Sale sale, Part part, @Nullable String key) {
         Optional<SaleRefund> same = Optional.ofNullable(key).flatMap(it -> sale.refund(SaleRefund.id(sale, it)));
-        if (same.filter(refund -> !mayHaveCaused(part, refund)).isPresent()) {
+        same.ifPresent(refund -> requireCause(part, refund));
+        return same.or(() -> part.isWhole() ? lastOfAll(sale) : Optional.empty())
+                .filter(_ -> forgottenRest(sale, part, key).isEmpty())
+                .map(refund -> new Refunded(sale, refund.id(), true));
+    }
+
+    private static void requireCause(Part part, SaleRefund refund) {
+        if (!mayHaveCaused(part, refund)) {
             throw new ProblemException(
                     WalletProblem.IDEMPOTENCY_KEY_REUSED,
                     "this Idempotency-Key was used for another refund of this sale: use a new key for a new refund");
         }
-        return same.or(() -> part.isWhole() ? lastOfAll(sale) : Optional.empty())
-                .filter(_ -> forgottenRest(sale, part, key).isEmpty())
-                .map(refund -> new Refunded(sale, refund.id(), true));
     }
 
     /** A refund that was found in a block does not show its request. That asked for at least as much. */
@@ -211,7 +215,9 @@ public final class TillRefunds {
         if (key == null || part.isWhole()) {
             return Optional.empty();
         }
-        return ledger.unreadOf(sale, SaleRefund.id(sale, key)).map(refund -> new Refunded(sale, refund.id(), true));
+        Optional<SaleRefund> same = ledger.unreadOf(sale, SaleRefund.id(sale, key));
+        same.ifPresent(refund -> requireCause(part, refund));
+        return same.map(refund -> new Refunded(sale, refund.id(), true));
     }
 
     private Refunded begin(Seller seller, RefundOrders.Turn turn, Part part, @Nullable String key) {

@@ -397,6 +397,7 @@ class RecoveringShopTest {
 
         assertThat(cafe.refund("coat", returned, takenBack, "return").repeated())
                 .isTrue();
+        assertRefused("idempotency-key-reused", () -> cafe.refund("coat", null, 1L, "return"));
         cafe.undo("coat", null, 1L, "another");
         assertThat(cafe.balance()).isEqualTo(balance - 1);
     }
