@@ -6,7 +6,7 @@ bench_help() {
 Usage: ./rensa bench [PART…] [options]
        ./rensa bench jmh [options of JMH]      single steps, such as decoding a block
 
-Measures the named parts, by default all but soak, history, backup and up. docs/benchmarks.md has the figures.
+Measures the named parts, by default all but soak, history, backup, up and links. docs/benchmarks.md has the figures.
 "bench wallet books", "bench wallet,books" and "bench ik" are the same. Letters that look like a word need commas.
 
   a  throughput    transfers that a network confirms per second
@@ -30,21 +30,22 @@ Measures the named parts, by default all but soak, history, backup and up. docs/
   s  backup        the wallet's backup and restore with a long history
   t  sales         many tills that spend and earn points, in turn with the last release
   u  up            ./rensa up and status, in turn with the last release
+  v  links         four validators at a distance, with narrow, missing and dead links
 
 Options, with the parts that they apply to:
   --quick               small sizes, some minutes for everything
   --networks N,N        a: numbers of nodes; 4q runs part q on 4 validators (default 3,1,4q)
-  --seconds N           a, d, g, h, l, t: duration of the measurement, after a warm-up (default 60); o: 7200; q: 8
+  --seconds N           a, d, g, h, l, t: measured time, after a warm-up (default 60); o: 7200; q: 8; v: 15
   --transfers N         b, g: transfers of the chain (default 1000000)
   --accounts N          b, g: accounts of the chain (default 100000)
   --peers N             b: catch up from 1 to N peers (default 3)
-  --peers               f, q: also measure anvil, bitcoind and cometbft, if on the PATH; without parts, f and q run
+  --peers               f, q, v: also measure anvil, bitcoind and cometbft, if on the PATH; without parts, f and q run
   --nodes N,N           c: numbers of nodes (default 3,10,50)
   --store-blocks N,N    d: lengths of chains (default 10000,100000,1000000)
   --store-accounts N,N  d: numbers of accounts (default 10000,100000,1000000)
   --holders N           j: accounts with three lots each (default 1000000)
   --wallets N           k: wallets, each with one payment (default 1000000)
-  --round N             q: coin transfers of a round at full load (default 20000); p: N/4 payments per step
+  --round N             q: coin transfers of a round at full load (default 20000); p: N/4 payments per step; v: 2N
   --spacing N           o, q: least ms between blocks (default as in genesis)
   --rate N              o: steady transfers per second (default 50)
   --ages N,N            r: lengths of chains (default 10000,10000000)

@@ -13,6 +13,7 @@ import dev.rensa.bench.explorer.ExplorerBench;
 import dev.rensa.bench.explorer.LiveBench;
 import dev.rensa.bench.finality.FinalChain;
 import dev.rensa.bench.finality.FinalityBench;
+import dev.rensa.bench.finality.LinksBench;
 import dev.rensa.bench.load.Wrk;
 import dev.rensa.bench.propagation.PropagationBench;
 import dev.rensa.bench.report.Report;
@@ -150,6 +151,7 @@ public final class Bench {
                         work.resolve("up"),
                         options.sales().checkout().orElse(Path.of("")),
                         options.sales().release());
+            case 'v' -> links(report, run, options);
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);
@@ -172,6 +174,14 @@ public final class Bench {
         FinalityBench.Result rensa = bench.measureRensa();
         if (options.otherPrograms() && validators == FinalChain.VALIDATORS) {
             ConsensusComparison.run(report, directory.resolve("cometbft"), bench, rensa);
+        }
+    }
+
+    private static void links(Report report, Path directory, BenchOptions options) {
+        LinksBench bench = new LinksBench(report, directory.resolve("rensa"), options.finality());
+        bench.measureRensa();
+        if (options.otherPrograms()) {
+            ConsensusComparison.runAtADistance(report, directory.resolve("cometbft"), bench);
         }
     }
 }

@@ -219,9 +219,9 @@ final class BenchArguments {
             return otherPrograms ? "fq" : BenchParts.USUAL;
         }
         String letters = parts.stream().map(BenchParts::letters).collect(Collectors.joining());
-        if (otherPrograms && !letters.matches(".*[fmq].*")) {
+        if (otherPrograms && !letters.matches(".*[fmqv].*")) {
             throw new IllegalArgumentException(
-                    "--peers without a number compares with other programs. Add part f or q, or a number for part b.");
+                    "--peers without a number compares with other programs. Add part f, q or v, or a number for b.");
         }
         return letters;
     }

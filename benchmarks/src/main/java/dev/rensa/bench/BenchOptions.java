@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param storeAccounts (d) numbers of accounts
  * @param submissions (f) transfers in each form of a batch
  * @param singleRequests (f) single requests of a round
- * @param otherPrograms (f, q) whether Anvil, bitcoind and CometBFT are measured too
+ * @param otherPrograms (f, q, v) whether Anvil, bitcoind and CometBFT are measured too
  * @param walletTransfers (i) transfers of one account, a round
  * @param holders (j) accounts with three lots each
  * @param wallets (k) wallets, each with one payment

@@ -31,7 +31,8 @@ final class BenchParts {
             "history",
             "backup",
             "sales",
-            "up");
+            "up",
+            "links");
 
     private BenchParts() {}
 
@@ -47,7 +48,7 @@ final class BenchParts {
         if (NAMES.contains(word)) {
             return Character.toString('a' + NAMES.indexOf(word));
         }
-        if (!word.matches("[a-u]+")) {
+        if (!word.matches("[a-v]+")) {
             throw new IllegalArgumentException("bench has no part '" + word + "'.");
         }
         if (mayBeMisspelt(word)) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.bench.finality.FinalChain;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalPorts;
+import dev.rensa.network.line.Lines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -34,16 +35,34 @@ final class CometBft implements FinalChain {
 
     private final List<RpcProcess> validators = new ArrayList<>();
 
+    /** Says at which port one validator reaches the port of another. */
+    private interface Routes {
+        int port(int from, int to, int port);
+    }
+
     private CometBft() {}
 
     /** Takes a build of CometBFT. Returns once all validators are connected and have a block. */
     static CometBft start(String program, Path directory, long spacingMillis) {
+        return start(program, directory, settings(spacingMillis), (_, _, port) -> port);
+    }
+
+    /** The same at a distance. Each step of gossip costs time there, so a transaction goes to all peers. */
+    static CometBft start(String program, Path directory, long spacingMillis, Lines lines) {
+        Map<String, String> settings = settings(spacingMillis);
+        settings.keySet().removeIf(name -> name.startsWith("mempool.experimental_max_gossip"));
+        // A round of votes takes longer than the spacing, so Rensa makes no pause either.
+        settings.put("consensus.timeout_commit", "0ms");
+        return start(program, directory, settings, lines::route);
+    }
+
+    private static CometBft start(String program, Path directory, Map<String, String> settings, Routes routes) {
         run(program, "testnet", "--v", Integer.toString(VALIDATORS), "--o", directory.toString());
         List<Integer> ports = LocalPorts.free(VALIDATORS);
         CometBft chain = new CometBft();
         try {
             for (int i = 0; i < VALIDATORS; i++) {
-                chain.validators.add(start(program, directory, i, ports, spacingMillis));
+                chain.validators.add(start(program, directory, i, ports, settings, routes));
             }
             chain.validators.forEach(CometBft::awaitConsensus);
             return chain;
@@ -54,21 +73,25 @@ final class CometBft implements FinalChain {
     }
 
     private static RpcProcess start(
-            String program, Path directory, int number, List<Integer> ports, long spacingMillis) {
+            String program,
+            Path directory,
+            int number,
+            List<Integer> ports,
+            Map<String, String> settings,
+            Routes routes) {
         // Each dials only the earlier ones. Two that dial each other at once may drop both connections.
         String peers = IntStream.range(0, number)
                 .mapToObj(i -> run(
                                 program,
                                 "show-node-id",
                                 "--home",
-                                home(directory, i).toString()) + "@127.0.0.1:" + ports.get(i))
+                                home(directory, i).toString()) + "@127.0.0.1:" + routes.port(number, i, ports.get(i)))
                 .collect(Collectors.joining(","));
         Path home = home(directory, number);
         // Go collects garbage less often with as much memory as a node of Rensa has.
         List<String> command = new ArrayList<>(List.of("env", "GOGC=800", "GOMEMLIMIT=512MiB"));
-        settings(spacingMillis)
-                .forEach((name, value) ->
-                        command.add("CMT_" + name.replace('.', '_').toUpperCase(Locale.ROOT) + "=" + value));
+        settings.forEach(
+                (name, value) -> command.add("CMT_" + name.replace('.', '_').toUpperCase(Locale.ROOT) + "=" + value));
         command.addAll(List.of(
                 program,
                 "start",

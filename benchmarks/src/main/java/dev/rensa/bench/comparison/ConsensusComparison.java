@@ -3,9 +3,11 @@ package dev.rensa.bench.comparison;
 import dev.rensa.bench.finality.FinalChain;
 import dev.rensa.bench.finality.FinalityBench;
 import dev.rensa.bench.finality.FinalityBench.Result;
+import dev.rensa.bench.finality.LinksBench;
 import dev.rensa.bench.load.Programs;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
+import dev.rensa.network.line.Lines;
 import java.nio.file.Path;
 
 /** Measures CometBFT where it is installed, and compares Rensa's validators with it. */
@@ -15,8 +17,7 @@ public final class ConsensusComparison {
 
     /** Takes the figures of Rensa in the same run. */
     public static void run(Report report, Path directory, FinalityBench bench, Result rensa) {
-        if (!Programs.isInstalled(CometBft.COMMAND)) {
-            report.progress(CometBft.COMMAND + " is skipped: it is not on the PATH; see benchmarks/README.md");
+        if (!isInstalled(report)) {
             return;
         }
         Result other;
@@ -30,5 +31,23 @@ public final class ConsensusComparison {
         double p99 = rensa.latency().p99Millis() / other.latency().p99Millis();
         report.add(Figure.of("q", "time to finality, Rensa ÷ CometBFT, p50", p50, "×", ""));
         report.add(Figure.of("q", "time to finality, Rensa ÷ CometBFT, p99", p99, "×", ""));
+    }
+
+    /** Measures it on lines like those of Rensa. */
+    public static void runAtADistance(Report report, Path directory, LinksBench bench) {
+        if (isInstalled(report)) {
+            try (Lines lines = new Lines();
+                    FinalChain chain = CometBft.start(CometBft.COMMAND, directory, bench.spacingMillis(), lines)) {
+                bench.measure("CometBFT", chain, lines);
+            }
+        }
+    }
+
+    private static boolean isInstalled(Report report) {
+        boolean isInstalled = Programs.isInstalled(CometBft.COMMAND);
+        if (!isInstalled) {
+            report.progress(CometBft.COMMAND + " is skipped: it is not on the PATH; see benchmarks/README.md");
+        }
+        return isInstalled;
     }
 }
