@@ -174,10 +174,10 @@ build_check_nothing_runs() {
         || fail "The running network uses the files that would be rebuilt. Stop it first: $build_stop_command."
 }
 
-# Records in the checkout that the network of this folder runs on its jars. A checkout that cannot be written is not rebuilt.
+# Records in the checkout that the network of this folder runs on its jars. Root's files would hinder the checkout's owner.
 build_note_network() {
     local sum
-    build_has_sources || return 0
+    build_has_sources && [ -O "$root" ] || return 0
     sum=$(printf '%s' "$home" | cksum)
     { mkdir -p "$root/target/networks" && printf '%s' "$home" >"$root/target/networks/${sum%% *}"; } 2>/dev/null || true
 }

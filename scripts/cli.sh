@@ -69,10 +69,12 @@ cli_build_services() {
     # Tests and images rebuild the files that the services would run on.
     build_folder_runs "$home" '' || build_wait_for_lock
     build_is_stale || return 0
-    if build_network_runs; then
-        say "The sources are newer than the running network. $build_stop_command and ./rensa up build them."
+    if build_folder_runs "$home" ''; then
+        say "The sources are newer than the running network. ./rensa down and ./rensa up build them."
         return
     fi
+    ! build_network_runs \
+        || fail "The sources are newer than the programs, which another network uses. Add --no-build, or stop it: $build_stop_command."
     # The command line refuses wrong options before the long build. Only a likely mistake is worth a build of its own.
     if cli_is_current || { cli_has_unknown_option "$@" && cli_build; }; then
         (cli_start up "$@" --check >/dev/null) || exit

@@ -39,10 +39,12 @@ public final class AtomicFile implements Closeable {
     }
 
     public static void write(Path file, byte[] content, FileAttribute<?>... attributes) throws IOException {
-        try (AtomicFile next = new AtomicFile(file)) {
-            // The draft of an interrupted write may have other permissions.
-            Files.deleteIfExists(next.draft);
-            Files.write(Files.createFile(next.draft, attributes), content);
+        AtomicFile next = new AtomicFile(file);
+        // The draft of an interrupted write may have other permissions.
+        Files.deleteIfExists(next.draft);
+        Files.createFile(next.draft, attributes);
+        try (next) {
+            Files.write(next.draft, content, StandardOpenOption.WRITE);
             next.commit();
         }
     }

@@ -53,6 +53,7 @@ public record ChainSwap(ProcessName target, String trustedBlock, String aside) {
     public static void recover(NetworkHome home, Terminal terminal) throws IOException {
         endLeftPrograms(home);
         if (isUnfinished(home)) {
+            DataLocks.requireNoOtherUser(home, home.nodesWithChains());
             JsonObject record = JsonObject.parse(Files.readString(recordFile(home)));
             ProcessName target = ProcessName.node(record.integer("node"));
             ChainSwap swap = new ChainSwap(target, record.text("trustedBlock"), record.text("aside"));

@@ -15,7 +15,7 @@ final class DataLocks {
 
     private DataLocks() {}
 
-    /** Ask only about a service without a known process: a node does not start while this tests its lock. */
+    /** The test holds a free lock for an instant, in which a node would fail to start. So look for its process first. */
     static boolean isHeld(NetworkHome home, ProcessName name) {
         try {
             List<Path> files = name.isNode()

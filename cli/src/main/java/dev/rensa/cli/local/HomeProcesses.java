@@ -90,7 +90,11 @@ public final class HomeProcesses {
         requireFreePorts(names, network, advice);
     }
 
-    /** The caller holds the lock, so a program of a restore belongs to one that was killed. */
+    /** Refuses data that is in use elsewhere. The caller holds the lock, so a program of a restore belongs to one that was killed. */
+    public void requireNoOtherUser() throws IOException {
+        requireNoOtherUser(ProcessName.all(ProcessName.MAX_NODES));
+    }
+
     private void requireNoOtherUser(List<ProcessName> names) throws IOException {
         ChainSwap.endLeftPrograms(home);
         DataLocks.requireNoOtherUser(home, names);
@@ -261,7 +265,7 @@ public final class HomeProcesses {
         List<RunningProcess> running = running();
         stop(running, report);
         Files.deleteIfExists(home.restartMark());
-        // Without that file, only a command such as node verify has the data.
+        // Without a file with a process id, only a command such as node verify has the data.
         DataLocks.requireNoOtherUser(
                 home,
                 ProcessName.all(ProcessName.MAX_NODES).stream()
@@ -298,7 +302,7 @@ public final class HomeProcesses {
                 "Stop the network and delete its chain, its wallets and its logs in " + home.folder() + "?",
                 "Nothing was deleted.");
         try (var _ = HomeAccess.lock(home, terminal)) {
-            requireNoOtherUser(ProcessName.all(ProcessName.MAX_NODES));
+            requireNoOtherUser();
             stopAll(_ -> {});
             home.deleteNetwork();
         }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The settings that the launcher gives a process. They would override those of the user. So each one either gives way
@@ -40,16 +41,8 @@ public final class LaunchSettings {
     private static final String CERTIFICATE_KEY = "quarkus.tls.serve.key-store.pem.0.key";
 
     /** These decide who reaches a process. {@code up} restarts a process that runs with other values. */
-    private static final List<String> OF_LINKS = List.of(
-            PEER_HOST,
-            ADVERTISED_HOST,
-            PEERS,
-            MEMBERS_FILE,
-            SERVE_HOST,
-            PUBLIC_URL,
-            WALLET_URL,
-            CERTIFICATE,
-            CERTIFICATE_KEY);
+    private static final List<String> OF_LINKS =
+            List.of(PEER_HOST, ADVERTISED_HOST, PEERS, MEMBERS_FILE, SERVE_HOST, CERTIFICATE, CERTIFICATE_KEY);
 
     private static final String ONLY_LOOPBACK = "This port is open only on this machine. ./rensa up --serve ADDRESS"
             + " opens the wallet and the explorer to other devices.";
@@ -205,7 +198,10 @@ public final class LaunchSettings {
     /** Whether a process has the links to other machines that these settings would give it. */
     public boolean hasLinksOf(RunningProcess running) {
         String command = SystemProcesses.commandLine(running.handle());
-        return OF_LINKS.stream()
+        // A URL that the user has given, then or now, is no reason for a restart.
+        Stream<String> announced = Stream.of(PUBLIC_URL, WALLET_URL)
+                .filter(setting -> settings.containsKey(setting) && command.contains(" -D" + setting + "="));
+        return Stream.concat(OF_LINKS.stream(), announced)
                 .allMatch(setting -> settings.containsKey(setting)
                         ? command.contains(" -D" + setting + "=" + settings.get(setting) + " ")
                         : !command.contains(" -D" + setting + "="));

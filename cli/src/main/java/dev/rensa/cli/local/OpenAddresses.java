@@ -14,18 +14,38 @@ import java.util.stream.Collectors;
 public record OpenAddresses(ProcessName name, Optional<String> announced, int port, List<InetAddress> addresses) {
 
     /** Empty if the service has no such port, does not answer, or is of a release before 0.6. */
-    public static Optional<OpenAddresses> ask(ProcessName name, NetworkSettings network) {
-        Optional<String> announced = network.links()
-                .find(name.isNode() ? LinkEntry.LISTEN : LinkEntry.SERVE)
-                .filter(_ -> name.number() <= 1);
+    static Optional<OpenAddresses> ask(ProcessName name, NetworkSettings network) {
+
         return HealthProbe.read(network.management(name).resolve("/q/listening"))
                 .map(report -> new OpenAddresses(
                         name,
-                        announced,
+                        announced(name, network),
                         report.integer("port"),
                         report.texts("addresses").stream()
                                 .map(InetAddress::ofLiteral)
                                 .toList()));
+    }
+
+    /** The report of a service, or without one what its settings would open now. */
+    public static OpenAddresses askOrExpect(ProcessName name, NetworkHome home) {
+        NetworkSettings network = home.settings();
+        return ask(name, network).orElseGet(() -> {
+            Optional<String> bound = name.isNode()
+                    ? network.links().peerHost(home.hasMembers())
+                    : network.links().serveHost();
+            int port = name.isNode() ? network.peerPort(name) : network.httpPort(name);
+            return new OpenAddresses(
+                    name,
+                    announced(name, network),
+                    port,
+                    bound.flatMap(HostAddresses::own).stream().toList());
+        });
+    }
+
+    private static Optional<String> announced(ProcessName name, NetworkSettings network) {
+        return network.links()
+                .find(name.isNode() ? LinkEntry.LISTEN : LinkEntry.SERVE)
+                .filter(_ -> !name.isNode() || name.equals(ProcessName.FIRST_NODE));
     }
 
     /** A sentence with the addresses of this machine that others may reach. */
@@ -41,14 +61,20 @@ public record OpenAddresses(ProcessName name, Optional<String> announced, int po
     public Optional<String> problem() {
         return announced
                 .filter(host -> addresses.isEmpty() || (isOnlyLocal() && !isLoopback(host)))
-                .map(host -> "No other machine reaches " + name + " at " + host
-                        + ". Either the port is taken, or this machine lacks that address now. " + ofMachine()
-                        + " The service keeps trying. ./rensa up " + (name.isNode() ? "--listen" : "--serve")
-                        + " ADDRESS chooses another address.");
+                .map(host -> "No other machine reaches " + name + " at " + host + ". " + advice(host));
     }
 
-    /** The line of {@code status}; empty for a service that is meant only for this machine. */
-    Optional<String> describe() {
+    private String advice(String host) {
+        String command = "./rensa up " + (name.isNode() ? "--listen " : "--serve ");
+        return addresses.isEmpty()
+                ? "Either the port is taken, or this machine lacks that address now. " + ofMachine()
+                        + " The service keeps trying. " + command + "ADDRESS chooses another address."
+                : "That name means loopback here. " + command + host
+                        + " --all-addresses opens the port in every network of this machine.";
+    }
+
+    /** The line of {@code up} and {@code status}; empty for a service that is meant only for this machine. */
+    public Optional<String> describe() {
         if (announced.isEmpty() && isOnlyLocal()) {
             return Optional.empty();
         }
@@ -56,7 +82,8 @@ public record OpenAddresses(ProcessName name, Optional<String> announced, int po
                 .map(address -> address.isAnyLocalAddress() ? "all addresses" : HostAddresses.text(address))
                 .collect(Collectors.joining(", "));
         String others = announced
-                .filter(host -> !host.equals(places))
+                .filter(host ->
+                        HostAddresses.literal(host).filter(addresses::contains).isEmpty())
                 .map(host -> " It announces " + host + ".")
                 .orElse("");
         return problem().or(() -> Optional.of(name + " listens on port " + port + " at " + places + "." + others));
@@ -66,7 +93,8 @@ public record OpenAddresses(ProcessName name, Optional<String> announced, int po
         return addresses.stream().allMatch(InetAddress::isLoopbackAddress);
     }
 
-    private static boolean isLoopback(String host) {
+    /** Whether a host means loopback on every machine. */
+    public static boolean isLoopback(String host) {
         return HostAddresses.literal(host).map(InetAddress::isLoopbackAddress).orElse(host.equals("localhost"));
     }
 }

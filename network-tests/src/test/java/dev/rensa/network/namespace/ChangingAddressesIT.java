@@ -23,6 +23,8 @@ class ChangingAddressesIT {
         try (Office office = new Office(work, "shop", "tablet")) {
             Computer shop = office.computer("shop");
             Computer tablet = office.computer("tablet");
+            assertThat(shop.attempt("./rensa up --listen ledger.tablet.example").output())
+                    .contains("Nothing was started");
             shop.run("./rensa up --quorum 1 --nodes 1 --listen " + FIRST + " --serve " + FIRST);
             assertThat(shop.run("./rensa status")).contains("node-1 listens on port 7401 at " + FIRST + ".");
 

@@ -56,6 +56,8 @@ class UpAndDownIT {
                     .noneMatch(line -> line.startsWith("\tat "));
         }
 
+        requireLocksToShowTheServices();
+
         Path renamed = home.resolveSibling(home.getFileName() + "-renamed");
         Files.move(home, renamed);
         try {
@@ -94,6 +96,17 @@ class UpAndDownIT {
         assertThat(up.output()).contains("wallet     is healthy").doesNotContain("JAVA_TOOL_OPTIONS");
         assertThat(home.resolve("log/wallet.log")).content().contains("Using G1");
         assertThat(withG1.run("status").succeeded()).isTrue();
+    }
+
+    private void requireLocksToShowTheServices() throws IOException {
+        Path hidden = Files.move(home.resolve("run"), home.resolve("hidden"));
+        try {
+            assertThat(rensa.run("status").output().lines())
+                    .filteredOn(line -> line.contains("runs elsewhere"))
+                    .hasSize(3);
+        } finally {
+            Files.move(hidden, home.resolve("run"));
+        }
     }
 
     private List<String> log(String name) throws IOException {

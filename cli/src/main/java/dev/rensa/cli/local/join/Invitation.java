@@ -23,8 +23,8 @@ public final class Invitation {
     public static Optional<String> line(NetworkHome home) throws IOException {
         NetworkSettings network = home.settings();
         Optional<Endpoint> address = network.peerAddress()
-                .filter(_ -> OpenAddresses.ask(ProcessName.FIRST_NODE, network)
-                        .flatMap(OpenAddresses::problem)
+                .filter(_ -> OpenAddresses.askOrExpect(ProcessName.FIRST_NODE, home)
+                        .problem()
                         .isEmpty());
         if (address.isEmpty()) {
             return Optional.empty();

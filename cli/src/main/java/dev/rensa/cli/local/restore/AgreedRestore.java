@@ -57,6 +57,7 @@ public record AgreedRestore(String value) {
             throw CommandFailure.usage(home.folder() + " holds no quorum network. Join it with ./rensa up --join.");
         }
         try (var _ = HomeAccess.lock(home, terminal)) {
+            new HomeProcesses(home, terminal).requireNoOtherUser();
             ChainSwap.recover(home, terminal);
             if (!isDone(home)) {
                 if (new HomeProcesses(home, terminal).anyRuns()

@@ -88,6 +88,7 @@ public final class NetworkRestore {
         boolean wasRunning;
         JsonObject result;
         try (var _ = HomeAccess.lock(home, terminal)) {
+            processes.requireNoOtherUser();
             ChainSwap.recover(home, terminal);
             wasRunning = processes.anyRuns() || Files.exists(home.restartMark());
             requireRoomForNewerBlocks();

@@ -6,6 +6,7 @@ import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.OpenAddresses;
 import dev.rensa.cli.local.OutsideLinks;
 import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.host.HostAddresses;
 import dev.rensa.protocol.member.Endpoint;
 import dev.rensa.protocol.member.MemberLine;
@@ -47,7 +48,7 @@ final class AddressOptions {
     @Option(
             names = "--all-addresses",
             description = "with --listen or --serve: only announce ADDRESS, and open the port at all addresses of"
-                    + " this machine, as a router, a cloud or WSL needs it")
+                    + " this machine. Use it behind a router, in a cloud or in WSL")
     boolean opensAll;
 
     @Option(names = "--certificate", paramLabel = "FILE", description = "with --serve: a PEM certificate for HTTPS")
@@ -61,6 +62,8 @@ final class AddressOptions {
     @Option(names = "--no-serve", description = "close them again, and forget the certificate")
     boolean stopsServing;
 
+    private boolean hasForeignName;
+
     /** In a closed network the peer port may lie behind a router. */
     OutsideLinks applyTo(OutsideLinks last, boolean isClosed) throws IOException {
         if ((listen != null && stopsListening) || (serve != null && stopsServing)) {
@@ -72,6 +75,16 @@ final class AddressOptions {
         return withCertificate(withServing(withListening(last, isClosed)));
     }
 
+    /** The public name of a cloud machine looks like the name of a colleague's machine. */
+    void confirmForeignName(Terminal terminal) {
+        if (hasForeignName && !opensAll) {
+            terminal.confirm(
+                    listen
+                            + " leads to no address of this machine. Does a router or a cloud forward it here, and should the peer port open at all addresses?",
+                    "Nothing was started.");
+        }
+    }
+
     private OutsideLinks withListening(OutsideLinks links, boolean isClosed) {
         if (listen == null) {
             return stopsListening ? links.with(LinkEntry.LISTEN, null).with(LinkEntry.LISTEN_EVERYWHERE, null) : links;
@@ -79,9 +92,10 @@ final class AddressOptions {
         boolean hasPort = listen.contains(":") && HostAddresses.literal(listen).isEmpty();
         Optional<Endpoint> whole = hasPort ? Optional.of(MemberLine.parseAddress(listen)) : Optional.empty();
         String host = host("--listen", whole.map(Endpoint::host).orElse(listen));
-        boolean isKnownName = HostAddresses.literal(host).isEmpty()
-                && !HostAddresses.resolve(host).isEmpty();
-        if (!isClosed && !opensAll && !isKnownName) {
+        hasForeignName = HostAddresses.literal(host).isEmpty()
+                && !HostAddresses.resolve(host).isEmpty()
+                && HostAddresses.own(host).isEmpty();
+        if (!isClosed && !opensAll && !hasForeignName) {
             requireOwn(host);
         }
         OutsideLinks listening =
@@ -113,10 +127,12 @@ final class AddressOptions {
                 && HostAddresses.own(host)
                         .filter(InetAddress::isLoopbackAddress)
                         .isPresent();
-        if (isLocalName || host.equals(NetworkSettings.HOST)) {
+        if (isLocalName || HostAddresses.resolve(host).contains(InetAddress.ofLiteral(NetworkSettings.HOST))) {
             throw CommandFailure.usage("No tablet can reach " + host
                     + ", which means loopback here. Give another address of this machine. " + OpenAddresses.ofMachine()
-                    + (isLocalName ? " If the tablets know this machine by that name, add --all-addresses." : ""));
+                    + (isLocalName && !OpenAddresses.isLoopback(host)
+                            ? " If the tablets know this machine by that name, add --all-addresses."
+                            : ""));
         }
     }
 
@@ -140,12 +156,12 @@ final class AddressOptions {
                 .with(LinkEntry.CERTIFICATE_KEY, certificateKey.toAbsolutePath());
     }
 
-    private static String host(String option, String text) {
+    private String host(String option, String text) {
         String host = text.toLowerCase(Locale.ROOT).replaceFirst("^\\[(.*)]$", "$1");
         boolean isUsable = HostAddresses.literal(host)
                 .map(address -> !address.isAnyLocalAddress() && !address.isMulticastAddress())
                 .orElse(!host.contains(":"));
-        if (!isUsable || !Endpoint.isHost(host)) {
+        if (!isUsable || (opensAll && OpenAddresses.isLoopback(host)) || !Endpoint.isHost(host)) {
             throw CommandFailure.usage(option + " takes the address at which others reach this machine, not '" + text
                     + "'. " + OpenAddresses.ofMachine());
         }

@@ -95,6 +95,9 @@ public final class NetworkStart {
         }
         plan.apply(options.addresses);
         NetworkSettings network = check(plan);
+        if (!plan.isClosed() && !options.onlyChecks) {
+            options.addresses.confirmForeignName(terminal);
+        }
         if (founding != null && !options.onlyChecks) {
             founding.agree();
         }

@@ -71,9 +71,8 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
     }
 
     private void showTill() throws IOException {
-        if (network.links().has(LinkEntry.SERVE) && !warnIfClosed(ProcessName.WALLET)) {
+        if (network.links().has(LinkEntry.SERVE) && showAddresses(ProcessName.WALLET)) {
             String till = network.servedUrl(ProcessName.WALLET).orElseThrow() + "/till";
-            terminal.say("");
             terminal.say("Tablets and phones reach these addresses. docs/shop.md shows how a till gets its key.");
             terminal.say(row("till", till));
             if (LaunchSettings.mayServe(ProcessName.EXPLORER, home)) {
@@ -99,10 +98,9 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
 
     private void showInvitation() throws IOException {
         Optional<String> host = network.links().find(LinkEntry.LISTEN);
-        if (host.isEmpty() || warnIfClosed(ProcessName.FIRST_NODE)) {
+        if (host.isEmpty() || !showAddresses(ProcessName.FIRST_NODE)) {
             return;
         }
-        terminal.say("");
         terminal.say(
                 home.hasMembers()
                         ? "A newcomer joins with this line, after your ./rensa members add:"
@@ -110,9 +108,12 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
         terminal.say(Invitation.line(home).orElse("node-1 does not answer at the moment. Repeat ./rensa up."));
     }
 
-    private boolean warnIfClosed(ProcessName name) {
-        Optional<String> problem = OpenAddresses.ask(name, network).flatMap(OpenAddresses::problem);
-        problem.ifPresent(terminal::note);
-        return problem.isPresent();
+    /** Says where a service listens, and returns whether other machines can reach it. */
+    private boolean showAddresses(ProcessName name) {
+        OpenAddresses open = OpenAddresses.askOrExpect(name, home);
+        boolean isOpen = open.problem().isEmpty();
+        terminal.say("");
+        open.describe().ifPresent(isOpen ? terminal::say : terminal::note);
+        return isOpen;
     }
 }
