@@ -13,6 +13,9 @@ final class RootsRequest {
     /** A peer that only trickles delays a join by this time, and only once. */
     private static final long ALONE_MILLIS = 120_000;
 
+    /** An answer that has begun may pause for this time, as on a line that loses packets. */
+    private static final long STALL_MILLIS = 20_000;
+
     /** If no peer has a suitable state within this time, every block is applied instead. */
     private static final long NO_STATE_MILLIS = 60_000;
 
@@ -21,18 +24,26 @@ final class RootsRequest {
 
     private final JoinRequests requests;
     private long sinceMillis;
+    private long heardMillis;
+    private boolean hasHeard;
     private boolean hasAskedOne;
     private boolean asksAll;
 
     RootsRequest(JoinRequests requests, long nowMillis) {
         this.requests = requests;
         this.sinceMillis = nowMillis;
+        this.heardMillis = nowMillis;
     }
 
     void send(BlockHash state, long nowMillis) {
         Message request = new Message.GetStateRoots(state);
-        long aloneMillis = requests.areBeingAnswered() ? ALONE_MILLIS : PeerLink.DELIVERY_PAUSE_MILLIS;
-        if (!asksAll && nowMillis - sinceMillis >= aloneMillis) {
+        if (requests.areBeingAnswered()) {
+            heardMillis = nowMillis;
+            hasHeard = true;
+        }
+        long pauseMillis = hasHeard ? STALL_MILLIS : PeerLink.DELIVERY_PAUSE_MILLIS;
+        if (!asksAll && (nowMillis - heardMillis >= pauseMillis || nowMillis - sinceMillis >= ALONE_MILLIS)) {
+            heardMillis = nowMillis;
             asksAll = true;
             sinceMillis = nowMillis;
         }
@@ -44,6 +55,6 @@ final class RootsRequest {
     }
 
     boolean hasFailed(long nowMillis) {
-        return asksAll && nowMillis - sinceMillis > (requests.areBeingAnswered() ? SLOW_LINE_MILLIS : NO_STATE_MILLIS);
+        return asksAll && (nowMillis - heardMillis > NO_STATE_MILLIS || nowMillis - sinceMillis > SLOW_LINE_MILLIS);
     }
 }

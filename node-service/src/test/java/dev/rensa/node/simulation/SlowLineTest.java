@@ -2,7 +2,6 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.peer.link.PendingRequest;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.transaction.Transaction;
@@ -32,8 +31,9 @@ class SlowLineTest {
         assertThat(network.dials()).isEqualTo(dials + peers);
     }
 
-    @Test
-    void shouldTakeACheckpointWhoseRootsNeedOverAMinute() {
+    @ParameterizedTest(name = "stalls of {0} ms")
+    @CsvSource({"0", "3500"})
+    void shouldTakeACheckpointWhoseRootsNeedOverAMinute(int stallMillis) {
         share(4, 60, 1);
         int dials = network.dials();
         SimulatedNode newcomer = world.addJoiner();
@@ -44,7 +44,13 @@ class SlowLineTest {
                 ? Stream.concat(padding.stream(), Stream.of(message)).toList()
                 : List.of(message));
 
-        assertThat(millisToCatchUp(newcomer)).isGreaterThan(PendingRequest.MAX_SILENCE_MILLIS);
+        for (int pauseMillis : List.of(15_000, 70_000)) {
+            world.runFor(pauseMillis);
+            network.stall(newcomer, stallMillis);
+        }
+
+        assertThat(newcomer.height()).isZero();
+        assertThat(millisToCatchUp(newcomer)).isLessThan(60_000);
         assertThat(newcomer.chain().baseHeight()).isPositive();
         assertThat(network.dials()).isEqualTo(dials + 4);
     }
