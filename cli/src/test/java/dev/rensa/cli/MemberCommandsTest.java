@@ -42,13 +42,13 @@ class MemberCommandsTest {
     @Test
     void shouldAddReadmitAndRemoveAMemberAndKeepTheOtherLines() {
         assertThat(members("add shop=" + SHOP).status()).isZero();
-        assertThat(file).hasContent(LIST + "shop=" + SHOP_TEXT + "\n# revision 1");
+        assertThat(file).hasContent(LIST + "shop=" + SHOP_TEXT + " # added in revision 1\n# revision 1");
         assertThat(members("list --json").status()).isZero();
 
         knows("'listed':true", "'role':'voted-out','removedAt':7");
         assertThat(members("add shop=" + SHOP + " --node-url " + node.url()).status())
                 .isZero();
-        assertThat(file).hasContent(LIST + "shop=" + SHOP_TEXT + " reader-after=7\n# revision 2");
+        assertThat(file).hasContent(LIST + "shop=" + SHOP_TEXT + " reader-after=7 # added in revision 2\n# revision 2");
 
         assertThat(members("remove " + SHOP_TEXT).status()).isZero();
         assertThat(file).hasContent(LIST + "# revision 3");

@@ -46,8 +46,10 @@ record MemberListFile(Path path) {
             Map<PublicKey, Long> marks = new HashMap<>(list.readersAfter());
             removedAt.ifPresent(height -> marks.put(member.key(), height));
             String line = new MemberList(List.of(member), marks).toText().strip();
+            long revision = ListRevision.of(text) + 1;
             if (list.byName(member.name()).map(MemberLine::key).equals(Optional.of(member.key()))) {
-                return joined(text.lines().map(old -> isOf(member, old) ? line + commentOf(old) : old));
+                return joined(text.lines()
+                        .map(old -> isOf(member, old) ? ListRevision.stamp(line + commentOf(old), revision) : old));
             }
             try {
                 var _ = list.with(member);
@@ -57,7 +59,7 @@ record MemberListFile(Path path) {
                         : "";
                 throw new CommandFailure(ExitStatus.USAGE, e.code(), e.getMessage() + advice);
             }
-            return joined(Stream.concat(text.lines(), Stream.of(line)));
+            return joined(Stream.concat(text.lines(), Stream.of(ListRevision.stamp(line, revision))));
         });
     }
 

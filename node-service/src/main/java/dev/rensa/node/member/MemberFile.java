@@ -87,7 +87,7 @@ public final class MemberFile {
     private void apply(Reading reading) {
         long revision = ListRevision.of(reading.text());
         Optional<String> found = reading.fault()
-                .or(() -> history.objection(reading.list(), revision).filter(_ -> staysRemoved))
+                .or(() -> history.objection(reading.list(), reading.text()).filter(_ -> staysRemoved))
                 .map(fault -> describe(fault) + " The last good list stays in force.");
         if (!found.equals(problem)) {
             found.ifPresentOrElse(LOG::warn, () -> LOG.infof("The list of members %s can be used again", file));

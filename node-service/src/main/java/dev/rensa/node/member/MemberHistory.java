@@ -1,54 +1,63 @@
 package dev.rensa.node.member;
 
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.member.ListRevision;
 import dev.rensa.protocol.member.MemberList;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Recognises a list of members that is older than the one in force.
+ * Recognises a list of members that is older than the one in force, or was made from such a list.
  *
- * @param removed the keys that were removed in this revision, in hexadecimal. An edit by hand may keep the revision
+ * @param removed for each removed key in hexadecimal, the first revision in force without it
  */
-record MemberHistory(long revision, Set<String> removed) {
+record MemberHistory(long revision, Map<String, Long> removed) {
 
-    private static final String REMOVED = "# removed ";
+    private static final Pattern REMOVED = Pattern.compile("(?m)^# removed ([0-9a-f]+) ([0-9]{1,18})$");
 
     /** Reads the comments that {@link #addTo} has written. */
     static MemberHistory of(String list) {
         return new MemberHistory(
                 ListRevision.of(list),
-                list.lines()
-                        .filter(line -> line.startsWith(REMOVED))
-                        .map(line -> line.substring(REMOVED.length()))
-                        .collect(Collectors.toSet()));
+                REMOVED.matcher(list)
+                        .results()
+                        .collect(Collectors.toMap(
+                                line -> line.group(1), line -> Long.parseLong(line.group(2)), Math::max)));
     }
 
     String addTo(String list) {
-        return ListRevision.set(
-                list + removed.stream().map(key -> REMOVED + key + "\n").collect(Collectors.joining()), revision);
+        String comments = removed.entrySet().stream()
+                .map(each -> "# removed " + each.getKey() + " " + each.getValue() + "\n")
+                .collect(Collectors.joining());
+        return ListRevision.set(list + comments, revision);
     }
 
-    /** Why a list with this revision is an earlier one, and what to do. */
-    Optional<String> objection(MemberList list, long itsRevision) {
-        Optional<String> sign = itsRevision < revision
-                ? Optional.of("It is older than the list in force")
-                : list.members().stream()
-                        .filter(member -> itsRevision == revision
-                                && removed.contains(member.key().toHex()))
-                        .findFirst()
-                        .map(member -> "It names the removed member " + member.name());
-        return sign.map(
-                it -> it + ", as after a rollback. Install the present list. If this list is right, add the line '"
-                        + ListRevision.line(revision + 1) + "' to it.");
+    /** Why a list with this text is an earlier one, and what to do. */
+    Optional<String> objection(MemberList list, String text) {
+        String advice = ", as after a rollback. Install the present list. If this list is right, ";
+        if (ListRevision.of(text) < revision) {
+            return Optional.of("It is older than the list in force" + advice + "add the line '"
+                    + ListRevision.line(revision + 1) + "' to it.");
+        }
+        return list.members().stream()
+                .filter(member -> isStillRemoved(member.key(), text))
+                .findFirst()
+                .map(member -> "It names the removed member " + member.name() + advice
+                        + "add that member again with `rensa members add`.");
+    }
+
+    private boolean isStillRemoved(PublicKey key, String text) {
+        Long since = removed.get(key.toHex());
+        return since != null && ListRevision.addedIn(text, key) <= since;
     }
 
     /** The history after one list has replaced another. */
     MemberHistory after(MemberList former, MemberList next, long nextRevision) {
-        Set<String> keys = new TreeSet<>(nextRevision == revision ? removed : Set.of());
-        former.members().forEach(member -> keys.add(member.key().toHex()));
+        Map<String, Long> keys = new TreeMap<>(removed);
+        former.members().forEach(member -> keys.put(member.key().toHex(), nextRevision));
         next.members().forEach(member -> keys.remove(member.key().toHex()));
         return new MemberHistory(nextRevision, keys);
     }

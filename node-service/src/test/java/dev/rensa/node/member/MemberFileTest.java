@@ -50,7 +50,7 @@ class MemberFileTest {
         assertThat(file.problem()).isEmpty();
     }
 
-    /** A list is written as its revision, with a + if it names the shop. */
+    /** A list is written as its revision, with a + if it names the shop. The revision that added it may follow. */
     @ParameterizedTest
     @CsvSource({
         "true,  0+ 1 0+,    1,  true",
@@ -59,7 +59,9 @@ class MemberFileTest {
         "true,  0+ 1 1+,    1,  true",
         "true,  0 1+ 0,     1+, true",
         "true,  0 1+ 0 1+,  1+, false",
-        "true,  0+ 1 2+,    2+, false",
+        "true,  0+ 1 2 3+,  2,  true",
+        "true,  1+1 2 3+1,  2,  true",
+        "true,  0+ 1 2+2,   2+, false",
         "false, 0+ 1 0+,    0+, false"
     })
     void shouldRefuseAnEarlierListAlsoOverARestart(
@@ -81,7 +83,8 @@ class MemberFileTest {
     }
 
     private static String textOf(String list) {
-        String members = list.endsWith("+") ? BANK + "\r\n" + SHOP : BANK;
+        String stamp = list.length() > 2 ? " # added in revision " + list.charAt(2) : "";
+        String members = list.contains("+") ? BANK + "\r\n" + SHOP + stamp : BANK;
         return list.startsWith("0") ? members : "# revision " + list.charAt(0) + "\r\n" + members;
     }
 
