@@ -53,6 +53,7 @@ Options, with the parts that they apply to:
   --databases NAMES     k, t: databases of the wallet (default sqlite,postgresql)
   --rows NAMES          t: what is measured (default main,spend,latency,blocks); also redemption, replicas and long
   --sales N             t: sales of the row long (default 200000)
+  --warm-ups N          t: most rounds that wait for quiet JIT compilers (default 60)
   --against FOLDER      t, u: a packaged checkout, or none (default: the last release, built once; none with --quick)
   --checkout FOLDER     t, u: a packaged checkout to measure instead of this one
   --jfr FOLDER          t: write flight recordings of the wallet and a node, for each row

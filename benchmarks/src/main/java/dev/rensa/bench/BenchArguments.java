@@ -88,6 +88,9 @@ final class BenchArguments {
     @Option(names = "--sales")
     private @Nullable Integer sales;
 
+    @Option(names = "--warm-ups")
+    private @Nullable Integer warmUps;
+
     @Option(names = "--checkout")
     private @Nullable Path checkout;
 
@@ -186,7 +189,7 @@ final class BenchArguments {
                 rows,
                 quick ? 300 : 2_000,
                 warmUp,
-                quick ? 1 : 60,
+                requireNonNullElse(warmUps, quick ? 1 : 60),
                 requireNonNullElse(sales, quick ? 5_000 : 200_000),
                 Optional.ofNullable(checkout).map(BenchArguments::packaged),
                 release(),
