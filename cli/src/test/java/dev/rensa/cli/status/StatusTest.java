@@ -44,7 +44,7 @@ class StatusTest {
     @CsvSource({
         "votes-lost, validators resume, 'explains its risk and asks first):\n    rensa validators resume'",
         "ledger-lost, restore FOLDER, rensa restore FOLDER",
-        "certificate-expired, reset --yes, rensa kill node-1 && rensa start node-1"
+        "certificate-expired, reset --yes, node-1 is fedcba98."
     })
     void shouldEndWithAKnownCommandThatEndsTheStandstill(String code, String command, String last) throws IOException {
         String validators = """
