@@ -25,7 +25,7 @@ public record RunningProcess(ProcessName name, ProcessHandle handle, boolean was
         if (process.isEmpty()) {
             return Optional.empty();
         }
-        String command = SystemProcesses.commandLine(process.get());
+        String command = SystemProcesses.awaitCommandLine(process.get());
         String mark = " -D" + name.kind().dataSetting() + "=";
         if (command.contains(mark + home.data(name) + " ")) {
             return Optional.of(new RunningProcess(name, process.get(), false));

@@ -18,6 +18,9 @@ final class SystemProcesses {
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final boolean HAS_PROC = Files.isDirectory(Path.of("/proc/self"));
 
+    /** A thread of the kernel never has arguments. */
+    private static final int MAX_LOOKS = 50;
+
     private SystemProcesses() {}
 
     /** The arguments, each followed by a space. Java omits long ones on Linux, and those of other users on macOS. */
@@ -31,6 +34,16 @@ final class SystemProcesses {
         } catch (IOException _) {
             return process.info().commandLine().orElse("") + " ";
         }
+    }
+
+    /** The same for a service, which replaces its program twice when it starts. The arguments are empty meanwhile. */
+    static String awaitCommandLine(ProcessHandle process) {
+        String found = commandLine(process);
+        for (int look = 1; found.isEmpty() && look < MAX_LOOKS && !hasEnded(process); look++) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            found = commandLine(process);
+        }
+        return found;
     }
 
     /** Waits for at most {@link #STOP_TIME}, and tells whether the process has released its ports and locks. */
