@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.fixture.Patience;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.discovery.AddressBook;
+import dev.rensa.node.discovery.JdkTimer;
 import dev.rensa.node.peer.HostLookups;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.node.peer.link.PeerLink;
@@ -22,9 +23,11 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a node searches for peers. The nodes listen on loopback. */
+@ExtendWith(JdkTimer.class)
 class PeerSearchTest {
 
     private final Vertx vertx = Vertx.vertx();

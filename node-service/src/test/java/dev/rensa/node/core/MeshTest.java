@@ -7,6 +7,7 @@ import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.discovery.Candidate;
 import dev.rensa.node.discovery.Discovery;
 import dev.rensa.node.discovery.ExchangeSource;
+import dev.rensa.node.discovery.JdkTimer;
 import dev.rensa.node.discovery.OwnAddresses;
 import dev.rensa.node.discovery.StaticSource;
 import dev.rensa.node.peer.DialOutcome;
@@ -51,9 +52,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole networks over real sockets: transports, peer exchange and discovery, with one address to begin from. */
+@ExtendWith(JdkTimer.class)
 class MeshTest {
 
     private static final Vertx VERTX = Vertx.vertx();

@@ -30,11 +30,13 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Discovery with a clock that stands still and a network that is a function. */
+@ExtendWith(JdkTimer.class)
 class DiscoveryTest {
 
     private static final long INTERVAL_MILLIS = 20_000;

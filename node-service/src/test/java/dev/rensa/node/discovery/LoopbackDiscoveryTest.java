@@ -34,9 +34,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Discovery over real sockets. */
+@ExtendWith(JdkTimer.class)
 class LoopbackDiscoveryTest {
 
     private static final Vertx VERTX = Vertx.vertx();
