@@ -12,7 +12,7 @@ class SystemProcessesTest {
 
     @Test
     void shouldKnowAProcessWhileItReplacesItsProgram() throws IOException {
-        Process process = new ProcessBuilder(("env ".repeat(30) + "sleep 600").split(" ", -1)).start();
+        Process process = new ProcessBuilder(("env ".repeat(1_000) + "sleep 600").split(" ", -1)).start();
         try {
             String command;
             do {
