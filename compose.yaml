@@ -5,7 +5,8 @@
 #   curl http://127.0.0.1:8081/status                   node-1; the others at 8082 and 8083
 #   http://127.0.0.1:8070                               the explorer's page
 #
-# There is no name that stands for all nodes here, so they find each other by probing addresses. See docs/discovery.md.
+# There is no name that stands for all nodes here, so they find each other by probing addresses.
+# See docs/start/discovery.md.
 
 x-service: &service
   restart: unless-stopped

@@ -6,7 +6,8 @@ bench_help() {
 Usage: ./rensa bench [PART…] [options]
        ./rensa bench jmh [options of JMH]      single steps, such as decoding a block
 
-Measures the named parts, by default all but soak, history, backup, up and links. docs/benchmarks.md has the figures.
+Measures the named parts, by default all but soak, history, backup, up and links.
+docs/reference/benchmarks.md has the figures.
 "bench wallet books", "bench wallet,books" and "bench ik" are the same. Letters that look like a word need commas.
 
   a  throughput    transfers that a network confirms per second

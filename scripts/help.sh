@@ -5,7 +5,7 @@ help_command() {
         test | images | environment) "help_$1" ;;
         bench) bench_help ;;
         help | -h | --help) usage ;;
-        install) help_short "install $INSTALL_OPTIONS" "Installs the Java library and its JUnit extension for your own Maven projects. See docs/client.md." \
+        install) help_short "install $INSTALL_OPTIONS" "Installs the Java library and its JUnit extension for your own Maven projects. See docs/build/client.md." \
             "--maven-repository deploys them to that repository instead. ID names its server in ~/.m2/settings.xml." ;;
         native) help_short 'native [node] [wallet] [explorer]' "Builds native programs, with GRAALVM_HOME or in a container." ;;
         kind | minikube) help_local_cluster "$1" ;;

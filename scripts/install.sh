@@ -43,7 +43,7 @@ install_deploy() {
         -Dmaven.install.skip -DdeployAtEnd "-DaltDeploymentRepository=$1" \
         || fail "The library could not be deployed.$advice"
     say "dev.rensa:rensa-client and dev.rensa:rensa-client-junit $(RENSA_TAG='' images_tag) are in ${1#*::}."
-    say "The extension also needs the archive of this version. See docs/client.md."
+    say "The extension also needs the archive of this version. See docs/build/client.md."
 }
 
 # The extension expects the layout of a checkout. It never sees half a copy, because the folder is renamed at the end.

@@ -72,7 +72,7 @@ local_cluster_up() {
     "$helm" upgrade --help ${helm_options[@]+"${helm_options[@]}"} >/dev/null || local_cluster_usage "Helm refuses an option."
     local_images_find
     [ -z "$unbuilt" ] || build_check_nothing_runs
-    "${program}_start" || local_cluster_fail "The cluster could not be started. The reason is above; see also docs/local-cluster.md."
+    "${program}_start" || local_cluster_fail "The cluster could not be started. The reason is above; see also docs/start/local-cluster.md."
     say "Waiting for the cluster …"
     local_release_await local_cluster_read_ranges \
         || local_cluster_fail "The cluster runs, but does not answer. Restart $container_program, and repeat the command; the ledger stays."

@@ -26,7 +26,7 @@ genesis:
   networkHash: ""
 
 members:
-  # -- The list of members, from `--set-file members.list=members.txt`. It closes the network to all others. A change restarts no pod (docs/members-kubernetes.md)
+  # -- The list of members, from `--set-file members.list=members.txt`. It closes the network to all others. A change restarts no pod (docs/operate/members-kubernetes.md)
   list: ""
   # -- This member's name in the list, which is that of pod 0. Further pods are `NAME-1`, `NAME-2` and so on
   name: ""
@@ -72,17 +72,17 @@ node:
     tag: ""
     # -- Digest (`sha256:…`), instead of a tag
     digest: ""
-  # -- Further settings of a node (docs/operations-node.md), such as `rensa.mempool.max-bytes: 134217728`
+  # -- Further settings of a node (docs/operate/node.md), such as `rensa.mempool.max-bytes: 134217728`
   config: {}
   discovery:
     dns:
-      # -- Whether nodes find each other by the DNS records of the headless Service (docs/discovery.md)
+      # -- Whether nodes find each other by the DNS records of the headless Service (docs/start/discovery.md)
       enabled: true
     probe:
       # -- Pod ranges in which nodes look for each other by TCP probes of port 7400, such as `[10.244.0.0/24]`; empty for no probing. Ask the cluster's owners first, because it looks like a port scan
       cidrs: []
   history:
-    # -- How long the nodes of a quorum network keep blocks, in days such as `30d`; empty for ever. Older blocks are deleted under rules 3 (docs/sizing.md)
+    # -- How long the nodes of a quorum network keep blocks, in days such as `30d`; empty for ever. Older blocks are deleted under rules 3 (docs/operate/sizing.md)
     window: ""
     # -- Numbers of the pods that keep all blocks, such as `[4]`. They apply every block, and the backup asks them first
     keepAll: []
@@ -120,12 +120,12 @@ node:
     existingSecret: ""
     # -- Whether each node has its own admin key in that Secret (`node-0.admin-key` and so on). A node without one refuses administrative calls
     ownAdminKeys: false
-    # -- Arms the validators for this version of the rules; 0 for none. The network switches when all are armed, and no rollback undoes that (docs/upgrades.md)
+    # -- Arms the validators for this version of the rules; 0 for none. The network switches when all are armed, and no rollback undoes that (docs/operate/upgrades.md)
     armRules: 0
   # -- Permitted node keys, as `validator1p…` or 64 hexadecimal digits. If set, all other nodes are refused. A change restarts the nodes, unlike one of `members.list`
   allowedKeys: []
   persistence:
-    # -- Size of each node's volume. docs/sizing.md says how long it lasts. An upgrade cannot change it; see docs/kubernetes.md
+    # -- Size of each node's volume. docs/operate/sizing.md says how long it lasts. An upgrade cannot change it; see docs/operate/kubernetes.md
     size: 10Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -220,7 +220,7 @@ wallet:
     # -- Key within the Secret
     key: password
   persistence:
-    # -- Size of the volume. docs/sizing.md says how long it lasts
+    # -- Size of the volume. docs/operate/sizing.md says how long it lasts
     size: 1Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -301,7 +301,7 @@ explorer:
   persistence:
     # -- Whether the index has a volume. It can be rebuilt from the nodes. While `node.history.window` is set, Helm keeps the claim, because they may lack old blocks
     enabled: true
-    # -- Size of the volume. docs/sizing.md says how long it lasts
+    # -- Size of the volume. docs/operate/sizing.md says how long it lasts
     size: 5Gi
     # -- Storage class; by default the cluster's
     storageClass: ""

@@ -1,5 +1,5 @@
 # Four validators that keep a month of blocks, and one follower that keeps all. With the values of ./rensa genesis, leave out the
-# genesis and the names of the Secrets. The sizes are those of docs/sizing.md for a year: at 20 payments per second for the nodes,
+# genesis and the names of the Secrets. The sizes are those of docs/operate/sizing.md for a year: at 20 payments per second for the nodes,
 # and at one for wallet and explorer. Set them before the first installation.
 production: true
 genesis:

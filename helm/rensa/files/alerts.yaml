@@ -1,5 +1,5 @@
 # Alerts of a Rensa network for Prometheus. The ServiceMonitor adds the label `rensa`, which distinguishes networks in one
-# namespace. Without it all metrics count as one network. Each alert has a runbook in docs/operations.md.
+# namespace. Without it all metrics count as one network. Each alert has a runbook in docs/operate/alerts.md.
 groups:
   - name: rensa-network
     rules:
@@ -11,7 +11,7 @@ groups:
         annotations:
           summary: The nodes of {{ $labels.namespace }} follow chains that exclude each other
           description: Nodes have followed two branches for more than two minutes, longer than normal races between miners.
-          runbook: docs/operations.md, RensaSplit
+          runbook: docs/operate/alerts.md#rensasplit
       - alert: RensaBranchRefused
         expr: sum by (namespace, rensa, pod) (increase(rensa_chain_branches_refused_total[15m])) > 0
         labels:
@@ -19,7 +19,7 @@ groups:
         annotations:
           summary: "{{ $labels.pod }} refused a branch with more work"
           description: A branch with more work forks deeper than rensa.max-reorg-depth or below the node's snapshot. The network may have split permanently.
-          runbook: docs/operations.md, RensaBranchRefused
+          runbook: docs/operate/alerts.md#rensabranchrefused
       - alert: RensaChainStalled
         # An idle quorum network makes one block per heartbeat, which may be up to a day.
         expr: >-
@@ -31,7 +31,7 @@ groups:
         annotations:
           summary: No block in {{ $labels.namespace }} for at least a quarter of an hour
           description: No node's height has increased. No transaction is confirmed.
-          runbook: docs/operations.md, RensaChainStalled
+          runbook: docs/operate/alerts.md#rensachainstalled
       - alert: RensaNoFinalBlocks
         # Only a new block or a voting validator without a problem disproves a standstill. A follower notices it late.
         # Older nodes name no code.
@@ -51,7 +51,7 @@ groups:
             {{ if eq $labels.code "first-start" "ledger-expected" "restore-waiting" "votes-lost" "date-unconfirmed" }}
             A validator asks for a confirmation with `rensa validators resume`.
             {{ else if eq $labels.code "ledger-lost" }}Restore the backup.{{ end }}
-          runbook: docs/operations.md, RensaNoFinalBlocks
+          runbook: docs/operate/alerts.md#rensanofinalblocks
       - alert: RensaNodeWaiting
         expr: max by (namespace, rensa, pod, code) (rensa_quorum_standstill_cause) == 1
         for: 10m
@@ -60,7 +60,7 @@ groups:
         annotations:
           summary: "{{ $labels.pod }} waits for an operator ({{ $labels.code }})"
           description: Its log and `rensa status` show the reason and the next step. The other nodes may go on without it.
-          runbook: docs/operations.md, RensaNodeWaiting
+          runbook: docs/operate/alerts.md#rensanodewaiting
       - alert: RensaNodeTooOld
         expr: max by (namespace, rensa, pod) (rensa_rules_needed) > 0
         labels:
@@ -68,7 +68,7 @@ groups:
         annotations:
           summary: "{{ $labels.pod }} does not know rules {{ $value }}"
           description: The network has switched to later rules. The node has stopped following, and only answers reads.
-          runbook: docs/operations.md, RensaNodeTooOld
+          runbook: docs/operate/alerts.md#rensanodetooold
       - alert: RensaValidatorSilent
         expr: max by (namespace, rensa, pod) (rensa_quorum_silent) == 1
         for: 5m
@@ -77,7 +77,7 @@ groups:
         annotations:
           summary: Validator {{ $labels.pod }} does not vote
           description: It lacks votes that it may have cast, or its key is used by another process.
-          runbook: docs/operations.md, RensaValidatorSilent
+          runbook: docs/operate/alerts.md#rensavalidatorsilent
       - alert: RensaValidatorAbsent
         # A busy network skips dozens of slots during one restart, so the skips must go on for some minutes.
         expr: max by (namespace, rensa) (increase(rensa_quorum_slots_missed_total[5m])) > 3
@@ -87,7 +87,7 @@ groups:
         annotations:
           summary: Validators of {{ $labels.namespace }} miss their slots
           description: Blocks take longer than they should, and fewer further failures are tolerated.
-          runbook: docs/operations.md, RensaValidatorAbsent
+          runbook: docs/operate/alerts.md#rensavalidatorabsent
       - alert: RensaMemberAbsent
         expr: max by (namespace, rensa, member) (rensa_validator_absent{member!=""}) == 1
         for: 10m
@@ -96,7 +96,7 @@ groups:
         annotations:
           summary: The validator of {{ $labels.member }} is absent
           description: It is down, or its link is broken. Fewer further failures are tolerated.
-          runbook: docs/operations.md, RensaMemberAbsent
+          runbook: docs/operate/alerts.md#rensamemberabsent
       - alert: RensaMemberListBroken
         expr: max by (namespace, rensa, pod) (rensa_members_broken) == 1
         for: 2m
@@ -105,7 +105,7 @@ groups:
         annotations:
           summary: The list of members of {{ $labels.pod }} cannot be used
           description: The last good list stays in force, so later changes have no effect.
-          runbook: docs/operations.md, RensaMemberListBroken
+          runbook: docs/operate/alerts.md#rensamemberlistbroken
       - alert: RensaNodeRefused
         expr: max by (namespace, rensa, pod) (rensa_members_refused) == 1
         for: 5m
@@ -114,7 +114,7 @@ groups:
         annotations:
           summary: The members refuse {{ $labels.pod }}
           description: It was voted out, or no member has added it. It gets no blocks.
-          runbook: docs/operations.md, RensaNodeRefused
+          runbook: docs/operate/alerts.md#rensanoderefused
       - alert: RensaValidatorContradicts
         # Older nodes name no validator, and no node names a former one.
         expr: >-
@@ -125,7 +125,7 @@ groups:
         annotations:
           summary: A validator of {{ or $labels.member $labels.namespace }} signed votes that exclude each other
           description: Somebody else may control it, or its key is used twice. Too many such validators can split the ledger.
-          runbook: docs/operations.md, RensaValidatorContradicts
+          runbook: docs/operate/alerts.md#rensavalidatorcontradicts
       - alert: RensaNodeLagging
         # Pods are read at different moments, in which a fast network makes hundreds of blocks. So a node must also
         # be below the height that the network had a minute ago.
@@ -140,7 +140,7 @@ groups:
         annotations:
           summary: "{{ $labels.pod }} is {{ $value }} blocks behind"
           description: It has been behind the best node for ten minutes, so it catches up too slowly or not at all.
-          runbook: docs/operations.md, RensaNodeLagging
+          runbook: docs/operate/alerts.md#rensanodelagging
       - alert: RensaNoPeers
         expr: >-
           max by (namespace, rensa, pod) (rensa_peers) == 0
@@ -151,7 +151,7 @@ groups:
         annotations:
           summary: "{{ $labels.pod }} has no peers"
           description: Other nodes run, but it is connected to none of them. The blocks that it mines will be orphaned.
-          runbook: docs/operations.md, RensaNoPeers
+          runbook: docs/operate/alerts.md#rensanopeers
       - alert: RensaPodDown
         expr: up{rensa!=""} == 0
         for: 5m
@@ -160,7 +160,7 @@ groups:
         annotations:
           summary: "{{ $labels.pod }} does not answer"
           description: Its metrics could not be read for five minutes.
-          runbook: docs/operations.md, RensaPodDown
+          runbook: docs/operate/alerts.md#rensapoddown
       - alert: RensaNetworkGone
         # Deleted pods have no metrics, so every other alert is silent then.
         expr: >-
@@ -172,7 +172,7 @@ groups:
         annotations:
           summary: No node of {{ $labels.namespace }} answers
           description: Prometheus has read nodes of this network within the last day, and now reads none.
-          runbook: docs/operations.md, RensaNetworkGone
+          runbook: docs/operate/alerts.md#rensanetworkgone
       - alert: RensaWriterStuck
         expr: max by (namespace, rensa, pod) (rensa_writer_busy_seconds) > 5
         for: 1m
@@ -181,7 +181,7 @@ groups:
         annotations:
           summary: One task has occupied the writer thread of {{ $labels.pod }} for {{ $value }} s
           description: After 10 s the node fails its liveness probe and is restarted. The usual cause is a slow disk.
-          runbook: docs/operations.md, RensaWriterStuck
+          runbook: docs/operate/alerts.md#rensawriterstuck
       - alert: RensaClockOff
         expr: >-
           max by (namespace, rensa, pod) (abs(rensa_clock_offset_seconds)) > 5
@@ -192,7 +192,7 @@ groups:
         annotations:
           summary: The clock of {{ $labels.pod }} is wrong, or its newest blocks are dated ahead
           description: It differs from its peers' clocks by more than 5 s, or the newest blocks are dated ahead of it. From 15 s on, nodes refuse each other's blocks.
-          runbook: docs/operations.md, RensaClockOff
+          runbook: docs/operate/alerts.md#rensaclockoff
       - alert: RensaMempoolFull
         expr: max by (namespace, rensa, pod) (rensa_mempool_bytes / rensa_mempool_limit_bytes) > 0.9
         for: 10m
@@ -201,7 +201,7 @@ groups:
         annotations:
           summary: The mempool of {{ $labels.pod }} is nearly full
           description: More transactions arrive than blocks can contain. The largest senders lose theirs first.
-          runbook: docs/operations.md, RensaMempoolFull
+          runbook: docs/operate/alerts.md#rensamempoolfull
   - name: rensa-services
     rules:
       - alert: RensaSettingMistyped
@@ -211,7 +211,7 @@ groups:
         annotations:
           summary: A setting of {{ $labels.pod }} is neither true nor false
           description: The value counts as false. The first lines of the log name the setting.
-          runbook: docs/operations.md, RensaSettingMistyped
+          runbook: docs/operate/alerts.md#rensasettingmistyped
       - alert: RensaCertificateExpiring
         # cert-manager renews when a third of the lifetime is left, which can be less than 14 days.
         expr: >-
@@ -224,7 +224,7 @@ groups:
         annotations:
           summary: A TLS {{ $labels.kind }} of {{ $labels.pod }} expires in {{ $value | printf "%.1f" }} days
           description: It belongs to the configuration {{ $labels.configuration }}. New connections can fail after it has expired.
-          runbook: docs/operations.md, RensaCertificateExpiring
+          runbook: docs/operate/alerts.md#rensacertificateexpiring
       - alert: RensaWalletWithoutNodes
         expr: max by (namespace, rensa) (rensa_wallet_nodes_usable_nodes) == 0
         for: 2m
@@ -233,7 +233,7 @@ groups:
         annotations:
           summary: The wallet of {{ $labels.namespace }} can reach no node
           description: Transfers are accepted and stored, but not submitted.
-          runbook: docs/operations.md, RensaWalletWithoutNodes
+          runbook: docs/operate/alerts.md#rensawalletwithoutnodes
       - alert: RensaWalletFailures
         expr: >-
           sum by (namespace, rensa, pod) (rate(http_server_requests_seconds_count{container="wallet", status=~"5.."}[10m]))
@@ -245,7 +245,7 @@ groups:
         annotations:
           summary: The wallet {{ $labels.pod }} fails more than one request in a hundred
           description: These are faults of the wallet, not of its clients. Its log has the cause.
-          runbook: docs/operations.md, RensaWalletFailures
+          runbook: docs/operate/alerts.md#rensawalletfailures
       - alert: RensaWalletWaits
         expr: max by (namespace, rensa, code) (rensa_wallet_problem) > 0
         for: 1m
@@ -254,7 +254,7 @@ groups:
         annotations:
           summary: The wallet of {{ $labels.namespace }} reports {{ $labels.code }}
           description: Some or all payments wait for an operator. `rensa status` names the cause and the step.
-          runbook: docs/operations.md, RensaWalletWaits
+          runbook: docs/operate/alerts.md#rensawalletwaits
       - alert: RensaWalletDiverged
         expr: >-
           time() - max by (namespace, rensa) (max_over_time(rensa_wallet_chain_diverged_seconds[1h])) < 3600
@@ -266,7 +266,7 @@ groups:
         annotations:
           summary: The wallet of {{ $labels.namespace }} and the chain disagree
           description: The database or the chain went back, or another program pays with the wallet's keys.
-          runbook: docs/operations.md, RensaWalletDiverged
+          runbook: docs/operate/alerts.md#rensawalletdiverged
       - alert: RensaTransfersStuck
         expr: >-
           min_over_time((sum by (namespace, rensa) (rensa_wallet_transfers_open_transfers))[30m:1m]) > 0
@@ -278,7 +278,7 @@ groups:
         annotations:
           summary: Transfers of {{ $labels.namespace }} do not become final
           description: No transfer was accepted for half an hour, blocks are mined, and some transfers are still open.
-          runbook: docs/operations.md, RensaTransfersStuck
+          runbook: docs/operate/alerts.md#rensatransfersstuck
       - alert: RensaTransfersFailing
         expr: >-
           sum by (namespace, rensa) (increase(rensa_wallet_transfers_ended_transfers_total{state=~"failed|expired"}[30m])) > 3
@@ -290,7 +290,7 @@ groups:
         annotations:
           summary: "{{ $value }} transfers of {{ $labels.namespace }} failed or expired within half an hour"
           description: That is more than three, and more than one of twenty accepted transfers.
-          runbook: docs/operations.md, RensaTransfersFailing
+          runbook: docs/operate/alerts.md#rensatransfersfailing
       - alert: RensaNodeUnproven
         expr: >-
           max by (namespace, rensa, url) (max_over_time(rensa_wallet_nodes_unproven[5m])) > 0
@@ -301,7 +301,7 @@ groups:
         annotations:
           summary: The node at {{ $labels.url }} has failed the proof of its blocks
           description: Wallet and explorer do not use it. Their status and logs give the reason.
-          runbook: docs/operations.md, RensaNodeUnproven
+          runbook: docs/operate/alerts.md#rensanodeunproven
       - alert: RensaExplorerLagging
         expr: >-
           max by (namespace, rensa) (rensa_explorer_index_lag_blocks) > 100
@@ -312,7 +312,7 @@ groups:
         annotations:
           summary: The explorer's index is {{ $value }} blocks behind
           description: Pages show an old state. While the index is built for the first time, this is normal.
-          runbook: docs/operations.md, RensaExplorerLagging
+          runbook: docs/operate/alerts.md#rensaexplorerlagging
   - name: rensa-storage
     rules:
       - alert: RensaDiskFilling
@@ -327,7 +327,7 @@ groups:
         annotations:
           summary: The volume {{ $labels.persistentvolumeclaim }} is nearly full
           description: A node with a full disk ends, and can start again only when there is space.
-          runbook: docs/operations.md, RensaDiskFilling
+          runbook: docs/operate/alerts.md#rensadiskfilling
       - alert: RensaDiskFullSoon
         # A volume that is less than half full may only be growing to its window of history. The claims of backups have
         # figures only while a Job runs.
@@ -342,7 +342,7 @@ groups:
         annotations:
           summary: The volume {{ $labels.persistentvolumeclaim }} will be full in {{ $value | printf "%.1f" }} days
           description: The estimate follows from the growth of the last day.
-          runbook: docs/operations.md, RensaDiskFullSoon
+          runbook: docs/operate/alerts.md#rensadiskfullsoon
       - alert: RensaBackupOld
         # It needs kube-state-metrics. The last start is compared with the last success, so any schedule fits.
         expr: >-
@@ -360,7 +360,7 @@ groups:
         annotations:
           summary: The last backup of {{ $labels.cronjob }} is {{ $value | humanizeDuration }} old
           description: For an hour the CronJob has been suspended, or none of its due runs has succeeded.
-          runbook: docs/operations.md, RensaBackupOld
+          runbook: docs/operate/alerts.md#rensabackupold
       - alert: RensaBackupInvalid
         expr: >-
           kube_cronjob_status_last_schedule_time{cronjob=~"rensa-verify"} > on (namespace, cronjob)
@@ -373,4 +373,4 @@ groups:
         annotations:
           summary: The backup of the chain in {{ $labels.namespace }} could not be verified
           description: A file may be damaged. The log of the last Job of {{ $labels.cronjob }} has the cause.
-          runbook: docs/operations.md, RensaBackupInvalid
+          runbook: docs/operate/alerts.md#rensabackupinvalid

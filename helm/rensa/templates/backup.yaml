@@ -181,7 +181,7 @@ spec:
       {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $allBlocks) | nindent 6 }}
 {{- end }}
 ---
-# Manifests for kubectl create; see docs/kubernetes.md. No value starts a restore, because a value stays set.
+# Manifests for kubectl create; see docs/operate/restore.md. No value starts a restore, because a value stays set.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -51,7 +51,7 @@
 {{- end }}
 {{- end }}
 {{- if and $v.production (not (include "rensa.genesisConfigMap" .)) }}
-{{- fail "production=true refuses the development network, because its faucet key is public: set your own genesis in genesis.document or genesis.existingConfigMap (see docs/operations-node.md)." }}
+{{- fail "production=true refuses the development network, because its faucet key is public: set your own genesis in genesis.document or genesis.existingConfigMap (see docs/operate/quorum.md#a-network-of-your-own)." }}
 {{- end }}
 {{- if and $v.production $v.lab.enabled }}
 {{- fail "lab.enabled and production exclude each other, because the lab disturbs connections on purpose: set one of them to false." }}

@@ -73,7 +73,7 @@ spec:
       {{- $options := list "--keep" ($backup.keep | default 24 | int | toString) }}
       {{- include "rensa.wallet.job" (dict "root" $ "command" "backup" "options" $options) | nindent 6 }}
 ---
-# A manifest for kubectl create; see docs/kubernetes.md.
+# A manifest for kubectl create; see docs/operate/restore.md.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,5 @@
-// What the oldest supported browsers lack, according to MDN. docs/shop.md and browser-check.js name the same versions.
+// What the oldest supported browsers lack, according to MDN. docs/shop/tills.md and browser-check.js name the same
+// versions.
 import { createRequire } from "node:module";
 
 export const mdn = createRequire(import.meta.url)("@mdn/browser-compat-data");

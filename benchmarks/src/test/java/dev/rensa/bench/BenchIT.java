@@ -64,7 +64,7 @@ class BenchIT {
     /** The manual's recommended volumes have a reserve of a quarter. */
     @Test
     void shouldStoreNoMoreBytesPerPaymentThanTheManualSays() throws IOException {
-        String manual = Files.readString(ROOT.resolve("docs/sizing.md"));
+        String manual = Files.readString(ROOT.resolve("docs/operate/sizing.md"));
         String promised = manual.substring(manual.indexOf("## Other rates"));
 
         String measured = bench("disk --round 8000");

@@ -30,7 +30,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The command line. {@code ./rensa} calls it, and docs/cli.md describes it. */
+/** The command line. {@code ./rensa} calls it, and docs/build/cli.md describes it. */
 public final class RensaCli {
 
     private static final Set<String> FLAGS = Set.of("--json", "--yes");

@@ -501,7 +501,7 @@ class RensaCliTest {
                 .forEach(example -> root.parseArgs(example.split(" ")));
         assertThat(run("completion").out()).contains("--idempotency-key", "complete -F");
         Path checkout = Path.of(System.getProperty("rensa.root"));
-        for (String file : List.of("rensa", "docs/cli.md")) {
+        for (String file : List.of("rensa", "docs/build/cli.md")) {
             assertThat(Files.readString(checkout.resolve(file)).split("[^a-z-]+"))
                     .as(file)
                     .containsAll(names);

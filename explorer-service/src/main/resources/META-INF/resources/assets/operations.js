@@ -1,4 +1,5 @@
-// Reads definitions of assets and operations on them (docs/protocol-assets.md). Validators have checked their bounds.
+// Reads definitions of assets and operations on them (docs/reference/protocol-assets.md). Validators have checked their
+// bounds.
 import { Reader, toHex } from "./bytes.js";
 import { taggedHash } from "./libraries/noble.min.js";
 

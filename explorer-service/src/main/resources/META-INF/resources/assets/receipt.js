@@ -1,4 +1,5 @@
-// Verifies a receipt: proof that a transaction is final (docs/protocol.md, section 12). Nothing is asked of anybody.
+// Verifies a receipt: proof that a transaction is final (docs/reference/protocol.md, section 12). Nothing is asked of
+// anybody.
 import { toAddress } from "./address.js";
 import { fromHex, join, number, Reader, toHex } from "./bytes.js";
 import { sha256, taggedHash, verify } from "./libraries/noble.min.js";
@@ -207,7 +208,10 @@ export function readRestore(text) {
   return { height: BigInt(height), hash: hash.toLowerCase(), slot: BigInt(slot) };
 }
 
-/** The ledger continues after the restored block, in slots above that of the restore (docs/protocol.md, section 11). */
+/**
+ * The ledger continues after the restored block, in slots above that of the restore (docs/reference/protocol.md,
+ * section 11).
+ */
 function checkRestore({ height, hash, slot }, headers) {
   must(headers.every((header) => header.height !== height || header.hash === hash), "ledger");
   must(headers[0].height <= height || headers[0].slot > slot, "lost");

@@ -72,7 +72,7 @@ public final class LedgerCommands {
             description = {
                 "Add the new final blocks of a running node to a backup.",
                 "The backup has no keys of wallets or validators. Back those up separately.",
-                "./rensa verify FOLDER checks a backup completely, without a node. See docs/backup.md."
+                "./rensa verify FOLDER checks a backup completely, without a node. See docs/operate/backup.md."
             },
             footer = {"backup ledger-backup", "backup ledger-backup --from https://node.example --hold"})
     static void backup(
@@ -100,7 +100,7 @@ public final class LedgerCommands {
     @Command(
             name = "restore",
             description = {
-                "Restore a lost ledger from a backup. The wallet has its own restore. See docs/restore.md.",
+                "Restore a lost ledger from a backup. The wallet has its own restore. See docs/operate/restore.md.",
                 "It asks before it replaces a ledger, unless you add --yes.",
                 "It checks the backup before it stops anything. You can repeat it after an interruption."
             },

@@ -64,7 +64,7 @@ public final class NetworkCommands {
 
     @Command(
             name = "units",
-            description = "Print systemd units for the services of ./rensa up. See docs/local-network.md.",
+            description = "Print systemd units for the services of ./rensa up. See docs/operate/local-network.md.",
             footer = {"units", "units --directory units"})
     static void units(
             @Option(names = "--directory", paramLabel = "FOLDER", description = "write them into this folder instead")

@@ -137,7 +137,7 @@ final class CafeStory {
         printer.say(
                 "The new card has %s. B's phone shows it: %s",
                 kept, fresh.publicLink().or(() -> fresh.link(wallet)).orElseThrow());
-        printer.say("Charge it yourself at %s/till. docs/shop.md says how to get a till's key.", wallet);
+        printer.say("Charge it yourself at %s/till. docs/shop/tills.md says how to get a till's key.", wallet);
         try {
             till.sale(symbol + "-3", card).spend(points(1)).sendAndWait();
         } catch (RefusalException e) {

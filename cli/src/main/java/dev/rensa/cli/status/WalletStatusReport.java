@@ -107,7 +107,7 @@ public final class WalletStatusReport {
                 terminal.say("  " + terminal.program() + " " + command + " --node-url '"
                         + String.join(",", urls).replace("'", "%27") + "'");
             } else {
-                terminal.say("Run this on the machine of a local network. For a cluster, see docs/restore.md.");
+                terminal.say("Run this on the machine of a local network. For a cluster, see docs/operate/restore.md.");
                 terminal.say("  " + terminal.program() + " " + command);
             }
         });

@@ -1,6 +1,6 @@
 package dev.rensa.cli.terminal;
 
-/** How a command ended. Scripts rely on these numbers, which docs/cli.md lists. */
+/** How a command ended. Scripts rely on these numbers, which docs/build/cli.md lists. */
 public enum ExitStatus {
     DONE(0, "done"),
     REFUSED(1, "refused, or ended unpaid"),

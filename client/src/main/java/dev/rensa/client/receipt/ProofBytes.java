@@ -11,7 +11,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 
-/** Reads canonical bytes (docs/protocol.md, 1), and hashes them. Wrong input throws {@link IllegalArgumentException}. */
+/**
+ * Reads canonical bytes (docs/reference/protocol.md, 1), and hashes them. Wrong input throws {@link
+ * IllegalArgumentException}.
+ */
 final class ProofBytes {
 
     static final int HASH_BYTES = 32;

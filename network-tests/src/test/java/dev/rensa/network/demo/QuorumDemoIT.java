@@ -128,7 +128,7 @@ class QuorumDemoIT {
     /** The comparison moves the clock, so it comes after the tutorial. */
     @Test
     void shouldDoWhatTheTutorialSaysAndGiveEqualStatements() throws IOException {
-        Tutorial.read("tutorial.md")
+        Tutorial.read("shop/tutorial.md")
                 .sections("On this machine", "From Java")
                 // ./rensa finds the wallet through its folder. The Java program needs to be told its port.
                 .replacing("\"$JAVA_HOME/bin/java\"", "RENSA_WALLET_URL=" + WALLET + " \"$JAVA_HOME/bin/java\"")
@@ -140,7 +140,7 @@ class QuorumDemoIT {
 
     /** It continues with the tutorial's café. One wallet service stands for those of both companies. */
     private static void acceptThePointsAtAPartner() throws IOException {
-        Tutorial.read("partners.md").play(tutorial, home, """
+        Tutorial.read("shop/partners.md").play(tutorial, home, """
             export RENSA_API_KEY=$(cat owner.key)
             ISSUER=%s
             ADDRESS=$(./rensa wallet create florist | awk '$1 == "address" { print $2 }')

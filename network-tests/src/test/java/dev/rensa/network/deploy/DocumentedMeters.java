@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The meters of docs/metrics.md. */
+/** The meters of docs/reference/metrics.md. */
 // It is the deprecated registry that Quarkus exposes metrics by, and names are as that one makes them.
 @SuppressWarnings("deprecation")
 final class DocumentedMeters {
@@ -24,7 +24,7 @@ final class DocumentedMeters {
 
     DocumentedMeters() {
         try {
-            for (String line : Files.readAllLines(KubeTools.ROOT.resolve("docs/metrics.md"))) {
+            for (String line : Files.readAllLines(KubeTools.ROOT.resolve("docs/reference/metrics.md"))) {
                 Matcher row = ROW.matcher(line);
                 if (row.matches()) {
                     meters.add(row.group(1));

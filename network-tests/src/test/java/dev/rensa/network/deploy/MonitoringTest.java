@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -106,14 +107,15 @@ class MonitoringTest {
 
     @Test
     void shouldSayInOperationsWhatToDoAboutEveryAlert() throws IOException {
-        Set<String> headings = Files.readAllLines(KubeTools.ROOT.resolve("docs/operations.md")).stream()
+        Set<String> headings = Files.readAllLines(KubeTools.ROOT.resolve("docs/operate/alerts.md")).stream()
                 .filter(line -> line.startsWith("### Rensa"))
                 .map(line -> line.substring("### ".length()))
                 .collect(Collectors.toSet());
 
         for (JsonNode rule : rules()) {
             String alert = rule.path("alert").asText();
-            assertThat(rule.at("/annotations/runbook").asText()).isEqualTo("docs/operations.md, " + alert);
+            assertThat(rule.at("/annotations/runbook").asText())
+                    .isEqualTo("docs/operate/alerts.md#" + alert.toLowerCase(Locale.ROOT));
             assertThat(rule.at("/annotations/summary").asText()).isNotBlank();
             assertThat(rule.at("/annotations/description").asText()).isNotBlank();
             assertThat(rule.at("/labels/severity").asText()).isIn("critical", "warning");
@@ -184,7 +186,7 @@ class MonitoringTest {
         }
 
         assertThat(documented.meters().stream().filter(name -> name.matches("rensa\\.(wallet|explorer)\\..*")))
-                .as("Every meter of the wallet and the explorer stands in docs/metrics.md")
+                .as("Every meter of the wallet and the explorer stands in docs/reference/metrics.md")
                 .containsExactlyElementsOf(registered);
     }
 

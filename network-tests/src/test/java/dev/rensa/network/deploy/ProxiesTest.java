@@ -40,9 +40,7 @@ class ProxiesTest {
                         .at("/spec/rules/0/timeouts/request")
                         .asText())
                 .isEqualTo("0s");
-        assertThat(KubeTools.ROOT.resolve("docs/operations-wallet.md"))
-                .content()
-                .contains("client_max_body_size 4g;");
+        assertThat(KubeTools.ROOT.resolve("docs/operate/wallet.md")).content().contains("client_max_body_size 4g;");
     }
 
     @Test

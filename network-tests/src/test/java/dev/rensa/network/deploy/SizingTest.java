@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tables of docs/sizing.md follow from its bytes per payment and from the chart's values. {@code BenchIT} compares
- * these bytes with what the services store.
+ * The tables of docs/operate/sizing.md follow from its bytes per payment and from the chart's values. {@code BenchIT}
+ * compares these bytes with what the services store.
  */
 class SizingTest {
 
@@ -19,7 +19,7 @@ class SizingTest {
     private static final double GIB = 1 << 30;
     private static final double RESERVE = 1.25;
 
-    private final String page = Files.readString(KubeTools.ROOT.resolve("docs/sizing.md"));
+    private final String page = Files.readString(KubeTools.ROOT.resolve("docs/operate/sizing.md"));
 
     SizingTest() throws IOException {}
 

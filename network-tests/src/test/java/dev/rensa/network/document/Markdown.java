@@ -31,7 +31,7 @@ record Markdown(Path file, String text) {
         }
     }
 
-    /** Targets of all links, such as {@code operations.md#alerts}. */
+    /** Targets of all links, such as {@code alerts.md#rensasplit}. */
     List<String> links() {
         return LINK.matcher(CODE.matcher(text).replaceAll("`"))
                 .results()

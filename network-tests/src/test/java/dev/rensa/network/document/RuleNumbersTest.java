@@ -20,7 +20,8 @@ class RuleNumbersTest {
 
     @Test
     void shouldNameTheSameRulesInCodeAndDocuments() throws IOException {
-        Set<String> documented = rulesIn("docs/protocol.md", "docs/protocol-assets.md", "docs/protocol-peers.md");
+        Set<String> documented = rulesIn(
+                "docs/reference/protocol.md", "docs/reference/protocol-assets.md", "docs/reference/protocol-peers.md");
 
         assertThat(documented).contains("R-T1", "R-A1", "P-1");
         assertThat(rulesIn("protocol/src/main/java", "node-service/src/main/java"))

@@ -11,8 +11,8 @@ class TutorialTest {
 
     @Test
     void shouldHaveTheSameCommandsAndOutputInJapanese() throws IOException {
-        Tutorial english = Tutorial.read("tutorial.md");
-        Tutorial japanese = Tutorial.read("tutorial.ja.md");
+        Tutorial english = Tutorial.read("shop/tutorial.md");
+        Tutorial japanese = Tutorial.read("shop/tutorial.ja.md");
 
         assertThat(japanese.blocks()).isNotEmpty().isEqualTo(english.blocks());
         assertThat(indented(japanese)).isEqualTo(indented(english)).contains("    ./rensa up --quorum 4");
@@ -20,7 +20,7 @@ class TutorialTest {
 
     @Test
     void shouldHaveAllCommandsInSectionsThatATestRuns() throws IOException {
-        Tutorial tutorial = Tutorial.read("tutorial.md");
+        Tutorial tutorial = Tutorial.read("shop/tutorial.md");
 
         assertThat(tutorial.sections("On this machine", "From Java", "On Kubernetes")
                         .blocks())

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The procedure of docs/restore.md on real processes. Four validators lose their volumes, and a follower survives. */
+/**
+ * The procedure of docs/operate/restore.md on real processes. Four validators lose their volumes, and a follower
+ * survives.
+ */
 @Tag("long")
 class RestoreIT {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The points of docs/production.md, each with the checks and steps of the rehearsal that tick it. */
+/** The points of docs/operate/production.md, each with the checks and steps of the rehearsal that tick it. */
 enum ChecklistPoint {
     VALIDATORS("at least four validators", "four validators run on four machines", "machines"),
     PROPOSED("has proposed a block", "each has proposed one of the last 100 blocks", "proposals"),
@@ -77,7 +77,7 @@ enum ChecklistPoint {
 
     /** The texts of the document's points, without their links. */
     static List<String> documented() throws IOException {
-        return POINT.matcher(Files.readString(Namespace.ROOT.resolve("docs/production.md")))
+        return POINT.matcher(Files.readString(Namespace.ROOT.resolve("docs/operate/production.md")))
                 .results()
                 .map(point -> point.group(1).replaceAll("\\s+", " ").replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1"))
                 .toList();

@@ -23,7 +23,7 @@ class ClusterTutorialIT {
                 helm() { command helm "$@" --namespace=%1$s --set=image.registry=,image.tag=%2$s; }
                 """.formatted(namespace.name(), Namespace.TAG);
 
-            Tutorial.read("tutorial.md")
+            Tutorial.read("shop/tutorial.md")
                     .sections("On Kubernetes")
                     .replacing("18090", Integer.toString(LocalPorts.free(1).getFirst()))
                     .play(work, home, preparation);

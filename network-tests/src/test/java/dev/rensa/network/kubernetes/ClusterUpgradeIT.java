@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class ClusterUpgradeIT {
 
-    /** Without it a wallet refuses a database that a newer version has migrated; see docs/kubernetes.md. */
+    /** Without it a wallet refuses a database that a newer version has migrated; see docs/operate/upgrades.md. */
     private static final String PERMIT_ROLLBACK =
             "--set=wallet.config.quarkus\\.flyway\\.ignore-future-migrations=true";
 

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The operator's work on the release, from packaged charts, as docs/kubernetes.md describes it. */
+/** The operator's work on the release, from packaged charts, as docs/operate/kubernetes.md describes it. */
 final class ProductionRelease {
 
     static final Namespace NAMESPACE = new Namespace("rensa");

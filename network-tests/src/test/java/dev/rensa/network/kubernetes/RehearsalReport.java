@@ -153,7 +153,7 @@ final class RehearsalReport {
                 "## Audit",
                 table(audits, "step", "source", "confirmed sales", "missing", "more than once", "not confirmed"),
                 String.join("\n", notes),
-                "## docs/production.md",
+                "## docs/operate/production.md",
                 table(points, "point", "result", "how, or why not"),
                 "## Known limits\n\n" + LIMITS
                         + (failed.isEmpty() ? "" : "\n## Failures\n\n" + String.join("\n", failed) + "\n"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The drill of docs/assets.md: a thief uses the issuer's key, and the guardian's words recover the asset. */
+/** The drill of docs/build/assets.md: a thief uses the issuer's key, and the guardian's words recover the asset. */
 @ExtendWith(LibraryIT.ThisCheckout.class)
 @RensaTest
 @Tag("long")

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three computers follow docs/laptops.md. */
+/** Three computers follow docs/start/laptops.md. */
 @Tag("long")
 class LaptopsGuideIT {
 
@@ -25,7 +25,7 @@ class LaptopsGuideIT {
     @Test
     void shouldMineTogetherAndSurviveTheFirstLaptop() throws IOException {
         try (Office office = new Office(work, "A", "B", "C")) {
-            Guide guide = new Guide(Guide.page("laptops.md"), office);
+            Guide guide = new Guide(Guide.page("start/laptops.md"), office);
             String addressOfC = joinAndPay(guide, office);
 
             guide.follow("down");
@@ -42,7 +42,8 @@ class LaptopsGuideIT {
     @Test
     void shouldFollowValidatorsAndComeBackAtAnotherAddress() throws IOException {
         try (Office office = new Office(work, "A", "B", "C")) {
-            Guide guide = new Guide(Guide.page("laptops.md").replace(FIRST_START, FIRST_START + " --quorum 4"), office);
+            Guide guide =
+                    new Guide(Guide.page("start/laptops.md").replace(FIRST_START, FIRST_START + " --quorum 4"), office);
             String addressOfC = joinAndPay(guide, office);
 
             office.computer("C").sleep();

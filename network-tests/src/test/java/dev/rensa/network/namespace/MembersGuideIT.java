@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Four founders, a newcomer and an auditor follow docs/members.md, while the bank pays the café. */
+/** Four founders, a newcomer and an auditor follow docs/operate/members.md, while the bank pays the café. */
 @Tag("long")
 class MembersGuideIT {
 
@@ -35,7 +35,7 @@ class MembersGuideIT {
     void shouldChangeMembersUnderSteadyPaymentsAndRestoreEachPaymentOnce() throws IOException {
         try (Office opened = new Office(work, "bank", "cafe", "bakery", "hotel", "market", "auditor")) {
             office = opened;
-            guide = new Guide(Guide.page("members.md") + Guide.page("restore.md"), office);
+            guide = new Guide(Guide.page("operate/members.md") + Guide.page("operate/restore.md"), office);
             String cafe = found();
             Computer bank = office.computer("bank");
             String processes = bank.processIds();

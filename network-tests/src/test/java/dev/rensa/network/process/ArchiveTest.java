@@ -121,7 +121,7 @@ class ArchiveTest {
                 done
                 cd "$home/packed"
                 grep -roE --include '*.md' '[]][(][^():#]+[)#]' . | while IFS=':()#' read -r page _ link _; do
-                    [ -e "${page%/*}/$link" ] || echo "${link#../}"
+                    [ -e "${page%/*}/$link" ] || echo "${link##*../}"
                 done
                 """);
 

@@ -22,8 +22,8 @@ class ChangedTestsTest {
             wallet-service/src/main/java/Pay.java     | benchmarks network-tests wallet-service
             client/pom.xml                            | benchmarks cli client client-junit network-tests node-service transport
             scripts/jdk.sh                            | network-tests
-            docs/metrics.md                           | network-tests node-service
-            docs/api-node.md                          | network-tests node-service
+            docs/reference/metrics.md                 | network-tests node-service
+            docs/reference/api-node.md                | network-tests node-service
             protocol/src/test/resources/new.csv       | cli client explorer-service network-tests node-service protocol
             """)
     void shouldFollowTheDependenciesOfThisCheckout(String file, String modules) throws IOException {
@@ -40,7 +40,7 @@ class ChangedTestsTest {
             git mv b/src/test/java/Old.java a/src/test/java | a, b
             touch b/src/test/java/New.java; commit          | b
             touch a/src/test/java/New.java; cd b            | a
-            echo docs/cli.md >a/src/test/java/New.java      | a, network-tests
+            echo docs/build/cli.md >a/src/test/java/New.java | a, network-tests
             touch pom.xml                                   | a, b, network-tests
             """)
     void shouldFindEachKindOfChange(String change, String modules) throws IOException {

@@ -35,9 +35,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A validator, a follower, a wallet on PostgreSQL and an explorer, set up as docs/production.md asks. Each service keeps
- * its plain port beside the one with TLS, so that a test can compare them. Follower and explorer have typos in their
- * settings.
+ * A validator, a follower, a wallet on PostgreSQL and an explorer, set up as docs/operate/production.md asks. Each
+ * service keeps its plain port beside the one with TLS, so that a test can compare them. Follower and explorer have
+ * typos in their settings.
  */
 final class GuardedNetwork implements AutoCloseable {
 

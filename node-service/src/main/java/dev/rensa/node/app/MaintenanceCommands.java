@@ -64,8 +64,9 @@ final class MaintenanceCommands {
           import FILE             import the blocks of such a file, validating each as if a peer had sent it
           backup FOLDER           quorum networks: add the final blocks that the backup in the folder lacks
           import FOLDER           quorum networks: give all blocks of a backup to a node without a chain
-          restore FOLDER          quorum networks: restore a lost ledger into a node without a chain (docs/restore.md);
-                                  with --all from the first block, with --newest-state from the newest saved state.
+          restore FOLDER          quorum networks: restore a lost ledger into a node without a chain; see
+                                  docs/operate/restore.md. With --all it begins at the first block, and with
+                                  --newest-state at the newest saved state.
                                   The default is --all, unless rensa.history.window is set. With --to VALUE it takes
                                   part in the restore that has printed this value at another member
           join TEXT FOLDER        fetch the genesis and the members from the node that a join text names
@@ -326,7 +327,7 @@ final class MaintenanceCommands {
         // A program that reads the result passes the setting on, and gives its own advice.
         if (command.resultFile == null) {
             out.println("Start all nodes with the setting below, and keep it. The command backup, the wallet and the"
-                    + " explorer need the same value (docs/restore.md):");
+                    + " explorer need the same value (docs/operate/restore.md):");
         }
         out.println("rensa.trusted-block=" + restored.trustedBlock());
         return restored;

@@ -185,7 +185,8 @@ public final class CompactBlocks {
     }
 
     /**
-     * Rule P-13 of docs/protocol-peers.md: a form with one id twice is not tried, and others of the block still are.
+     * Rule P-13 of docs/reference/protocol-peers.md: a form with one id twice is not tried, and others of the block
+     * still are.
      */
     private @Nullable Rebuild begin(PeerLink link, Message.CompactBlock compact, BlockHash hash) {
         Rebuild rebuild = new Rebuild(compact, hash, random.nextLong());

@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file of a backup (docs/backup.md). Unlike a {@link ChainFile} it begins at any height, has certificates, and is
- * written before its last block is known.
+ * One file of a backup (docs/operate/backup.md). Unlike a {@link ChainFile} it begins at any height, has certificates,
+ * and is written before its last block is known.
  *
  * <pre>
  * 8 "RNSFINAL" | u16 version | 32 network

@@ -172,7 +172,8 @@ final class ProvenHeaders {
             throw new MaintenanceException(
                     code,
                     "According to rensa.trusted-block=" + trusted + ", block " + header.height() + " belongs to " + what
-                            + ". If it comes from a node, use another node. If the folder has it, see docs/restore.md."
+                            + ". If it comes from a node, use another node."
+                            + " If the folder has it, see docs/operate/restore.md."
                             + " To save or restore that history on purpose, use a folder of its own and run without"
                             + " this setting.");
         }

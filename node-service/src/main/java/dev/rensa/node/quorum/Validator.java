@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Decides when this validator proposes a block and which votes it casts (docs/protocol.md §11). {@link #step} performs
- * all actions that the current state permits. Call it after every change and at each tick. Writer thread
+ * Decides when this validator proposes a block and which votes it casts (docs/reference/protocol.md §11). {@link #step}
+ * performs all actions that the current state permits. Call it after every change and at each tick. Writer thread
  * only.
  */
 final class Validator {

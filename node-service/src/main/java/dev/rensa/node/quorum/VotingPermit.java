@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides from which slot this node may vote after a start (docs/protocol.md §11, "Returning without votes"). A node
- * whose storage lacks votes that it has cast could contradict them. It asks the validators for their positions and
- * waits until every slot in which it may have voted has ended. Writer thread only.
+ * Decides from which slot this node may vote after a start (docs/reference/protocol.md §11, "Returning without votes").
+ * A node whose storage lacks votes that it has cast could contradict them. It asks the validators for their positions
+ * and waits until every slot in which it may have voted has ended. Writer thread only.
  */
 final class VotingPermit {
 

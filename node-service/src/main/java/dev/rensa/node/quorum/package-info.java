@@ -1,4 +1,5 @@
-/// The consensus of quorum networks: named validators agree on one block after another by votes (docs/protocol.md §11).
+/// The consensus of quorum networks: named validators agree on one block after another by votes
+/// (docs/reference/protocol.md §11).
 ///
 /// **The protocol is Simplex** (Chan and Pass, TCC 2023), with one difference. A validator does not build a new block
 /// on a block that is notarized and not yet final. It proposes the same block again. So at most one block is undecided

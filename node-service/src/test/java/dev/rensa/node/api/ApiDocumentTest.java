@@ -15,10 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Reads the example of docs/api-node.md as the node reads a request. */
+/** Reads the example of docs/reference/api-node.md as the node reads a request. */
 class ApiDocumentTest {
 
-    private static final Path DOCUMENTS = Path.of("..", "docs");
+    private static final Path DOCUMENTS = Path.of("..", "docs", "reference");
 
     @Test
     void shouldShowTheTransactionOfTheProtocolAsJson() throws IOException {

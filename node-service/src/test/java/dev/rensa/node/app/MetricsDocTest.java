@@ -23,12 +23,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Checks docs/metrics.md against the node's meters. */
+/** Checks docs/reference/metrics.md against the node's meters. */
 @QuarkusTest
 @QuarkusTestResource(TestNetwork.class)
 class MetricsDocTest {
 
-    private static final Path DOCUMENT = Path.of("..", "docs", "metrics.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "reference", "metrics.md");
     private static final String OTHER_SERVICES = "## Wallet and explorer";
     private static final Pattern ROW =
             Pattern.compile("\\| `(rensa[a-z.]*)` \\| ([a-z ]+) \\| ([a-z]*) ?\\| ([`a-z, ]*?) ?\\| \\S.* \\|");
@@ -42,7 +42,8 @@ class MetricsDocTest {
     @Test
     void shouldListEveryMeterOfTheNodeAndNoOther() throws IOException {
         assertThat(exposed())
-                .as("Every meter whose name begins with rensa. stands in docs/metrics.md, in a row of its own:"
+                .as("Every meter whose name begins with rensa. stands in docs/reference/metrics.md,"
+                        + " in a row of its own:"
                         + " | `name` | type | unit | `tag`, `tag` | meaning | . Whoever adds a meter adds its row, and"
                         + " registers it when the node starts, with 0, so that it is there before anything happens.")
                 .isEqualTo(documented());

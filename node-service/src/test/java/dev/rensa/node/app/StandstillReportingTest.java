@@ -62,7 +62,7 @@ class StandstillReportingTest {
 
     @Test
     void shouldHaveEveryCodeInTheManualAndInTheExplorer() throws IOException {
-        String manual = Files.readString(Path.of("../docs/standstills.md"));
+        String manual = Files.readString(Path.of("../docs/operate/standstills.md"));
         String page = Files.readString(Path.of("../explorer-service/src/main/resources/templates/tags/cause.html"));
 
         for (StandstillCode code : StandstillCode.values()) {

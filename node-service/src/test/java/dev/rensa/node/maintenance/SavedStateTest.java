@@ -241,7 +241,7 @@ class SavedStateTest {
         rclone(folder(), remote);
     }
 
-    /** The command of docs/backup.md. */
+    /** The command of docs/operate/backup.md. */
     private void rclone(Path from, Path to) throws IOException, InterruptedException {
         ProcessBuilder command = new ProcessBuilder(
                 "rclone", "copy", "--immutable", "--include", "*.{rensa,json}", from.toString(), to.toString());

@@ -365,8 +365,9 @@ class OldLedgerSimulationTest {
     }
 
     /**
-     * Acts as the operator of docs/restore.md. A validator that catches up after the first slot of the restored ledger
-     * waits for two more slots, which the malicious one can then prevent. The first slot must end without this help.
+     * Acts as the operator of docs/operate/restore.md. A validator that catches up after the first slot of the restored
+     * ledger waits for two more slots, which the malicious one can then prevent. The first slot must end without this
+     * help.
      */
     private static void resumeIfLate(World world, SimulatedNode node, TrustedBlock point) {
         if (node.isUp() && node.slot() > point.slot() + 1) {

@@ -14,8 +14,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An account after the latest block that a checkpoint header commits to, with the proof (docs/protocol.md §6).
- * {@link #verify} checks it against a header that the caller trusts.
+ * An account after the latest block that a checkpoint header commits to, with the proof (docs/reference/protocol.md
+ * §6). {@link #verify} checks it against a header that the caller trusts.
  *
  * @param balance in mon
  * @param height of the block after which the account had this state

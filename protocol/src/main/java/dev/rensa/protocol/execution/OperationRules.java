@@ -38,7 +38,7 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Optional;
 
-/** Applies one operation of a sender (docs/protocol-assets.md). The caller rolls back after a rejection. */
+/** Applies one operation of a sender (docs/reference/protocol-assets.md). The caller rolls back after a rejection. */
 public final class OperationRules {
 
     /** See {@link Day#MAX_AHEAD}. */
@@ -84,7 +84,7 @@ public final class OperationRules {
                 RejectionReason.UNKNOWN_VERSION,
                 "it needs rules " + RulesVersion.of(kind) + ", and this network has rules " + context.rules()
                         + ". Upgrade all nodes, then arm every validator with `rensa validators arm` or PUT /validators/rules/"
-                        + RulesVersion.of(kind) + " (docs/upgrades.md)");
+                        + RulesVersion.of(kind) + " (docs/operate/upgrades.md)");
     }
 
     /** R-A5: the creator defines an asset, with a symbol that is free. */

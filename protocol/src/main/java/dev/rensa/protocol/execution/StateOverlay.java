@@ -123,7 +123,9 @@ public final class StateOverlay implements StateReader {
         return slots.values().filter(slot -> !now(slot).equals(slot.before));
     }
 
-    /** Each holder of a lot has the marker of a known account (docs/protocol-assets.md), which saves its read. */
+    /**
+     * Each holder of a lot has the marker of a known account (docs/reference/protocol-assets.md), which saves its read.
+     */
     private void readRemaining() {
         List<Slot> unread = slots.values().filter(slot -> slot.before == null).toList();
         read(unread.stream()

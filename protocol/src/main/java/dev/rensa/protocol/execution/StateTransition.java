@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Applies transactions and blocks to a state (docs/protocol.md §4 and §5). The result depends on the arguments alone,
- * and a rejection leaves the state unchanged.
+ * Applies transactions and blocks to a state (docs/reference/protocol.md §4 and §5). The result depends on the
+ * arguments alone, and a rejection leaves the state unchanged.
  */
 public final class StateTransition {
 

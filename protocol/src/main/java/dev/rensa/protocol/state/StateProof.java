@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A proof of one entry of a state that needs only a header to verify (docs/protocol.md §6). The header at a checkpoint
- * height contains the state root of the block one interval below it. A verifier has to trust only that header.
+ * A proof of one entry of a state that needs only a header to verify (docs/reference/protocol.md §6). The header at a
+ * checkpoint height contains the state root of the block one interval below it. A verifier has to trust only that
+ * header.
  *
  * <p>An existing entry is proved by its leaf and Merkle path. An absent one is proved by all entries of the bucket that
  * would contain it.

@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The rules of docs/protocol-assets.md, written again with maps and big integers. It uses no class of the protocol.
- * Unlike the real state, it searches for expired lots whenever time passes, and adds up a journal for its totals.
+ * The rules of docs/reference/protocol-assets.md, written again with maps and big integers. It uses no class of the
+ * protocol. Unlike the real state, it searches for expired lots whenever time passes, and adds up a journal for its
+ * totals.
  */
 final class AssetModel {
     static final long NEVER = Long.MAX_VALUE;

@@ -167,7 +167,8 @@ public final class AssetPreparer {
             throw new ProblemException(
                     WalletProblem.RULES_TOO_OLD,
                     "`" + kind.code() + "` needs rules " + needed + ", and this network has rules " + rules
-                            + ": upgrade all nodes, wallets and explorers, then switch with `rensa validators arm` (docs/upgrades.md)");
+                            + ": upgrade all nodes, wallets and explorers,"
+                            + " then switch with `rensa validators arm` (docs/operate/upgrades.md)");
         }
     }
 

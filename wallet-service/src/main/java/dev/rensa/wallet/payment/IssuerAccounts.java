@@ -26,6 +26,7 @@ public final class IssuerAccounts {
                         WalletProblem.ISSUER_ELSEWHERE,
                         "only the issuer of " + assets.definition(asset).symbol()
                                 + " can do this, and this wallet service does not have its key. A partner's till uses"
-                                + " the issuer's wallet service: ask the issuer for a till's key (docs/partners.md)"));
+                                + " the issuer's wallet service:"
+                                + " ask the issuer for a till's key (docs/shop/partners.md)"));
     }
 }

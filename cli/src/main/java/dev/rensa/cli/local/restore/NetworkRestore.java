@@ -111,7 +111,8 @@ public final class NetworkRestore {
     private void requireBackup() {
         if (!home.hasGenesis()) {
             throw CommandFailure.usage(home.folder()
-                    + " holds no quorum network. Create it with ./rensa up --genesis FILE, then see docs/restore.md.");
+                    + " holds no quorum network. Create it with ./rensa up --genesis FILE,"
+                    + " then see docs/operate/restore.md.");
         }
         if (!Files.isDirectory(backup)) {
             throw CommandFailure.usage("There is no folder " + backup + ".");

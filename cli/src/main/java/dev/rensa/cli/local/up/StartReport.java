@@ -34,7 +34,7 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
         } else {
             terminal.say("./rensa demo plays a payment, a crash and a recovery. ./rensa down stops the network.");
             if (home.hasGenesis()) {
-                terminal.say("docs/tutorial.md opens a café with points. ./rensa help lists the commands.");
+                terminal.say("docs/shop/tutorial.md opens a café with points. ./rensa help lists the commands.");
             }
         }
         if (network.hasLab()) {
@@ -73,7 +73,7 @@ record StartReport(NetworkHome home, NetworkSettings network, Terminal terminal)
     private void showTill() throws IOException {
         if (network.links().has(LinkEntry.SERVE) && showAddresses(ProcessName.WALLET)) {
             String till = network.servedUrl(ProcessName.WALLET).orElseThrow() + "/till";
-            terminal.say("Tablets and phones reach these addresses. docs/shop.md shows how a till gets its key.");
+            terminal.say("Tablets and phones reach these addresses. docs/shop/tills.md shows how a till gets its key.");
             terminal.say(row("till", till));
             if (LaunchSettings.mayServe(ProcessName.EXPLORER, home)) {
                 terminal.say(

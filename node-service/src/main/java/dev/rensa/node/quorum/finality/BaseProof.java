@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Proves a checkpoint with its validators and ballots, without the headers before it (docs/protocol.md §11, "Beginning at
- * a checkpoint"). Immutable.
+ * Proves a checkpoint with its validators and ballots, without the headers before it (docs/reference/protocol.md §11,
+ * "Beginning at a checkpoint"). Immutable.
  */
 public final class BaseProof {
 

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Headers by descending height, with some certificates and the ballots of their seals (docs/protocol-peers.md §3). */
+/**
+ * Headers by descending height, with some certificates and the ballots of their seals (docs/reference/protocol-peers.md
+ * §3).
+ */
 final class OldHeaderPages {
 
     private final Genesis genesis;

@@ -1,4 +1,5 @@
-/// The switch of a running network to the next version of the rules (docs/protocol.md, "Versions of the rules").
+/// The switch of a running network to the next version of the rules (docs/reference/protocol.md, "Versions of the
+/// rules").
 ///
 /// **All validators must be armed.** A quorum could switch, but it would leave no spare validator. Each voter checks
 /// the

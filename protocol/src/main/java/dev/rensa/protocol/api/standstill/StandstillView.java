@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why a node gets no final block, and what ends that.
  *
- * @param code for programs, such as {@code first-start}; docs/standstills.md lists all
+ * @param code for programs, such as {@code first-start}; docs/operate/standstills.md lists all
  * @param message what is wrong and what to do, as readable text
  * @param command the arguments of {@code rensa} that end it; absent if the step is outside Rensa
  * @param confirmation what an operator can confirm; absent if no confirmation helps

@@ -1,4 +1,4 @@
-/// Why a node of a quorum network gets no final block (docs/standstills.md).
+/// Why a node of a quorum network gets no final block (docs/operate/standstills.md).
 ///
 /// **The node words the answer once.** Its log, its metrics, the wallet, the explorer and the command line pass it on.
 ///

@@ -97,7 +97,7 @@ public class BackupResource {
     @Operation(
             summary = "Exports all data as one encrypted file: keys, labels, address book, policies, "
                     + "approvals, API keys, webhooks, transfers and both logs")
-    @APIResponse(responseCode = "200", description = "The file; docs/operations-wallet.md describes it")
+    @APIResponse(responseCode = "200", description = "The file; docs/operate/backup.md describes it")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "busy: another backup is being made or restored")
     public Response createBackup(@NotNull @Valid AdminBodies.NewBackup body) throws IOException {

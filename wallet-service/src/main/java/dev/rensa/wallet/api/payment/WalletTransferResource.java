@@ -99,7 +99,8 @@ public class WalletTransferResource {
     @POST
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(summary = "Accepts a transfer. Its key is paid once, under the conditions of docs/guarantees.md")
+    @Operation(
+            summary = "Accepts a transfer. Its key is paid once, under the conditions of docs/reference/guarantees.md")
     @APIResponse(
             responseCode = "202",
             description = "The accepted transfer. If the policy requires approval, the approval with `state` "

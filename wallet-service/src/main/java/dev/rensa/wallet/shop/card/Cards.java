@@ -82,7 +82,7 @@ public final class Cards {
             throw new ProblemException(
                     WalletProblem.UNKNOWN_CARD,
                     "this card is not known here. Another company's card works only at that company's wallet"
-                            + " service: ask it for a till's key (docs/partners.md)");
+                            + " service: ask it for a till's key (docs/shop/partners.md)");
         }
         return valid(card);
     }

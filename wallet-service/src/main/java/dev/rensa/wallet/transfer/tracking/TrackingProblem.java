@@ -7,7 +7,8 @@ public enum TrackingProblem {
     OTHER_LEDGER(
             "No node that answers has the ledger with this wallet's final payments, so the wallet does not pay.",
             "Start the nodes that have that ledger, or restore it from its backup: ./rensa restore FOLDER, or as in"
-                    + " docs/restore.md. The wallet then goes on by itself. If it refuses the right ledger, call its"
+                    + " docs/operate/restore.md. The wallet then goes on by itself."
+                    + " If it refuses the right ledger, call its"
                     + " POST /ledger/adopt with {\"payAgain\":true}. To give up these payments instead, call it with"
                     + " {\"payAgain\":false}."),
     OTHER_NETWORK(
