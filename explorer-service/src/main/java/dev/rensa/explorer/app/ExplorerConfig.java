@@ -17,25 +17,31 @@ import org.hibernate.validator.constraints.time.DurationMin;
 @ConfigMapping(prefix = "rensa.explorer")
 public interface ExplorerConfig {
 
-    /** Base addresses of nodes, such as {@code http://127.0.0.1:8080}. */
+    /** Base URLs of nodes. The default is {@code http://127.0.0.1:8080}. */
     Optional<List<URI>> nodes();
 
     /**
-     * Names of which every A and AAAA record is a node, as {@code host:port} with the port of the nodes' REST; a headless
-     * service on Kubernetes is one.
+     * Names whose A and AAAA records are all nodes, such as a headless Service. Write {@code host:port} with the port
+     * of the nodes' REST API.
      */
     Optional<List<String>> dnsNames();
 
     /** Further names in the same form. They are used only while no other address answers. */
     Optional<List<String>> fallbackDnsNames();
 
-    /** A final block as {@code HEIGHT:HASH}, or the value that a restore prints. Nodes that contradict it are not used. */
+    /**
+     * A trust anchor: a final block as {@code HEIGHT:HASH}, or the value that a restore prints. Nodes that contradict
+     * it are not used.
+     */
     Optional<String> trustedBlock();
 
-    /** The id of an epoch of the validators. Nodes whose chain lacks it are not used. */
+    /**
+     * A trust anchor: {@code epochId} of a node's {@code GET /validators}. Nodes whose chain lacks that epoch are not
+     * used.
+     */
     Optional<String> trustedEpoch();
 
-    /** Directory of the SQLite file, created if it is missing. Only one explorer may use it. */
+    /** Directory of the SQLite file, by default {@code data/explorer}. Only one explorer may use it. */
     Path dataDir();
 
     Postgresql postgresql();
@@ -43,17 +49,19 @@ public interface ExplorerConfig {
     /** A database that several explorers can share. Without it, the index is an SQLite file in the data directory. */
     interface Postgresql {
 
-        /** Whether it is used. */
+        /** Whether PostgreSQL is used instead of SQLite. */
         @WithDefault("false")
         boolean enabled();
 
-        /** Its JDBC address. */
+        /** JDBC URL of an existing database. The service creates its tables. */
         @WithDefault("jdbc:postgresql://127.0.0.1:5432/rensa_explorer")
         String url();
 
+        /** The database's user. */
         @WithDefault("rensa_explorer")
         String username();
 
+        /** That user's password. */
         Optional<String> password();
     }
 
@@ -71,7 +79,7 @@ public interface ExplorerConfig {
      */
     Optional<String> adminKey();
 
-    /** Additional host names under which a local proxy forwards administrative calls. */
+    /** Host names under which a proxy on the same machine, or a sidecar in the same pod, forwards calls. */
     Optional<Set<String>> allowedHosts();
 
     Lab lab();
@@ -85,7 +93,7 @@ public interface ExplorerConfig {
         Optional<String> nodeAdminKey();
     }
 
-    /** Names for addresses, by which they are found and shown. */
+    /** An address that the pages show and find by this name. */
     Map<String, String> labels();
 
     /** Address of the wallet as browsers reach it. The menu links to it. */
@@ -102,7 +110,7 @@ public interface ExplorerConfig {
     /** How long the index keeps blocks and their transactions, at least a day. By default it keeps all. */
     Optional<@DurationMin(days = 1) Duration> window();
 
-    /** Retention time of events, blocks of all branches and passports, 1 minute to 60 days. */
+    /** How long events, blocks of all branches and the histories of transactions are kept, 1 minute to 60 days. */
     @WithDefault("24h")
     @DurationMin(minutes = 1)
     @DurationMax(days = 60)
@@ -113,7 +121,7 @@ public interface ExplorerConfig {
     @Range(min = 1_000, max = 10_000_000)
     long historyEntries();
 
-    /** How often the names are resolved and the addresses gone through. */
+    /** How often DNS names are resolved. */
     @WithDefault("5s")
     Duration discoveryInterval();
 

@@ -20,14 +20,14 @@ import org.hibernate.validator.constraints.time.DurationMin;
 public interface WalletConfig {
 
     /**
-     * Base URLs of nodes; {@code http://127.0.0.1:8080} when no name is given either. Two or more nodes let the wallet
-     * outlive one.
+     * Base URLs of nodes. Without DNS names, the default is {@code http://127.0.0.1:8080}. With two or more nodes, the
+     * wallet survives the failure of one.
      */
     Optional<List<URI>> nodes();
 
     /**
-     * Names of which every A and AAAA record is a node, as {@code host:port} with the port of the nodes' REST; a headless
-     * service on Kubernetes is one.
+     * Names whose A and AAAA records are all nodes, such as a headless Service. Write {@code host:port} with the port
+     * of the nodes' REST API.
      */
     Optional<List<String>> dnsNames();
 
@@ -35,8 +35,8 @@ public interface WalletConfig {
     Optional<List<String>> fallbackDnsNames();
 
     /**
-     * The nodes that the operator runs: URLs of {@link #nodes}, and {@code dns} for all that are found by names. Only they
-     * are believed where no proof covers an answer. The default is the first node.
+     * The nodes that you run: URLs of {@code rensa.wallet.nodes}, and {@code dns} for all that are found by names. The
+     * wallet relies on them where no proof covers an answer. The default is the first node.
      */
     Optional<List<String>> ownNodes();
 
@@ -47,10 +47,16 @@ public interface WalletConfig {
     /** The only network to serve, as the hash of block 0. The default is the network of the nodes. */
     Optional<String> networkHash();
 
-    /** A final block as {@code HEIGHT:HASH}, or the value that a restore prints. Nodes that contradict it are not used. */
+    /**
+     * A trust anchor: a final block as {@code HEIGHT:HASH}, or the value that a restore prints. Nodes that contradict
+     * it are not used.
+     */
     Optional<String> trustedBlock();
 
-    /** The id of an epoch of the validators. Nodes whose chain lacks it are not used. */
+    /**
+     * A trust anchor: {@code epochId} of a node's {@code GET /validators}. Nodes whose chain lacks that epoch are not
+     * used.
+     */
     Optional<String> trustedEpoch();
 
     /** URL of the explorer as a browser reaches it. With it, the page links payments to the explorer. */
@@ -64,25 +70,28 @@ public interface WalletConfig {
                     String>
             publicUrl();
 
-    /** Where the database and, without another secret, the generated master secret are kept. */
+    /** Directory of the SQLite file and, without another secret, of the generated master secret. */
     @WithDefault("data")
     Path dataDir();
 
-    /** File of at least 32 bytes that the secrets are sealed with. */
+    /** File of at least 32 bytes that encrypts the vault. */
     Optional<Path> masterSecretFile();
 
-    /** Passphrase that the secrets are sealed with, instead of a file. */
+    /** Passphrase that encrypts the vault, instead of that file. */
     Optional<String> passphrase();
 
-    /** Blocks, from the one that holds a transfer to the tip, that make it final. */
+    /** Confirmations after which a transfer or a received payment is final, on a network that mines. */
     @WithDefault("6")
     @Min(1)
     int confirmations();
 
-    /** Default validity of a transfer of coins, in blocks from now. Without it: 1,000 where blocks are mined. */
+    /**
+     * Default deadline of a transfer of coins, in blocks from now. Without it, a network that mines has 1,000. On a
+     * quorum network it replaces {@code rensa.wallet.valid-for} for coins.
+     */
     Optional<@Min(1) Integer> validBlocks();
 
-    /** Default validity of a request on a quorum network. For coins, {@link #validBlocks} takes precedence. */
+    /** Default deadline of a request on a quorum network, from 1 s to 365 days. */
     @WithDefault("1h")
     @DurationMin(seconds = 1)
     @DurationMax(days = 365)
@@ -92,7 +101,7 @@ public interface WalletConfig {
     @WithDefault("rns")
     String addressPrefix();
 
-    /** Interval between node health checks, at least 1 s. */
+    /** Interval between checks of the nodes, at least 1 s. It is 1 s while no node is usable. */
     @WithDefault("2s")
     Duration healthInterval();
 
@@ -127,17 +136,19 @@ public interface WalletConfig {
     /** The database for multiple replicas. The default is one SQLite file in the data directory. */
     interface Postgresql {
 
-        /** Whether it is used. */
+        /** Whether PostgreSQL is used instead of SQLite. */
         @WithDefault("false")
         boolean enabled();
 
-        /** Its JDBC address. */
+        /** JDBC URL of an existing database. The service creates its tables. */
         @WithDefault("jdbc:postgresql://127.0.0.1:5432/rensa_wallet")
         String url();
 
+        /** The database's user. */
         @WithDefault("rensa_wallet")
         String username();
 
+        /** That user's password. */
         Optional<String> password();
     }
 
@@ -147,8 +158,8 @@ public interface WalletConfig {
     interface Webhooks {
 
         /**
-         * Hosts that may be called: a host as written in the URL, {@code *.} and a domain for all below it, or {@code *}
-         * for any. None by default.
+         * Hosts that webhooks may call: {@code shop.example}, {@code *.shop.example} for all names below it, or
+         * {@code *} for any. By default none is permitted.
          */
         Optional<Set<String>> allowedHosts();
 
@@ -165,8 +176,9 @@ public interface WalletConfig {
     }
 
     /**
-     * Whether the earnings of one block share a transaction. Release 0.4 cannot use the database afterwards. The
-     * database remembers it. It is true for a new database, and false for one that an older version has used.
+     * Whether the points that the sales of one block earn may share a transaction. The database remembers the value. It
+     * is true for a new database, and false for one that release 0.4 has used. That release cannot use the database
+     * after the first shared transaction.
      */
     Optional<@Pattern(regexp = "(?i)true|false", message = "must be true or false") String> sharedEarnings();
 
@@ -176,13 +188,17 @@ public interface WalletConfig {
     interface Packing {
 
         /**
-         * Whether old payments are packed; false unpacks them, as a rollback needs. The database remembers it. It is
-         * true for a new database, and false for one that an older version has used. It is text, because a boolean
-         * setting reads every unknown word as false.
+         * {@code true} packs old payments, and {@code false} unpacks all. The database remembers the value. It is true
+         * for a new database, and false for one that release 0.2 has used.
+         *
+         * <p>It is text, because a boolean setting reads every unknown word as false.
          */
         Optional<@Pattern(regexp = "(?i)true|false", message = "must be true or false") String> enabled();
 
-        /** Time for which a payment is final before it is packed. At least three leases count. */
+        /**
+         * How long a payment must be final before it is packed. In a quiet wallet it can take twice as long. The wallet
+         * waits at least three times {@code rensa.wallet.lease}.
+         */
         @WithDefault("1h")
         @DurationMin(seconds = 1)
         Duration after();
@@ -193,7 +209,10 @@ public interface WalletConfig {
     /** The development network's faucet. */
     interface Faucet {
 
-        /** Whether the faucet is enabled. It is always disabled on other networks. */
+        /**
+         * Whether the wallet offers the faucet of a test network. Each replica counts the following limits in its
+         * memory.
+         */
         @WithDefault("true")
         boolean enabled();
 
@@ -216,13 +235,16 @@ public interface WalletConfig {
     /** Who may call. */
     interface Access {
 
-        /** Secret of an administrator's key, 32 to 256 characters; with it every call needs a key. */
+        /**
+         * An administrator's key of 32 to 256 characters, as from {@code openssl rand -hex 32}. With it, every call
+         * needs a key.
+         */
         Optional<String> adminKey();
 
-        /** File that holds it, instead. */
+        /** File with that key, instead. */
         Optional<Path> adminKeyFile();
 
-        /** Additional host names that local clients may use, for example behind a proxy. */
+        /** Host names under which a proxy on the same machine, or a sidecar in the same pod, forwards calls. */
         Optional<Set<String>> allowedHosts();
 
         /**
@@ -232,7 +254,11 @@ public interface WalletConfig {
         @Min(1)
         double requestsPerSecond();
 
-        /** Maximum requests per second for an address without a valid key. The burst size is twice that. */
+        /**
+         * Maximum requests per second for an address (IPv6: a /64 network) without a valid key or a recently verified
+         * token. The burst size is twice that. The pages' scripts and styles have their own limit, which is 20 times as
+         * high.
+         */
         @WithDefault("50")
         @Min(1)
         double unknownPerSecond();

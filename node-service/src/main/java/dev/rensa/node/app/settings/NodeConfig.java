@@ -25,21 +25,25 @@ public interface NodeConfig {
     Optional<Path> keyFile();
 
     /**
-     * A display name, at most 64 characters of printable ASCII; {@code node-} and the start of the node key if unset.
+     * A display name of up to 64 printable ASCII characters. The default is {@code node-} and the start of the node's
+     * key.
      */
     Optional<String> name();
 
     /**
      * The list of members, which is reloaded while the node runs. Only its members and the present validators may
-     * connect, and only with TLS. Its name for this node overrides {@link #name}.
+     * connect, and only with TLS. Its name for this node overrides {@code rensa.name}.
      */
     Optional<Path> membersFile();
 
-    /** Whether the node refuses a list that is older than the one in force, as after a rollback. */
+    /** Whether the node refuses a list that is older than the one in force, as after a rollback. The chart sets it. */
     @WithDefault("false")
     boolean membersStayRemoved();
 
-    /** The network's genesis document, or a folder with its parts; the development network if unset. */
+    /**
+     * The genesis document, as {@code GET /genesis} shows one, or a folder with its parts. The default is the
+     * development network.
+     */
     Optional<Path> genesisFile();
 
     /** The hash of the network. If set, the node refuses any other genesis. */
@@ -52,35 +56,41 @@ public interface NodeConfig {
     Optional<String> trustedBlock();
 
     /**
-     * Arms this validator for a version of the rules. The network switches when all validators are armed, and cannot
+     * Arms this validator for a protocol version. The network switches when all validators are armed, and cannot
      * return. The arming waits while a connected node is too old.
      */
     Optional<Integer> armRules();
 
     /**
-     * Says that the network is installed for the first time, so that a quorum of its validators can begin. It counts
-     * only for a start within an hour of the genesis. With false, validators never begin a ledger by themselves.
+     * {@code true} lets a quorum of the validators make the first start, within an hour of the genesis. With
+     * {@code false}, empty validators wait for a restore or a confirmation.
      */
     Optional<Boolean> newNetwork();
 
     /**
-     * Today's date, such as {@code 2027-01-31}. In production, a validator needs it to vote for a block that moves
-     * ledger time by more than four days.
+     * Today's date, such as {@code 2027-01-31}. It confirms the date after a long stop, if a validator asks for that.
      */
     Optional<String> confirmedDate();
 
-    /** {@code text} or {@code json}. All services read it before they start to log; here it only becomes a known name. */
+    /**
+     * {@code text} or {@code json}.
+     *
+     * <p>All services read it before they start to log. Here it only becomes a known name.
+     */
     @WithName("log.format")
     @WithDefault("text")
     String logFormat();
 
-    /** Whether the node runs in production. It then refuses the development network, whose faucet key is public. */
+    /**
+     * Whether the node runs in production. It then refuses the lab, and the development network, whose faucet key is
+     * public. Large steps of ledger time need a confirmation.
+     */
     @WithDefault("false")
     boolean production();
 
     /**
-     * Maximum number of blocks that are ever abandoned for a better branch; a deeper reorganisation is refused with an
-     * alert.
+     * Maximum number of blocks that the node abandons for a better branch. A deeper reorganisation is refused with an
+     * alert. A quorum network abandons none.
      */
     @WithDefault("10000")
     int maxReorgDepth();
@@ -88,7 +98,7 @@ public interface NodeConfig {
     /** The key for administrative calls. Without one, they are allowed only on loopback. */
     Optional<String> adminKey();
 
-    /** File with that key, instead. If the file does not exist, the node refuses all administrative calls. */
+    /** File with the admin key, instead. If the file does not exist, the node refuses all administrative calls. */
     Optional<Path> adminKeyFile();
 
     Peer peer();
@@ -112,7 +122,11 @@ public interface NodeConfig {
     /** Connections to other nodes. */
     interface Peer {
 
-        /** Address to listen on; {@code 0.0.0.0} for all. Only this machine reaches the default. */
+        /**
+         * Address or name to listen on; {@code 0.0.0.0} or {@code ::} for all addresses. The node follows changes every
+         * 5 s, and logs a warning while the machine lacks the address. {@code /q/listening} on the management port
+         * shows the result.
+         */
         @WithDefault("127.0.0.1")
         String host();
 
@@ -120,14 +134,20 @@ public interface NodeConfig {
         @WithDefault("7400")
         int port();
 
-        /** Name or address under which others reach this node; if unset, where its connections come from. */
+        /**
+         * Name or address under which others reach this node, for example behind a router. Peers share it after one has
+         * reached it. The default is the source address of the node's connections.
+         */
         Optional<String> advertisedHost();
 
-        /** Maximum number of connections, in both directions together. */
+        /**
+         * Maximum number of connections, in both directions together. Inbound ones never get the last eighth. Links
+         * between validators may exceed this and the next two limits.
+         */
         @WithDefault("64")
         int max();
 
-        /** Maximum number of outbound connections. An eighth of all connections is reserved for them. */
+        /** Maximum number of connections that this node opens itself. */
         @WithDefault("8")
         int maxOutbound();
 
@@ -135,13 +155,19 @@ public interface NodeConfig {
         @WithDefault("24")
         int maxPerAddress();
 
-        /** Node keys, each in either form; if set, every other node is refused. */
+        /**
+         * The only permitted node keys, in hexadecimal or as {@code validator1p…}. The list is read at the start, and
+         * no vote changes it. It applies in addition to a list of members.
+         */
         Optional<List<String>> allowedKeys();
 
-        /** Any text; if set, the node connects only to nodes of the same genesis that have the same text here. */
+        /** Any text. Only nodes with the same text connect. It is no security feature. */
         Optional<String> group();
 
-        /** Whether a node with a group admits nodes without one that dial it. */
+        /**
+         * Whether a node with a group admits nodes without one that dial it. {@code ./rensa up} sets it. Let such a
+         * node dial only one group, because it would carry blocks between two.
+         */
         @WithDefault("false")
         boolean admitUngrouped();
 
@@ -151,11 +177,14 @@ public interface NodeConfig {
     /** Encryption between nodes. The three files add a certificate authority to the check of the node keys. */
     interface Tls {
 
-        /** Whether nodes without TLS are refused. With the three files they always are. */
+        /** Whether plain links are refused. With a certificate they always are. */
         @WithDefault("false")
         boolean required();
 
-        /** PEM file of this node's certificate, with its chain. */
+        /**
+         * PEM file of this node's certificate, with its chain. Set it together with the next two files. Peers then need
+         * a certificate. A renewal needs no restart.
+         */
         Optional<Path> certificate();
 
         /** PEM file of the certificate's private key (PKCS #8). */
@@ -172,7 +201,7 @@ public interface NodeConfig {
     /** Finding other nodes. A source without names or hosts looks for nothing. */
     interface Discovery {
 
-        /** Time from one search to the next. */
+        /** Time from one search for other nodes to the next, in whole seconds. */
         @WithDefault("20s")
         Duration interval();
 
@@ -180,6 +209,7 @@ public interface NodeConfig {
         @WithName("static")
         Optional<List<String>> staticPeers();
 
+        /** Whether that list is used. */
         @WithDefault("true")
         boolean staticEnabled();
 
@@ -189,19 +219,20 @@ public interface NodeConfig {
 
         Multicast multicast();
 
-        /** Whether addresses from peers are tried. */
+        /** Whether the node tries addresses from peers, and dials back to verify the address of a peer. */
         @WithDefault("true")
         boolean exchangeEnabled();
 
         /** Scanning names of a headless service. */
         interface Dns {
 
+            /** Whether nodes are found by DNS. */
             @WithDefault("true")
             boolean enabled();
 
             /**
-             * Names of nodes that listen on this node's own peer port, or, where they begin with an underscore, of SRV
-             * records that bring ports with them.
+             * DNS names of nodes. A name that begins with an underscore has SRV records, which include the ports. Other
+             * names have A or AAAA records, and this node's own peer port.
              */
             Optional<List<String>> names();
 
@@ -212,6 +243,7 @@ public interface NodeConfig {
         /** Multicast beacons on the local network, for a LAN without DNS. */
         interface Multicast {
 
+            /** Whether nodes are found by multicast. */
             @WithDefault("false")
             boolean enabled();
 
@@ -227,13 +259,14 @@ public interface NodeConfig {
         /** Port probing. */
         interface Probe {
 
+            /** Whether nodes are found by TCP probing. */
             @WithDefault("true")
             boolean enabled();
 
             /** Names, addresses, ranges ({@code 10.0.0.5-10.0.0.9}) and networks ({@code 10.0.0.0/24}). */
             Optional<List<String>> hosts();
 
-            /** Ports and ranges of them, such as {@code 7400-7409}. */
+            /** Ports and ranges of them, such as {@code 7400-7409}. The default is this node's own peer port. */
             Optional<List<String>> ports();
         }
     }
@@ -242,9 +275,8 @@ public interface NodeConfig {
     interface Sync {
 
         /**
-         * How an empty data directory is filled: {@code full} applies every block from block 0, and {@code snapshot}
-         * imports the state at a recent checkpoint. {@code auto} does that for a validator, with a window of history, or
-         * if no peer has block 1.
+         * How an empty node joins: {@code full} applies every block, and {@code snapshot} begins at a recent
+         * checkpoint. {@code auto} begins there for a validator, for a node that prunes, or if no peer has block 1.
          */
         @WithDefault("auto")
         SyncMode mode();
@@ -253,13 +285,19 @@ public interface NodeConfig {
     /** Old blocks. */
     interface HistorySettings {
 
-        /** How long blocks are kept, such as {@code 30d}; for ever if unset. It takes effect under rules 3. */
+        /**
+         * How long a node of a quorum network keeps blocks before it prunes them, such as {@code 30d}. By default it
+         * keeps all. Pruning needs protocol version 3.
+         */
         Optional<Duration> window();
 
-        /** A key that permits the hold of a backup, and no other administrative call. */
+        /**
+         * A key that permits {@code backup --hold}, and no other administrative call. The backup takes it as its
+         * {@code rensa.admin-key}.
+         */
         Optional<String> holdKey();
 
-        /** Whether the window may be shorter than a day. */
+        /** Whether the window may be shorter than a day, which is usually a typing error. */
         @WithDefault("false")
         boolean allowShortWindow();
     }
@@ -271,6 +309,10 @@ public interface NodeConfig {
         @WithDefault("true")
         boolean enabled();
 
+        /**
+         * {@code continuous} always mines. {@code on-demand} mines only when transactions wait or the heartbeat is due,
+         * and {@code manual} only for {@code POST /mine}.
+         */
         @WithDefault("continuous")
         MiningMode mode();
 
@@ -289,10 +331,11 @@ public interface NodeConfig {
     /** Bounds of the mempool. */
     interface MempoolSettings {
 
-        /** Sum of the sizes of all transactions. A larger limit would need an unrealistic amount of memory. */
+        /** Maximum size of all waiting transactions together. */
         @WithDefault("67108864")
         long maxBytes();
 
+        /** Maximum number of waiting transactions of one sender. */
         @WithDefault("20000")
         int maxPerSender();
 
@@ -328,7 +371,8 @@ public interface NodeConfig {
     interface Lab {
 
         /**
-         * Whether links to other nodes can be cut, delayed and made lossy by administrative calls. Never in production.
+         * Whether administrative calls can disturb links, make a validator lie, and move the ledger's clock. Never set
+         * it in production.
          */
         @WithDefault("false")
         boolean enabled();
@@ -337,18 +381,22 @@ public interface NodeConfig {
     /** The buffer for event clients that lag or reconnect. */
     interface Events {
 
+        /** Maximum number of events that are kept for clients that fall behind or come back. */
         @WithDefault("65536")
         int bufferEvents();
 
-        /** In characters of JSON, nearly all of them one byte each. */
+        /** Maximum size of these events, in characters of JSON. */
         @WithDefault("16777216")
         long bufferBytes();
 
-        /** How long events of a type are kept after its last subscriber left. */
+        /** How long events of a type are kept after its last listener left. Types without listeners are not kept. */
         @WithDefault("5m")
         Duration resumeWindow();
 
-        /** A silent stream gets a comment this often; a client that reads nothing for as long is cut off. */
+        /**
+         * A silent stream gets the event {@code position} this often. A client that reads nothing for as long is
+         * disconnected.
+         */
         @WithDefault("15s")
         Duration keepAlive();
     }
