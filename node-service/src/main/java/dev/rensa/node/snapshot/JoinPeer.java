@@ -16,6 +16,9 @@ final class JoinPeer {
     /** Maximum number of requests that are open at a peer: one on its way while the other is answered. */
     static final int MAX_REQUESTS = 2;
 
+    /** A peer that lacks a state says so within this time. Until then, its other messages can be taken for the state. */
+    private static final long REFUSAL_MILLIS = 1_000;
+
     private final PeerLink link;
     private final Deque<PendingRequest> requests = new ArrayDeque<>();
     private BlockHash lacking = BlockHash.ZERO;
@@ -40,6 +43,16 @@ final class JoinPeer {
 
     boolean owes(Message request) {
         return requests.stream().anyMatch(open -> open.message().equals(request));
+    }
+
+    /** Whether it has owed this answer for a while, and has delivered something since the request. */
+    boolean isAnswering(Message request, long nowMillis) {
+        return link.isDelivering()
+                && requests.stream()
+                        .filter(open -> open.message().equals(request))
+                        .map(open -> nowMillis - open.sentMillis())
+                        .anyMatch(
+                                openMillis -> openMillis >= REFUSAL_MILLIS && link.millisSinceDelivery() < openMillis);
     }
 
     PeerLink link() {

@@ -76,9 +76,14 @@ final class JoinRequests {
                         || peers.values().stream().noneMatch(peer -> peer.mayHave(state, now) && !peer.isStalled()));
     }
 
-    /** Whether an answer may be on its way over a slow line. */
-    boolean areBeingAnswered() {
-        return peers.values().stream().anyMatch(peer -> peer.link().isDelivering());
+    /** Whether an answer to this request may be on its way over a slow line. */
+    boolean isBeingAnswered(Message request) {
+        return peers.values().stream().anyMatch(peer -> peer.isAnswering(request, clock.millis()));
+    }
+
+    /** Whether a peer has this request, however late its answer is. */
+    boolean isOwed(Message request) {
+        return peers.values().stream().anyMatch(peer -> peer.owes(request));
     }
 
     /** Data of the state has come, or another state was chosen. */

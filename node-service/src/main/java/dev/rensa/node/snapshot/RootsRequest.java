@@ -6,7 +6,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 
 /**
  * Decides who is asked for the bucket roots. They have up to 2 MiB, so copies from all peers would crowd a slow line.
- * One peer is asked first, and all others when it does not deliver. Writer thread only.
+ * One peer is asked at a time, and all others when it does not deliver. Writer thread only.
  */
 final class RootsRequest {
 
@@ -26,7 +26,6 @@ final class RootsRequest {
     private long sinceMillis;
     private long heardMillis;
     private boolean hasHeard;
-    private boolean hasAskedOne;
     private boolean asksAll;
 
     RootsRequest(JoinRequests requests, long nowMillis) {
@@ -37,7 +36,7 @@ final class RootsRequest {
 
     void send(BlockHash state, long nowMillis) {
         Message request = new Message.GetStateRoots(state);
-        if (requests.areBeingAnswered()) {
+        if (requests.isBeingAnswered(request)) {
             heardMillis = nowMillis;
             hasHeard = true;
         }
@@ -48,8 +47,8 @@ final class RootsRequest {
             sinceMillis = nowMillis;
         }
         for (JoinPeer peer : requests.free(state)) {
-            if ((asksAll || !hasAskedOne) && !peer.owes(request)) {
-                hasAskedOne |= requests.ask(peer, request);
+            if (asksAll ? !peer.owes(request) : !requests.isOwed(request)) {
+                requests.ask(peer, request);
             }
         }
     }

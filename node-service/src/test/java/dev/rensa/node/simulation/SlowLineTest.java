@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.transaction.Transaction;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -53,6 +54,41 @@ class SlowLineTest {
         assertThat(millisToCatchUp(newcomer)).isLessThan(60_000);
         assertThat(newcomer.chain().baseHeight()).isPositive();
         assertThat(network.dials()).isEqualTo(dials + 4);
+    }
+
+    @Test
+    void shouldAskTheNextPeerAtOnceIfTheFirstLacksTheCheckpoint() {
+        share(4, 60, 1);
+        world.addJoiner();
+        List<Long> answeredMillis = new ArrayList<>();
+        network.use((message, _, _) -> {
+            if (message instanceof Message.StateRoots roots) {
+                answeredMillis.add(world.schedule().nowMillis());
+                return List.of(answeredMillis.size() == 1 ? lacking(roots) : roots);
+            }
+            return List.of(message);
+        });
+
+        millisToCatchUp(world.nodes().getLast());
+
+        assertThat(answeredMillis).hasSize(2);
+        assertThat(answeredMillis.getLast() - answeredMillis.getFirst()).isLessThan(1_000);
+    }
+
+    @Test
+    void shouldNotTakeOtherMessagesForACheckpointThatNoPeerHas() {
+        share(2, 60, 1);
+        SimulatedNode newcomer = world.addJoiner();
+        Message other = new Message.TransactionsGone(ShortIds.of(new long[5_000]));
+        network.limit(newcomer, 1_000_000);
+        network.use((message, _, _) ->
+                message instanceof Message.StateRoots roots ? List.of(other, lacking(roots)) : List.of(message));
+
+        assertThat(millisToCatchUp(newcomer)).isLessThan(90_000);
+    }
+
+    private static Message lacking(Message.StateRoots roots) {
+        return new Message.StateRoots(roots.block(), List.of());
     }
 
     @Test
