@@ -25,7 +25,7 @@ final class InboundFrames implements FrameGate {
     /** Frames up to this length do not use the shared budget. The in-flight message limit bounds them. */
     static final int SHORT_BYTES = 4_096;
 
-    /** The minimum speed of a large incoming frame while other peers wait for its memory. */
+    /** While other peers wait for memory, the slowest large frame in their way must arrive at this speed. */
     static final int MIN_BYTES_PER_SECOND = 256 * 1024;
 
     /** How long it may stall while others wait for that memory. */
@@ -100,6 +100,8 @@ final class InboundFrames implements FrameGate {
     /** Null unless the present frame is long enough to need a minimum speed. */
     private @Nullable MinimumPace pace;
 
+    private long beganNanos;
+
     /** When a part of a long frame last arrived. */
     private volatile long deliveredNanos = NEVER;
 
@@ -159,12 +161,17 @@ final class InboundFrames implements FrameGate {
         return paused;
     }
 
-    /** Whether a large frame arrives too slowly. Only the time counts in which other peers wait for its memory. */
+    /**
+     * Whether a large frame must make room. Only the time counts in which other peers wait for its memory. The slowest
+     * frame goes first, because on a slow line every peer misses the minimum speed.
+     */
     boolean isOverdue(long nowNanos) {
-        return share != null
-                && pace != null
-                && !paused
-                && pace.isTooSlow(TimeUnit.NANOSECONDS.toMillis(nowNanos), share.isWaitedFor(), frames.arrivedBytes());
+        if (share == null || pace == null || paused) {
+            return false;
+        }
+        share.arrivesAt(frames.arrivedBytes() * 1e9 / Math.max(1, nowNanos - beganNanos));
+        return pace.isTooSlow(TimeUnit.NANOSECONDS.toMillis(nowNanos), share.isWaitedFor(), frames.arrivedBytes())
+                && share.isSlowestInTheWay();
     }
 
     /** From any thread. */
@@ -211,12 +218,14 @@ final class InboundFrames implements FrameGate {
             if (!share.isGranted()) {
                 return false;
             }
-            deliveredNanos = nanoTime.getAsLong();
-            boolean isHarmless = length <= (type.isAnswer() ? harmlessBytes : harmlessBytes / SHARED_PART);
-            pace = isHarmless
-                    ? null
-                    : new MinimumPace(
-                            MIN_BYTES_PER_SECOND, CROWDED_GRACE_MILLIS, TimeUnit.NANOSECONDS.toMillis(deliveredNanos));
+            beganNanos = nanoTime.getAsLong();
+            deliveredNanos = beganNanos;
+            if (length > (type.isAnswer() ? harmlessBytes : harmlessBytes / SHARED_PART)) {
+                pace = new MinimumPace(
+                        MIN_BYTES_PER_SECOND, CROWDED_GRACE_MILLIS, TimeUnit.NANOSECONDS.toMillis(beganNanos));
+            } else {
+                share.arrivesAt(ReceiveBudget.UNHURRIED);
+            }
         }
         requests.answered(type);
         return true;
@@ -251,6 +260,9 @@ final class InboundFrames implements FrameGate {
 
     private void hand(byte[] payload) {
         ReceiveBudget.Share held = share;
+        if (held != null) {
+            held.arrivesAt(ReceiveBudget.UNHURRIED);
+        }
         pace = null;
         share = null;
         inFlight.add(payload.length);

@@ -19,7 +19,11 @@ import java.util.Set;
  */
 final class ReceiveBudget {
 
+    /** The speed of a frame that needs none, because it is short or complete. */
+    static final double UNHURRIED = Double.POSITIVE_INFINITY;
+
     private final long maximumBytes;
+    private final Set<Share> holding = new HashSet<>();
     private final Set<Share> waiting = new LinkedHashSet<>();
 
     /** The granted bytes, by owner of the quota. */
@@ -41,6 +45,7 @@ final class ReceiveBudget {
         private final Runnable whenGranted;
         private boolean granted;
         private boolean released;
+        private volatile double bytesPerSecond;
 
         private Share(int bytes, List<Quota> quotas, Runnable whenGranted) {
             this.bytes = bytes;
@@ -54,11 +59,30 @@ final class ReceiveBudget {
             }
         }
 
-        /** Whether another frame waits for this memory. The holder must then be fast. */
+        /** Whether another frame waits for this memory. */
         boolean isWaitedFor() {
             synchronized (ReceiveBudget.this) {
-                return granted && waiting.stream().anyMatch(other -> quotasAllow(other) || other.lacks(quotas));
+                return granted && waiting.stream().anyMatch(this::holdsUp);
             }
+        }
+
+        /** Reports the frame's average speed since it got its memory. It is 0 until then. */
+        void arrivesAt(double newBytesPerSecond) {
+            bytesPerSecond = newBytesPerSecond;
+        }
+
+        /** Whether it is the slowest of the frames that hold up one waiting frame. */
+        boolean isSlowestInTheWay() {
+            synchronized (ReceiveBudget.this) {
+                return waiting.stream()
+                        .filter(this::holdsUp)
+                        .anyMatch(waiter -> holding.stream()
+                                .noneMatch(other -> other.bytesPerSecond < bytesPerSecond && other.holdsUp(waiter)));
+            }
+        }
+
+        private boolean holdsUp(Share waiter) {
+            return quotasAllow(waiter) || waiter.lacks(quotas);
         }
 
         /** Whether one of these quotas has too little left for it. */
@@ -75,6 +99,7 @@ final class ReceiveBudget {
                 }
                 released = true;
                 if (granted) {
+                    holding.remove(this);
                     book(this, -bytes);
                 } else {
                     waiting.remove(this);
@@ -168,6 +193,7 @@ final class ReceiveBudget {
 
     private void grant(Share share) {
         share.granted = true;
+        holding.add(share);
         book(share, share.bytes);
     }
 

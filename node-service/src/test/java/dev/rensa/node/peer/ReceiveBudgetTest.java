@@ -74,6 +74,21 @@ class ReceiveBudgetTest {
     }
 
     @Test
+    void shouldCompareOnlyTheFramesThatHoldUpTheSameFrame() {
+        List<ReceiveBudget.Quota> common = List.of(new ReceiveBudget.Quota("common", 40));
+        ReceiveBudget.Share slow = ask("slow", 20, common);
+        ReceiveBudget.Share faster = ask("faster", 20, common);
+        ask("stalled elsewhere", 30);
+        ask("waits", 20, common);
+
+        slow.arrivesAt(10);
+        faster.arrivesAt(20);
+
+        assertThat(slow.isSlowestInTheWay()).isTrue();
+        assertThat(faster.isSlowestInTheWay()).isFalse();
+    }
+
+    @Test
     void shouldNotLetShortFramesKeepALongOneOutOfACommonQuota() {
         List<ReceiveBudget.Quota> common = List.of(new ReceiveBudget.Quota("common", 40));
         ReceiveBudget.Share first = ask("first", 15, common);

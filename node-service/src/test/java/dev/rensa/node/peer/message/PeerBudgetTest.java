@@ -171,6 +171,45 @@ class PeerBudgetTest {
     }
 
     @Test
+    void shouldKeepASlowPeerWhileSlowerOnesHoldTheMemory() throws Exception {
+        restartWithStoppedClock(TestLimits.withBudgets(OFTEN_CHECKED, 16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
+        byte[] bodies =
+                MessageCodec.encode(new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[4 << 20]))));
+        int arrived = 10_000;
+        int trickling = 12 << 20;
+        List<Wire> wires = new ArrayList<>();
+        try (Wire honest = askedForBodies(2)) {
+            honest.write(Wire.head(FrameType.BODIES, bodies.length));
+            Patience.until("its share", () -> node.transport.receivingBytes() == bodies.length);
+            PeerLink link = node.transport.links().getFirst();
+            node.pass(1_000);
+            honest.write(Arrays.copyOfRange(bodies, 1, arrived));
+            Patience.until("a first part", () -> link.millisSinceDelivery() == 0);
+            for (int key = 3; key < 9; key++) {
+                wires.add(askedForBodies(key));
+                wires.getLast().write(Wire.head(FrameType.BODIES, trickling));
+            }
+            Patience.until("three pauses", () -> node.transport.waitingForRoom() == 3);
+
+            node.pass(3_000);
+
+            Patience.until("room", () -> node.transport.waitingForRoom() == 0);
+            assertThat(node.transport.links()).contains(link);
+            honest.write(Arrays.copyOfRange(bodies, arrived, bodies.length));
+            PeerNode.Event told = node.next();
+            while (told instanceof PeerNode.Event.Disconnected(PeerLink dropped, var _)) {
+                assertThat(dropped).isNotSameAs(link);
+                told = node.next();
+            }
+            assertThat(told).isInstanceOf(PeerNode.Event.Received.class);
+        } finally {
+            for (Wire wire : wires) {
+                wire.close();
+            }
+        }
+    }
+
+    @Test
     void shouldKeepUnsolicitedMessagesShort() {
         for (FrameType type : FrameType.values()) {
             if (!type.isAnswer()) {
