@@ -25,6 +25,12 @@ public interface BaseRules {
     Optional<byte[]> prove(ChainView chain, long checkpoint, long trustedHeight);
 
     /**
+     * The proof of the newest checkpoint that a block commits to, which ends with that block. If possible it also leads
+     * from this node's trusted block, so that a backup without that block still fits the setting. From any thread.
+     */
+    Optional<byte[]> proveState(ChainView chain, long height);
+
+    /**
      * Checks a proof. From any thread.
      *
      * @return empty if the checkpoint is not shown to be on the chain of this node's trusted block

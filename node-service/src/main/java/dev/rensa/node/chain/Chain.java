@@ -198,6 +198,11 @@ public final class Chain extends StoredChain {
         return baseRules().flatMap(rules -> rules.prove(this, checkpoint, trustedHeight));
     }
 
+    @Override
+    public Optional<byte[]> proveState(long height) {
+        return baseRules().flatMap(rules -> rules.proveState(this, height));
+    }
+
     /**
      * Keeps the head from moving while a snapshot may still arrive. While bodies are held, none is reported as missing,
      * received ones are only stored, and there is no template. {@link #advance} continues after the hold ends.

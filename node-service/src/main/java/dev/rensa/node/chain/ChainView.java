@@ -105,6 +105,11 @@ public interface ChainView extends StateReader {
         return Optional.empty();
     }
 
+    /** See {@link BaseRules#proveState}. */
+    default Optional<byte[]> proveState(long height) {
+        return Optional.empty();
+    }
+
     /** Whether a snapshot is being imported. Until it is done, the accounts match no block. */
     boolean isImporting();
 

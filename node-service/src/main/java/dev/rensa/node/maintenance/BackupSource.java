@@ -69,7 +69,7 @@ public interface BackupSource {
 
             @Override
             public Optional<byte[]> baseProof(long height) {
-                return chain.proveBase(chain.newestCommitted(height), height);
+                return chain.proveState(height);
             }
 
             @Override

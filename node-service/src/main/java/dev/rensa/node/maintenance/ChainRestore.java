@@ -257,8 +257,11 @@ public final class ChainRestore {
         }
     }
 
-    /** Former validators can sign any state, so a folder without the trusted block shows nothing. */
+    /** Former validators can sign any state, so its proof or the folder must have the trusted block. */
     private void requireBelow(StateFile state, TrustedBlock block) throws IOException {
+        if (state.proof().descendsFrom(block)) {
+            return;
+        }
         Optional<BlockHeader> found = block.height() == state.height()
                 ? Optional.of(state.proof().checkpoint())
                 : folder.headerAt(block.height());

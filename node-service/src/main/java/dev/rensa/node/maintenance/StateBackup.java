@@ -85,7 +85,9 @@ final class StateBackup {
             return false;
         }
         progress.say("The node lacks the first blocks, so the backup begins with that state.");
-        trusted.filter(block -> block.height() < checkpointOf(position.height()))
+        StateFile state = StateFile.open(folder.states().getFirst(), genesis);
+        trusted.filter(block ->
+                        block.height() < state.height() && !state.proof().descendsFrom(block))
                 .ifPresent(_ -> progress.say("The backup begins above rensa.trusted-block. To verify or restore it,"
                         + " name a later block, such as the one with which it ends."));
         return true;

@@ -8,6 +8,7 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.StoreAudit;
 import dev.rensa.node.store.Folders;
 import dev.rensa.node.store.RocksStorage;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
@@ -281,6 +282,34 @@ class SavedStateTest {
         assertStore(145);
         assertThat(node.chain().proveBase(145, 12).flatMap(newcomer.consensus().bases()::verify))
                 .isPresent();
+    }
+
+    @Test
+    void shouldKeepTheValueOfARestoreForAFolderThatBeginsAboveIt() {
+        trusted = Optional.of(restoreNode(60));
+        node.grow(140).pruneBelow(21);
+
+        backUp(node.source());
+        backUp(node.grow(10).source());
+
+        assertThat(text()).doesNotContain("begins above rensa.trusted-block");
+        restorer().verify(directory.resolve("scratch"));
+        restorer().restore(store());
+        assertStore(155);
+    }
+
+    @Test
+    void shouldRefuseAFolderThatBeginsAboveAnotherBlockOrInTheLostHistory() {
+        BlockHeader last = node.chain().head().header();
+        node.consensus().trust(new TrustedBlock(last.height(), last.hash()));
+        node.grow(140).pruneBelow(21);
+        backUp(node.source());
+
+        for (TrustedBlock other :
+                List.of(TrustedBlock.restoredAt(last, LATER), new TrustedBlock(last.height(), BlockHash.ZERO))) {
+            trusted = Optional.of(other);
+            assertRefused(() -> restorer().restore(store()), "may belong to another history");
+        }
     }
 
     @Test

@@ -43,7 +43,7 @@ public class HistoryResource implements HistoryApi {
 
     @Override
     public byte[] baseProof(long height) {
-        return chain.proveBase(chain.newestCommitted(height), height)
+        return chain.proveState(height)
                 .orElseThrow(() -> MissingBlocks.notFound(
                         chain, "this node has no checkpoint of rules 3 whose state block " + height + " commits to"));
     }

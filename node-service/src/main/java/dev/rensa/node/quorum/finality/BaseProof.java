@@ -155,8 +155,12 @@ public final class BaseProof {
         if (block.height() > checkpoint().height()) {
             return base.last().hash().equals(block.hash());
         }
-        return certificate.isPresent()
-                && !block.excludes(checkpoint().height(), checkpoint().hash())
+        return certificate.isPresent() && descendsFrom(block);
+    }
+
+    /** Whether the checkpoint, if it is final, is on one chain with a block that is not above it. */
+    public boolean descendsFrom(TrustedBlock block) {
+        return !block.excludes(checkpoint().height(), checkpoint().hash())
                 && trusted.filter(headers -> headers.last().hash().equals(block.hash()) && continues(headers, block))
                         .isPresent();
     }

@@ -45,6 +45,16 @@ public final class QuorumBases implements BaseRules {
 
     @Override
     public Optional<byte[]> prove(ChainView chain, long checkpoint, long trustedHeight) {
+        return prove(chain, checkpoint, trustedHeight, trustedHeight);
+    }
+
+    @Override
+    public Optional<byte[]> proveState(ChainView chain, long height) {
+        return prove(chain, chain.newestCommitted(height), height, consensus.trustedHeight());
+    }
+
+    /** The proof has the way to {@code wayHeight} if that block is not above the checkpoint, and this node has it. */
+    private Optional<byte[]> prove(ChainView chain, long checkpoint, long trustedHeight, long wayHeight) {
         if (checkpoint <= 0 || trustedHeight > chain.head().height()) {
             return Optional.empty();
         }
@@ -55,10 +65,10 @@ public final class QuorumBases implements BaseRules {
                 block -> isAbove
                         ? block.header().height() == trustedHeight
                         : rows.certificate(block.hash()).isPresent());
-        boolean needsWay = base.isPresent() && trustedHeight > 0 && !isAbove;
-        Optional<SealedHeaders> way = needsWay
-                ? wayTo(chain, trustedHeight)
-                        .or(() -> rows.trusted().filter(it -> it.last().height() == trustedHeight))
+        boolean needsWay = trustedHeight > 0 && !isAbove;
+        Optional<SealedHeaders> way = base.isPresent() && wayHeight > 0 && wayHeight <= checkpoint
+                ? wayTo(chain, wayHeight)
+                        .or(() -> rows.trusted().filter(it -> it.last().height() == wayHeight))
                 : Optional.empty();
         Optional<Certificate> certificate = base.filter(_ -> !isAbove)
                 .flatMap(it -> rows.certificate(it.last().hash()));
