@@ -72,7 +72,7 @@ node:
     tag: ""
     # -- Digest (`sha256:…`), instead of a tag
     digest: ""
-  # -- Further settings of a node (docs/operate/node.md), such as `rensa.mempool.max-bytes: 134217728`
+  # -- Further settings of a node (docs/reference/settings.md), such as `rensa.mempool.max-bytes: 134217728`
   config: {}
   discovery:
     dns:

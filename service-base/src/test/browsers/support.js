@@ -1,4 +1,4 @@
-// What the oldest supported browsers lack, according to MDN. docs/shop/tills.md and browser-check.js name the same
+// What the oldest supported browsers lack, according to MDN. docs/start/platforms.md and browser-check.js name the same
 // versions.
 import { createRequire } from "node:module";
 

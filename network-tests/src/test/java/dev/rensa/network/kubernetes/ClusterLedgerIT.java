@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A ledger comes into a cluster as docs/operate/kubernetes.md describes it: from a backup, or from another network. */
+/** A ledger comes into a cluster as the manual describes it: from a backup, or from another network. */
 @Tag("cluster")
 class ClusterLedgerIT {
 

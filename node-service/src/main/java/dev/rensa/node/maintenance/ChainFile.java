@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * A chain as one file (docs/operate/node.md):
+ * A chain as one file (docs/reference/node-program.md):
  *
  * <pre>
  * 8 "RNSCHAIN" | u16 version | 32 network | u64 last height | 32 last block's hash

@@ -173,7 +173,7 @@ final class ProvenHeaders {
                     code,
                     "According to rensa.trusted-block=" + trusted + ", block " + header.height() + " belongs to " + what
                             + ". If it comes from a node, use another node."
-                            + " If the folder has it, see docs/operate/restore.md."
+                            + " If the folder has it, see docs/reference/recovery.md."
                             + " To save or restore that history on purpose, use a folder of its own and run without"
                             + " this setting.");
         }

@@ -2,9 +2,7 @@ package dev.rensa.node.maintenance;
 
 import java.util.Locale;
 
-/**
- * How a command has ended. Programs rely on these codes, which docs/operate/backup.md and docs/start/discovery.md list.
- */
+/** How a command has ended. Programs rely on these codes, which docs/reference/node-program.md lists. */
 public enum ResultCode {
     DONE,
     /** The node has fewer blocks than the backup or than the trusted block. */

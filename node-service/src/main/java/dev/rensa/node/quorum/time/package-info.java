@@ -1,4 +1,4 @@
-/// What a validator takes from clocks (docs/operate/quorum.md, "Ledger time").
+/// What a validator takes from clocks (docs/reference/ledger-time.md).
 ///
 /// **Only the machine's clock counts.** The times of peers are compared with it, and never change it.
 ///

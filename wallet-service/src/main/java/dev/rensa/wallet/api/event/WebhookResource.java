@@ -84,7 +84,7 @@ public class WebhookResource {
     @Operation(
             summary = "Creates a webhook for future events and returns its secret once",
             description = "Each request is signed as Standard Webhooks says: `webhook-id`, `webhook-timestamp` and"
-                    + " `webhook-signature`. docs/build/payments.md explains how to verify it.")
+                    + " `webhook-signature`. docs/build/events.md explains how to verify it.")
     @APIResponseSchema(
             value = WebhookViews.WebhookView.class,
             responseCode = "201",

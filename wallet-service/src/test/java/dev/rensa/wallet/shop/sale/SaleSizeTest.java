@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Measures what docs/operate/sizing.md says of sales. It prints the figures for that table. */
+/** Measures what docs/shop/operations.md says of sales. It prints the figures for that table. */
 @Tag("slow")
 class SaleSizeTest {
 
@@ -130,7 +130,7 @@ class SaleSizeTest {
     }
 
     private long promised(String kind) throws IOException {
-        String row = Files.readAllLines(Path.of(System.getProperty("rensa.root"), "docs/operate/sizing.md")).stream()
+        String row = Files.readAllLines(Path.of(System.getProperty("rensa.root"), "docs/shop/operations.md")).stream()
                 .filter(line -> line.startsWith("| " + kind + " |"))
                 .findFirst()
                 .orElseThrow();
