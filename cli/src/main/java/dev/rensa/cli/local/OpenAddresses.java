@@ -69,6 +69,9 @@ public record OpenAddresses(ProcessName name, Optional<String> announced, int po
         return addresses.isEmpty()
                 ? "Either the port is taken, or this machine lacks that address now. " + ofMachine()
                         + " The service keeps trying. " + command + "ADDRESS chooses another address."
+                        + (name.isNode() || HostAddresses.literal(host).isPresent()
+                                ? ""
+                                : " If the name has a new address, run ./rensa down and ./rensa up.")
                 : "That name means loopback here. " + command + host
                         + " --all-addresses opens the port in every network of this machine.";
     }

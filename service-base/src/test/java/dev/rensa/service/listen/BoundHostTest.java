@@ -15,11 +15,14 @@ class BoundHostTest {
     @CsvSource({
         "192.0.2.1, 192.0.2.1 2001:db8::1, 192.0.2.1",
         "192.0.2.1, 192.0.2.2 192.0.2.1, 192.0.2.1",
-        "192.0.2.1, 2001:db8::1, 2001:db8::1",
+        "192.0.2.1, 2001:db8::1, 192.0.2.1",
+        "192.0.2.1, 198.51.100.1, 192.0.2.1",
+        "2001:db8::1, 198.51.100.1, 2001:db8::1",
+        "127.0.0.2, 192.0.2.1, 192.0.2.1",
         "2001:db8::1, 192.0.2.1 2001:db8::1, 192.0.2.1",
         "203.0.113.7, 192.0.2.1 203.0.113.7, 192.0.2.1"
     })
-    void shouldFollowANameWithOneAddress(String before, String after, String chosen) {
+    void shouldKeepTheFirstAddressOfANameThatTheMachineHas(String before, String after, String chosen) {
         Iterator<String> answers = List.of(before, after).iterator();
         BoundHost host = new BoundHost(
                 () -> parse(answers.next()), address -> !address.equals(InetAddress.ofLiteral("203.0.113.7")));
