@@ -123,9 +123,9 @@ public interface NodeConfig {
     interface Peer {
 
         /**
-         * Address or name to listen on; {@code 0.0.0.0} or {@code ::} for all addresses. The node follows changes every
-         * 5 s, and logs a warning while the machine lacks the address. {@code /q/listening} on the management port
-         * shows the result.
+         * Address or name to listen on; {@code 0.0.0.0} or {@code ::} for all addresses. A name keeps its first address
+         * until a restart. The node checks the address every 5 s, and logs a warning while the machine lacks it.
+         * {@code /q/listening} on the management port shows the result.
          */
         @WithDefault("127.0.0.1")
         String host();
