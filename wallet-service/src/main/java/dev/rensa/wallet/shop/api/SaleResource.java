@@ -138,8 +138,9 @@ public class SaleResource {
         long spent = Objects.requireNonNullElse(units(body.amount(), body.quantity(), "", asset), 0L);
         long earned = Objects.requireNonNullElse(units(body.earnAmount(), body.earnQuantity(), "earn", asset), 0L);
         requirePositive(spent, earned);
-        Sales.Charged charged =
-                sales.charge(new Sales.Charge(seller, body.order(), CardCode.parse(body.card()), asset, spent, earned));
+        Sales.Charged charged = sales.charge(
+                new Sales.Charge(seller, body.order(), CardCode.parse(body.card()), asset, spent, earned),
+                waits.left(request));
         boolean isOld = charged.repeated() && sales.isOfEarlierDay(charged.sale(), asset);
         Sale sale = follow(request, charged.sale());
         return accepted(presenter.sale(sale, charged.repeated(), isOld), charged.repeated());
