@@ -57,8 +57,11 @@ class BenchIT {
                         "| spend and earn, 256 tills, SQLite |",
                         "per block of one sale, SQLite |",
                         " of the baseline |");
-        assertThat(bench("sales --databases postgresql --rows main,redemption,replicas"))
-                .contains("| spend and earn, 256 tills, PostgreSQL |", "two replicas against one |");
+        assertThat(bench("sales --databases postgresql --rows main,redemption,replicas,distance"))
+                .contains(
+                        "| spend and earn, 256 tills, PostgreSQL |",
+                        "two replicas against one |",
+                        "with a synchronous standby |");
     }
 
     /** The manual's recommended volumes have a reserve of a quarter. */

@@ -6,6 +6,7 @@ import dev.rensa.bench.report.Rounds;
 import dev.rensa.bench.sales.SalesPlan.Row;
 import dev.rensa.bench.sales.SalesPlan.Store;
 import dev.rensa.bench.sales.SalesRound.Usage;
+import dev.rensa.bench.sales.ShopNetwork.Variant;
 import dev.rensa.network.cluster.LocalNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** (t) Sales of many customers through the wallet and four validators, in turn with the last release. */
@@ -52,6 +52,9 @@ public final class SalesBench {
             if (plan.compares() || bench.has(Row.REPLICAS)) {
                 bench.inTurns();
             }
+            if (bench.has(Row.DISTANCE)) {
+                bench.atADistance();
+            }
             if (bench.has(Row.LONG)) {
                 bench.longRun();
             }
@@ -59,14 +62,17 @@ public final class SalesBench {
     }
 
     private boolean has(Row row) {
-        return plan.rows().contains(row) && (row != Row.REPLICAS || database == Store.POSTGRESQL);
+        return plan.rows().contains(row)
+                && (database == Store.POSTGRESQL || (row != Row.REPLICAS && row != Row.DISTANCE));
     }
 
     private void inTurns() {
         try (Turns turns = new Turns()) {
-            turns.add(() -> start(Version.current(plan.checkout()), "current"));
+            turns.add(() -> start(Version.current(plan.checkout()), Variant.USUAL, "current"));
             if (plan.compares()) {
-                plan.release().ifPresent(release -> turns.add(() -> start(Version.release(release), "release")));
+                plan.release()
+                        .ifPresent(
+                                release -> turns.add(() -> start(Version.release(release), Variant.USUAL, "release")));
             }
             SaleKind first = has(Row.MAIN) ? SaleKind.SPEND_AND_EARN : SaleKind.SPEND;
             firstLoad(turns, first);
@@ -76,7 +82,7 @@ public final class SalesBench {
                 memoryAndBacklog(turns);
             }
             if (has(Row.SPEND)) {
-                spendOnly(turns);
+                atFullLoad("spend only", measure(turns, Row.SPEND, SaleKind.SPEND, FULL_LOAD, plan.round()));
             }
             if (has(Row.REDEMPTION)) {
                 atFullLoad("redemption", measure(turns, Row.REDEMPTION, SaleKind.REDEMPTION, FULL_LOAD, plan.round()));
@@ -89,9 +95,9 @@ public final class SalesBench {
         }
     }
 
-    private ShopNetwork start(Version version, String folder) {
+    private ShopNetwork start(Version version, Variant variant, String folder) {
         report.progress("%s, %s: creating %,d customers".formatted(version.name(), database.title(), plan.customers()));
-        return new ShopNetwork(version, database, directory.resolve(folder), plan.customers());
+        return new ShopNetwork(version, database, variant, directory.resolve(folder), plan.customers());
     }
 
     private void firstLoad(Turns turns, SaleKind kind) {
@@ -133,20 +139,6 @@ public final class SalesBench {
         return rounds;
     }
 
-    /** Packing the sales of the main row must not count for this row. */
-    private void spendOnly(Turns turns) {
-        turns.awaitPacking();
-        List<Long> before = turns.each(ShopNetwork::unpacked);
-        atFullLoad("spend only", measure(turns, Row.SPEND, SaleKind.SPEND, FULL_LOAD, plan.round()));
-        List<Long> after = turns.each(ShopNetwork::unpacked);
-        add(
-                "spend only, left to pack",
-                "payments",
-                IntStream.range(0, after.size())
-                        .mapToObj(version -> (double) (after.get(version) - before.get(version)))
-                        .toList());
-    }
-
     private void atFullLoad(String kind, List<Rounds<SalesRound>> rounds) {
         boolean isSteady = rounds.stream().allMatch(version -> isQuiet(version.median(SalesRound::compilersShare)));
         PairedRounds rate = new PairedRounds(rounds, SalesRound::perSecond);
@@ -177,7 +169,6 @@ public final class SalesBench {
 
     private void atLightLoad(Turns turns, Duration round) {
         if (has(Row.LATENCY)) {
-            turns.awaitPacking();
             List<Rounds<SalesRound>> rounds = measure(turns, Row.LATENCY, SaleKind.SPEND, BUSY_SHOP, round);
             addMedian("spend only, " + BUSY_SHOP + " tills, p50", "ms", rounds, SalesRound::p50Millis);
         }
@@ -206,8 +197,24 @@ public final class SalesBench {
         return new Rounds<>(rounds.limit(ROUNDS).toList()).median(round -> round.perSale(Usage::walletMillis));
     }
 
+    private void atADistance() {
+        try (Turns turns = new Turns()) {
+            turns.add(() -> start(Version.current(plan.checkout()), Variant.DISTANT, "distant"));
+            ShopNetwork network = turns.current();
+            awaitQuietCompilers(turns, SaleKind.SPEND_AND_EARN);
+            plan.recordings().ifPresent(folder -> startRecording(network, folder, "distance"));
+            DistanceRow.measure(
+                    report,
+                    network.distantServer(),
+                    ROUNDS,
+                    what -> shown(what, network, network.sell(SaleKind.SPEND_AND_EARN, FULL_LOAD, plan.round())));
+            plan.recordings().ifPresent(_ -> stopRecording(network));
+            report.progress(network.checkLedger());
+        }
+    }
+
     private void longRun() {
-        try (ShopNetwork network = start(Version.current(plan.checkout()), "long")) {
+        try (ShopNetwork network = start(Version.current(plan.checkout()), Variant.ALWAYS_PACKING, "long")) {
             plan.recordings().ifPresent(folder -> startRecording(network, folder, "long"));
             List<Double> rates = new ArrayList<>();
             for (int tenth = 1; tenth <= TENTHS; tenth++) {
@@ -219,7 +226,7 @@ public final class SalesBench {
             }
             add("last tenth against the second", "×", List.of(rates.getLast() / rates.get(1)));
             plan.recordings().ifPresent(_ -> stopRecording(network));
-            ShopNetwork.awaitPacking(List.of(network));
+            network.awaitPacking();
             add("not packed when packing has ended", "payments", List.of((double) network.unpacked()));
             report.progress(network.checkLedger());
         }

@@ -46,6 +46,7 @@ public record SalesPlan(
         LATENCY,
         BLOCKS,
         REPLICAS,
+        DISTANCE,
         LONG
     }
 
@@ -60,7 +61,7 @@ public record SalesPlan(
     }
 
     boolean compares() {
-        return rows.stream().anyMatch(row -> row != Row.REPLICAS && row != Row.LONG);
+        return rows.stream().anyMatch(row -> row != Row.REPLICAS && row != Row.DISTANCE && row != Row.LONG);
     }
 
     Duration round() {

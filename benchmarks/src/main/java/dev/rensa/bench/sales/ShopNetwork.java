@@ -1,6 +1,7 @@
 package dev.rensa.bench.sales;
 
 import dev.rensa.bench.database.BenchPostgres;
+import dev.rensa.bench.database.DistantPostgres;
 import dev.rensa.bench.database.ServiceTables;
 import dev.rensa.bench.network.DefaultNetwork;
 import dev.rensa.bench.sales.SalesRound.Usage;
@@ -43,6 +44,7 @@ final class ShopNetwork implements AutoCloseable {
     private final Map<String, String> settings = new HashMap<>(SETTINGS);
     private final DefaultNetwork network;
     private final Optional<BenchPostgres> postgres;
+    private final Optional<DistantPostgres> distant;
     private final ServiceTables tables;
     private final List<LocalWallet> wallets = new ArrayList<>();
     private final Shops shops;
@@ -54,12 +56,27 @@ final class ShopNetwork implements AutoCloseable {
 
     private volatile @Nullable Processes suspended;
 
+    /** What a row with a network of its own changes. */
+    enum Variant {
+        USUAL,
+        /** The wallet reaches PostgreSQL over a relay, and the server has a standby. */
+        DISTANT,
+        /** Packing never yields to sales. */
+        ALWAYS_PACKING
+    }
+
     /** Starts everything, and creates shops and customers. */
-    ShopNetwork(Version version, SalesPlan.Store database, Path directory, int customers) {
+    ShopNetwork(Version version, SalesPlan.Store database, Variant variant, Path directory, int customers) {
         this.version = version;
         network = new DefaultNetwork(directory, VALIDATORS, List.of(), Map.of());
         postgres = database == SalesPlan.Store.SQLITE ? Optional.empty() : Optional.of(new BenchPostgres(directory));
         postgres.ifPresent(server -> settings.putAll(server.settings("wallet")));
+        distant =
+                postgres.filter(_ -> variant == Variant.DISTANT).map(server -> new DistantPostgres(server, directory));
+        distant.ifPresent(server -> settings.putAll(server.settings("wallet")));
+        if (variant == Variant.ALWAYS_PACKING) {
+            settings.put("rensa.wallet.packing.max-delay", "0s");
+        }
         tables = postgres.map(BenchPostgres::tables)
                 .orElseGet(() -> new ServiceTables("jdbc:sqlite:" + directory.resolve("wallet/wallet.db")));
         Runtime.getRuntime().addShutdownHook(resumeAtExit);
@@ -80,6 +97,10 @@ final class ShopNetwork implements AutoCloseable {
 
     LocalWallet wallet() {
         return wallets.getFirst();
+    }
+
+    DistantPostgres distantServer() {
+        return distant.orElseThrow();
     }
 
     List<LocalNode> nodes() {
@@ -121,11 +142,11 @@ final class ShopNetwork implements AutoCloseable {
         return tables.number("SELECT (SELECT COUNT(*) FROM transfer) + (SELECT COUNT(*) FROM received_payment)");
     }
 
-    /** Waits until these wallets pack nothing more. */
-    static void awaitPacking(List<ShopNetwork> networks) {
+    /** Waits until the wallet packs nothing more. */
+    void awaitPacking() {
         AtomicLong last = new AtomicLong(-1);
         Await.until("packing has ended", Duration.ofMinutes(30), QUIET, last::toString, () -> {
-            long unpacked = networks.stream().mapToLong(ShopNetwork::unpacked).sum();
+            long unpacked = unpacked();
             return last.getAndSet(unpacked) == unpacked;
         });
     }
@@ -191,6 +212,7 @@ final class ShopNetwork implements AutoCloseable {
         try {
             network.close();
         } finally {
+            distant.ifPresent(DistantPostgres::close);
             postgres.ifPresent(BenchPostgres::close);
             Runtime.getRuntime().removeShutdownHook(resumeAtExit);
         }

@@ -1,5 +1,6 @@
 package dev.rensa.network.line;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** The line to one machine. All connections that lead there share its capacity. Thread-safe. */
@@ -12,9 +13,19 @@ public final class Line {
     private static final long BYTES_PER_LOSS = 146_000;
 
     private long bytesPerSecond = Long.MAX_VALUE;
+    private volatile Duration delay = Lines.DELAY;
     private boolean isLossy;
     private long freeNanos = System.nanoTime();
     private long carriedBytes;
+
+    /** Replaces {@link Lines#DELAY}. */
+    public void setDelay(Duration oneWay) {
+        delay = oneWay;
+    }
+
+    Duration delay() {
+        return delay;
+    }
 
     public synchronized void limit(long newBytesPerSecond) {
         bytesPerSecond = newBytesPerSecond;
@@ -37,7 +48,7 @@ public final class Line {
         carriedBytes += bytes;
         freeNanos = Math.max(freeNanos, System.nanoTime())
                 + TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond
-                + (stalls ? 2 * Lines.DELAY.toNanos() : 0);
+                + (stalls ? 2 * delay.toNanos() : 0);
         return freeNanos;
     }
 }

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.util.Arrays;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Carries the bytes of one TCP connection over the lines of its two machines. Thread-safe. */
@@ -35,14 +34,15 @@ final class RelayedConnection implements AutoCloseable {
 
     private void carry(Socket from, Socket to, Line line) {
         byte[] buffer = new byte[PIECE_BYTES];
-        try (var later = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().factory())) {
+        try (var later =
+                Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory())) {
             to.setTcpNoDelay(true);
             InputStream stream = from.getInputStream();
             for (int count = stream.read(buffer); count >= 0 && !isDead; count = stream.read(buffer)) {
                 byte[] piece = Arrays.copyOf(buffer, count);
                 LockSupport.parkNanos(line.carry(count) - System.nanoTime());
-                var _ = later.schedule(() -> write(to, piece), Lines.DELAY.toNanos(), TimeUnit.NANOSECONDS);
+                long dueNanos = System.nanoTime() + line.delay().toNanos();
+                later.execute(() -> write(to, piece, dueNanos));
             }
         } catch (IOException _) {
             // One side has gone, and the other learns of it below.
@@ -52,7 +52,10 @@ final class RelayedConnection implements AutoCloseable {
         }
     }
 
-    private void write(Socket to, byte[] piece) {
+    private void write(Socket to, byte[] piece, long dueNanos) {
+        while (dueNanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(dueNanos - System.nanoTime());
+        }
         try {
             to.getOutputStream().write(piece);
         } catch (IOException _) {
