@@ -202,6 +202,11 @@ public interface WalletConfig {
         @WithDefault("1h")
         @DurationMin(seconds = 1)
         Duration after();
+
+        /** How long packing may pause while requests queue. After that it catches up beside them. */
+        @WithDefault("1h")
+        @DurationMin(seconds = 0)
+        Duration maxDelay();
     }
 
     Faucet faucet();

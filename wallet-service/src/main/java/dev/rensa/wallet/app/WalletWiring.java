@@ -30,6 +30,7 @@ import dev.rensa.wallet.store.SharingSwitch;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.store.packed.PackingSwitch;
+import dev.rensa.wallet.transfer.RequestLoad;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -162,10 +163,10 @@ class WalletWiring {
      */
     @Produces
     @Singleton
-    HistoryPacker historyPacker(WalletDatabase database) {
+    HistoryPacker historyPacker(WalletDatabase database, RequestLoad load) {
         Duration age =
                 Collections.max(List.of(config.packing().after(), config.lease().multipliedBy(3)));
-        return new HistoryPacker(database, age, clock);
+        return new HistoryPacker(database, age, config.packing().maxDelay(), load, clock);
     }
 
     @Produces

@@ -11,15 +11,15 @@ import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
-import dev.rensa.wallet.api.load.AdmissionPlaces;
-import dev.rensa.wallet.api.load.RequestAdmission;
 import dev.rensa.wallet.fixture.AssetSteps;
+import dev.rensa.wallet.fixture.Crowd;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.GuardedSettings;
 import dev.rensa.wallet.fixture.Rounds;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.shop.customer.Customers;
+import dev.rensa.wallet.transfer.RequestLoad;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.tls.TlsConfigurationRegistry;
@@ -59,7 +59,7 @@ class TillApiTest {
     Customers customers;
 
     @Inject
-    RequestAdmission admission;
+    RequestLoad load;
 
     @Inject
     TlsConfigurationRegistry certificates;
@@ -274,7 +274,7 @@ class TillApiTest {
     }
 
     private void refusesSalesUnderOverload() {
-        new AdmissionPlaces(admission).whileAllAreTaken(() -> {
+        Crowd.during(load, RequestLoad.MAX_REQUESTS, () -> {
             refused(post(till, "/sales", sale("'quantity':'1'")).header("Retry-After", "1"), 503, "busy");
             post(enroller, "/sales", sale("'quantity':'1'")).statusCode(403);
             as(ADMIN).get("/keys").then().statusCode(200);
@@ -288,8 +288,7 @@ class TillApiTest {
                 () -> json(till, sale).header("Prefer", "wait=50").post("/sales"));
         Rounds.await()
                 .alias("a waiting request has no place")
-                .until(() ->
-                        as(till).get("/sales/cash").statusCode() == 200 && new AdmissionPlaces(admission).areAllFree());
+                .until(() -> as(till).get("/sales/cash").statusCode() == 200 && load.requests() == 0);
         assertThat(waiting).isNotDone();
         post(till, "/sales", sale).body("state", equalTo("pending"), "cancelled", equalTo(false));
 

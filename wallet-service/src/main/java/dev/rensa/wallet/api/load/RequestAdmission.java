@@ -2,13 +2,13 @@ package dev.rensa.wallet.api.load;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.RequestLoad;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -18,13 +18,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 @Singleton
 public final class RequestAdmission {
 
-    /** Two batches of the transfer writer. More requests would only queue. */
-    static final int PLACES = 1_024;
-
     /** Whether this thread's request still has its place. */
     private static final ScopedValue<AtomicBoolean> HAS_PLACE = ScopedValue.newInstance();
 
-    final Semaphore places = new Semaphore(PLACES);
+    private final RequestLoad load;
+
+    RequestAdmission(RequestLoad load) {
+        this.load = load;
+    }
 
     /** Frees the place of this thread's request, which from now on waits for the ledger. */
     public void leave() {
@@ -35,7 +36,7 @@ public final class RequestAdmission {
 
     private void release(AtomicBoolean hasPlace) {
         if (hasPlace.getAndSet(false)) {
-            places.release();
+            load.leave();
         }
     }
 
@@ -44,7 +45,7 @@ public final class RequestAdmission {
         if (HAS_PLACE.isBound()) {
             return call.proceed();
         }
-        if (!places.tryAcquire()) {
+        if (!load.tryEnter()) {
             throw new ProblemException(
                     WalletProblem.BUSY, "the wallet is overloaded; nothing was changed, try again in a moment");
         }

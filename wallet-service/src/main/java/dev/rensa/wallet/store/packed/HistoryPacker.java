@@ -3,6 +3,7 @@ package dev.rensa.wallet.store.packed;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.transfer.RequestLoad;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,25 +35,34 @@ public final class HistoryPacker {
 
     private final Database database;
     private final Duration age;
+    private final Duration maxDelay;
+    private final RequestLoad load;
     private final Clock clock;
     private final Deque<PackingPass> passes = new ArrayDeque<>();
     private long passStartMillis = Long.MIN_VALUE;
     private long lastEvent = Long.MAX_VALUE;
 
+    /** When nothing was left to do. A new process has not seen that yet, so restarts cannot add up their delays. */
+    private long caughtUpMillis;
+
     /**
      * Creates a packer.
      *
      * @param age how long a payment is final before it is packed, and the shortest time between two passes
+     * @param maxDelay how long it may yield to requests before it must catch up
      */
-    public HistoryPacker(Database database, Duration age, Clock clock) {
+    public HistoryPacker(Database database, Duration age, Duration maxDelay, RequestLoad load, Clock clock) {
+        this.maxDelay = maxDelay;
+        this.load = load;
         this.database = database;
         this.age = age;
         this.clock = clock;
     }
 
     /**
-     * Takes steps until there is nothing to do, or its time is up. Under load a step mostly waits for the database, so
-     * a round also goes on until it has taken enough steps for the payments that came since the last one.
+     * Takes steps until there is nothing to do, its time is up, or it yields to requests. Under load a step mostly waits
+     * for the database, so a round also goes on until it has taken enough steps for the payments that came since the
+     * last one.
      */
     public void round() {
         long start = clock.millis();
@@ -60,7 +70,11 @@ public final class HistoryPacker {
             long event = database.number("SELECT last FROM event_counter WHERE id = 1");
             long owedSteps = (event - lastEvent) / EVENTS_PER_PAYMENT / PackingPass.BATCH;
             lastEvent = event;
-            while (step()) {
+            while (!yields(start)) {
+                if (!step()) {
+                    caughtUpMillis = start;
+                    return;
+                }
                 Duration limit = --owedSteps > 0 ? LONGEST_ROUND : ROUND;
                 if (Math.abs(clock.millis() - start) >= limit.toMillis()) {
                     return;
@@ -69,6 +83,10 @@ public final class HistoryPacker {
         } catch (DatabaseException e) {
             LOG.warnf("Could not pack or unpack payments, and will try again: %s", e.getMessage());
         }
+    }
+
+    private boolean yields(long nowMillis) {
+        return load.isPeak() && Math.abs(nowMillis - caughtUpMillis) < maxDelay.toMillis();
     }
 
     /** Returns whether there is more to do now. */

@@ -7,6 +7,7 @@ import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.RequestLoad;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.FollowUpCommands;
@@ -52,6 +53,7 @@ public final class TransferEngine implements AutoCloseable {
             Nodes nodes,
             RequestMatcher matcher,
             Tracker.Settings settings,
+            RequestLoad load,
             SecureRandom random,
             Clock clock) {
         Outbox outbox = new Outbox();
@@ -71,7 +73,7 @@ public final class TransferEngine implements AutoCloseable {
         FollowUpCommands followUps = new FollowUpCommands(writer, outbox);
         this.payouts = new Payouts(writer, payoutStore, followUps);
         this.replacements = new TransferReplacements(writer, outbox);
-        this.broadcaster = new TransactionBroadcaster(nodes, outbox, new SubmissionResults(writer));
+        this.broadcaster = new TransactionBroadcaster(nodes, outbox, new SubmissionResults(writer), load);
         this.trigger = new BlockTrigger(phase, writer, outbox, nodes);
         this.tracker = new Tracker(
                 nodes,

@@ -9,6 +9,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.SubmissionRefusedException;
+import dev.rensa.wallet.transfer.RequestLoad;
 import dev.rensa.wallet.transfer.Transfer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,13 +32,6 @@ public final class TransactionBroadcaster implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(10);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
 
-    /**
-     * Minimum time between submissions, unless a full batch is waiting. A single transfer is sent immediately. Under
-     * load, batching reduces the cost for nodes, wallet and database. It is a quarter of the 100 ms between
-     * the blocks of a new quorum network.
-     */
-    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
-
     /** A full batch of coin transfers fits. One of assets could exceed the body limit of a node many times. */
     private static final int MAX_BYTES = 1024 * 1024;
 
@@ -47,16 +41,18 @@ public final class TransactionBroadcaster implements AutoCloseable {
     private final Nodes nodes;
     private final SubmissionResults results;
     private final Outbox outbox;
+    private final SubmissionPace pace;
     private final WorkLoop loop;
     private final FailureLog failures = new FailureLog(TransactionBroadcaster.class);
 
     private volatile boolean closed;
 
     /** Owned by the broadcaster thread. */
-    private long submittedNanos = System.nanoTime() - GATHER_NANOS;
+    private long submittedNanos = System.nanoTime();
 
     /** Starts the broadcaster thread. */
-    public TransactionBroadcaster(Nodes nodes, Outbox outbox, SubmissionResults results) {
+    public TransactionBroadcaster(Nodes nodes, Outbox outbox, SubmissionResults results, RequestLoad load) {
+        this.pace = new SubmissionPace(load);
         this.nodes = nodes;
         this.outbox = outbox;
         this.results = results;
@@ -108,12 +104,16 @@ public final class TransactionBroadcaster implements AutoCloseable {
     }
 
     private void gather(List<Transfer> batch) throws InterruptedException {
-        long left = GATHER_NANOS - (System.nanoTime() - submittedNanos);
-        if (left > 0 && outbox.queue().size() < Node.MAX_BATCH - 1) {
-            TimeUnit.NANOSECONDS.sleep(left);
+        for (Duration pause = pause(); pause.isPositive(); pause = pause()) {
+            TimeUnit.NANOSECONDS.sleep(pause.toNanos());
         }
         outbox.queue().drainTo(batch, Node.MAX_BATCH - 1);
         submittedNanos = System.nanoTime();
+    }
+
+    /** The first transfer has left the queue already. */
+    private Duration pause() {
+        return pace.pause(1 + outbox.queue().size(), Duration.ofNanos(System.nanoTime() - submittedNanos));
     }
 
     private void submit(List<Transfer> batch) {

@@ -8,6 +8,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.Crowd;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.OutsideIssuer;
@@ -21,6 +22,7 @@ import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.RequestLoad;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Packing changes no answer, and nothing that the wallet does. */
 class PackedHistoryTest {
@@ -133,7 +137,8 @@ class PackedHistoryTest {
     void shouldPayAPackedRequestOnceAndAgainOnlyIfTheChainLosesIt() {
         long before = chain.height();
         List<Transfer> paid = pay(0, 5);
-        assertThat(new HistoryPacker(database, Duration.ofHours(1), Clock.systemUTC()).step())
+        assertThat(Packing.packer(database, Duration.ofHours(1), Clock.systemUTC())
+                        .step())
                 .isTrue();
         assertThat(count("packed_transfer")).as("too young").isZero();
         wallet.packAtOnce();
@@ -174,7 +179,7 @@ class PackedHistoryTest {
     @Tag("slow")
     void shouldPackFullBatchesBetweenPassesAndTheRestInTheNextPass() {
         TestClock clock = new TestClock();
-        HistoryPacker packer = new HistoryPacker(database, Duration.ofHours(1), clock);
+        HistoryPacker packer = Packing.packer(database, Duration.ofHours(1), clock);
         pay(0, PackingPass.BATCH + 3);
         for (PaymentKind kind : PaymentKind.values()) {
             database.update("UPDATE " + kind.table() + " SET updated_at = ?", clock.millis());
@@ -198,7 +203,7 @@ class PackedHistoryTest {
                 new AtomicLong(Instant.now().plus(Duration.ofHours(1)).toEpochMilli());
         InstantSource slowSteps = () -> Instant.ofEpochMilli(millis.addAndGet(200));
         pay(0, 1);
-        HistoryPacker packer = new HistoryPacker(database, Duration.ofMillis(1), slowSteps.withZone(ZoneOffset.UTC));
+        HistoryPacker packer = Packing.packer(database, Duration.ofMillis(1), slowSteps.withZone(ZoneOffset.UTC));
         packer.round();
         assertThat(count("received_payment")).as("after one step").isOne();
 
@@ -207,6 +212,25 @@ class PackedHistoryTest {
         packer.round();
 
         assertThat(count("transfer") + count("received_payment")).isZero();
+    }
+
+    @ParameterizedTest(name = "{0} ms after the crowd, {1} minutes after it has caught up: {2} payments are left")
+    @CsvSource({"0, 59, 2", "0, 60, 0", "2000, 59, 0"})
+    void shouldYieldToRequestsForALimitedTime(long calmMillis, long minutes, long left) {
+        TestClock clock = new TestClock();
+        RequestLoad load = new RequestLoad(clock);
+        HistoryPacker packer = new HistoryPacker(database, Duration.ofMinutes(1), Duration.ofHours(1), load, clock);
+        packer.round();
+        pay(0, 1);
+        for (PaymentKind kind : PaymentKind.values()) {
+            database.update("UPDATE " + kind.table() + " SET updated_at = ?", clock.millis());
+        }
+
+        clock.pass(Duration.ofMinutes(minutes));
+        Crowd.during(load, RequestLoad.CROWD, () -> clock.pass(Duration.ofMillis(calmMillis)));
+        packer.round();
+
+        assertThat(count("transfer") + count("received_payment")).isEqualTo(left);
     }
 
     @Test

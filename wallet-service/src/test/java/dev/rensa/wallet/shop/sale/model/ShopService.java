@@ -9,6 +9,7 @@ import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.books.Books;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.Packing;
 import dev.rensa.wallet.fixture.ShopBench;
 import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.WalletBench;
@@ -76,7 +77,7 @@ final class ShopService implements AutoCloseable {
         Tracker.Settings settings = new Tracker.Settings(1, Duration.ZERO, WalletBench.LEASE, Duration.ZERO);
         books = new Books(store, bookkeeper, wallet.nodes(), wallet.engine().tracker(), settings);
         orders = BenchOrders.of(wallet, new SpendingRules(new JdbcPolicyStore(wallet.database()), clock));
-        packer = new HistoryPacker(wallet.database(), Duration.ofHours(1), clock);
+        packer = Packing.packer(wallet.database(), Duration.ofHours(1), clock);
     }
 
     /** Reads new blocks, runs the jobs and sends their transactions. Returns whether transfers are open. */

@@ -1,0 +1,39 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.transfer.RequestLoad;
+import java.time.Duration;
+
+/**
+ * Decides how long signed transfers wait for others. A submission and its block cost nodes, wallet and database more than
+ * several transfers do. The times count from the last submission, so a lone transfer is sent at once.
+ */
+final class SubmissionPace {
+
+    /** A quarter of the 100 ms between the blocks of a new quorum network. */
+    private static final Duration USUAL = Duration.ofMillis(25);
+
+    /** While requests queue, waiting leaves no core idle. This bounds it if they wait for something else. */
+    private static final Duration CROWDED = Duration.ofMillis(500);
+
+    /** Larger batches save little more, and the nodes would rest while the wallet fills them. */
+    private static final int WORTH_A_BLOCK = 128;
+
+    /** The end of a crowd is noticed within this time. */
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(5);
+
+    private final RequestLoad load;
+
+    SubmissionPace(RequestLoad load) {
+        this.load = load;
+    }
+
+    /** The time until the next decision; zero to submit now. */
+    Duration pause(int transfers, Duration sinceLast) {
+        if (transfers < Node.MAX_BATCH && sinceLast.compareTo(USUAL) < 0) {
+            return USUAL.minus(sinceLast);
+        }
+        boolean awaitsMore = load.isCrowded() && transfers < WORTH_A_BLOCK && sinceLast.compareTo(CROWDED) < 0;
+        return awaitsMore ? BETWEEN_LOOKS : Duration.ZERO;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.rensa.wallet.transfer.writer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.wallet.fixture.Crowd;
+import dev.rensa.wallet.transfer.RequestLoad;
+import java.time.Clock;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SubmissionPaceTest {
+
+    @ParameterizedTest(name = "{0} requests and {1} transfers pause for {3} ms after {2} ms")
+    @CsvSource({
+        "0, 1, 10, 15",
+        "0, 1, 25, 0",
+        "0, 1000, 10, 0",
+        "15, 1, 25, 0",
+        "16, 1, 25, 5",
+        "16, 127, 499, 5",
+        "16, 128, 25, 0",
+        "16, 1, 500, 0"
+    })
+    void shouldGatherLongerOnlyWhileRequestsQueue(int requests, int transfers, long sinceMillis, long pauseMillis) {
+        RequestLoad load = new RequestLoad(Clock.systemUTC());
+        SubmissionPace pace = new SubmissionPace(load);
+
+        Crowd.during(
+                load,
+                requests,
+                () -> assertThat(pace.pause(transfers, Duration.ofMillis(sinceMillis)))
+                        .hasMillis(pauseMillis));
+    }
+}
