@@ -1,5 +1,6 @@
 package dev.rensa.service.database;
 
+import dev.rensa.service.batch.SharedReads;
 import io.agroal.api.AgroalDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -216,6 +217,16 @@ public class Database {
 
     public <T> List<T> query(String statement, Sql.RowMapper<T> mapper, @Nullable Object... parameters) {
         return read(sql -> sql.query(statement, mapper, parameters));
+    }
+
+    /** Waits for a query that concurrent callers share. */
+    public static <K, V> Optional<V> await(SharedReads<K, V> shared, K key) {
+        try {
+            return shared.read(key);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new DatabaseException("interrupted while waiting for the database", e);
+        }
     }
 
     /** Whether this thread is inside {@link #inTransaction} or {@link #inSnapshot}. */

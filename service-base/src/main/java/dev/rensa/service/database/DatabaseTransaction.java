@@ -75,7 +75,7 @@ public final class DatabaseTransaction {
 
     /**
      * Ends a transaction that failed. If that fails too, closes the session, with which the database undoes what is
-     * open. The pool notices a closed connection before it lends it again (validate-on-borrow).
+     * open. The pool does not lend a closed connection again.
      *
      * @return whether nothing is open any more
      */

@@ -54,12 +54,7 @@ public final class Lookup<T> {
         if (!shares || database.isEnclosed() || key.indexOf('\0') >= 0) {
             return readOne(key);
         }
-        try {
-            return shared.read(key).map(List::copyOf).orElseGet(() -> readOne(key));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new DatabaseException("interrupted while waiting for the database", e);
-        }
+        return Database.await(shared, key).map(List::copyOf).orElseGet(() -> readOne(key));
     }
 
     public Optional<T> first(String key) {

@@ -9,6 +9,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.policy.PolicyStore.Claim;
+import dev.rensa.wallet.store.limit.SpentReads;
 import dev.rensa.wallet.store.limit.SpentSums;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -32,10 +33,12 @@ public final class JdbcPolicyStore implements PolicyStore {
 
     private final Database database;
     private final Lookup<Policy> byWallet;
+    private final SpentReads spent;
 
     public JdbcPolicyStore(Database database) {
         this.database = database;
         this.byWallet = new Lookup<>(database, SELECT, "wallet_id", JdbcPolicyStore::read);
+        this.spent = new SpentReads(database);
     }
 
     @Override
@@ -111,7 +114,7 @@ public final class JdbcPolicyStore implements PolicyStore {
 
     @Override
     public long counted(String wallet, @Nullable AssetId asset, long sinceMillis) {
-        return SpentSums.read(database, wallet, asset, sinceMillis);
+        return spent.read(wallet, asset, sinceMillis);
     }
 
     private static String column(Claim claim) {

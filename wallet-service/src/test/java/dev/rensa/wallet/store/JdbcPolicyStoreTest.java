@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -204,6 +207,24 @@ class JdbcPolicyStoreTest {
         assertThat(store.counted("till", POINT.id(), 0)).isEqualTo(7);
         store.release("b");
         assertThat(store.counted("till", POINT.id(), 0)).isZero();
+    }
+
+    @Test
+    void shouldGiveConcurrentReadersTheSumsOfTheirOwnLimits() {
+        store.save("till", Policy.NONE.withMaxDay(100L));
+        store.count("till", List.of(new Claim("a", null, 10, 100), new Claim("b", POINT, 7, 100)), 1000, 0);
+
+        Set<List<Long>> sums = LongStream.range(0, 64)
+                .boxed()
+                .gather(Gatherers.mapConcurrent(
+                        64,
+                        since -> List.of(
+                                store.counted("till", null, since),
+                                store.counted("till", POINT.id(), since),
+                                store.counted("another", POINT.id(), since))))
+                .collect(Collectors.toSet());
+
+        assertThat(sums).containsExactly(List.of(10L, 7L, 0L));
     }
 
     /** Counts coins against a limit of 100 mon. */

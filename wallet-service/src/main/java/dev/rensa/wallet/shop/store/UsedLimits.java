@@ -2,7 +2,6 @@ package dev.rensa.wallet.shop.store;
 
 import dev.rensa.service.batch.SharedReads;
 import dev.rensa.service.database.Database;
-import dev.rensa.service.database.DatabaseException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -30,12 +29,7 @@ final class UsedLimits {
         if (!database.isShared() || database.isEnclosed()) {
             return database.number(SUM, key);
         }
-        try {
-            return shared.read(key).orElseThrow();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new DatabaseException("interrupted while waiting for the database", e);
-        }
+        return Database.await(shared, key).orElseThrow();
     }
 
     Map<List<Object>, Long> readAll(List<List<Object>> keys) {

@@ -55,7 +55,7 @@ public final class SpentSums {
     }
 
     /** What is counted after a time, without a lock. */
-    public static long read(Database database, String wallet, @Nullable AssetId asset, long sinceMillis) {
+    static long read(Database database, String wallet, @Nullable AssetId asset, long sinceMillis) {
         String sum = "SELECT SUM(" + AMOUNT + ") FROM policy_spend WHERE wallet_id = ? AND " + NAME + " = ? AND at ";
         List<Object> rows = List.of(wallet, name(asset), sinceMillis);
         return database.first(

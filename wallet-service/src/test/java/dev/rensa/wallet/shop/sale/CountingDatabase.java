@@ -3,23 +3,16 @@ package dev.rensa.wallet.shop.sale;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
 /** A SQLite database that counts what a wallet asks of it. */
 final class CountingDatabase implements AutoCloseable {
 
-    /** A batch counts once. */
-    final AtomicLong statements = new AtomicLong();
-
-    final AtomicLong commits = new AtomicLong();
+    final JdbcCalls calls = new JdbcCalls();
 
     private final Path log;
     private final DataSource source;
@@ -39,31 +32,11 @@ final class CountingDatabase implements AutoCloseable {
     }
 
     TestDatabase database() {
-        DataSource counting = (DataSource) counting(DataSource.class, source);
-        return TestDatabase.migrated(counting, counting);
+        return calls.countedOn(source);
     }
 
     long loggedBytes() throws IOException {
         return Files.size(log);
-    }
-
-    private Object counting(Class<?> type, Object real) {
-        return Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
-            if (method.getName().startsWith("execute")) {
-                statements.incrementAndGet();
-            } else if (method.getName().equals("commit")) {
-                commits.incrementAndGet();
-            }
-            try {
-                Object result = method.invoke(real, arguments);
-                Class<?> returned = method.getReturnType();
-                return returned == Connection.class || Statement.class.isAssignableFrom(returned)
-                        ? counting(returned, result)
-                        : result;
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        });
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.rensa.wallet.shop.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.asset.Day;
@@ -36,8 +37,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,12 +78,71 @@ class SaleCostTest {
         assertThat(cost.nodeCalls()).as("calls to nodes in %s", row).isCloseTo(nodeCalls, within(0.75));
     }
 
+    /** Each of them takes the time to the server and back. Concurrent sales share most of those of a charge. */
+    @Test
+    @Tag("postgres")
+    void shouldMakeAsManyRoundTripsToPostgreSqlAsBefore(@TempDir Path directory) {
+        FakeChain chain = FakeChain.quorum();
+        chain.setRules(RulesVersion.NEWEST);
+        TestDatabase database = TestDatabase.postgresql();
+        List<Sales.Charge> charges;
+        try (Cafe cafe = new Cafe(database, directory, chain)) {
+            charges = charges(cafe, 3, 1);
+        }
+        JdbcCalls calls = new JdbcCalls();
+        try (ShopBench shop = withStoppedClock(calls.countedOn(database.source()), directory, chain)) {
+            shop.node.setHearsQuorum(true);
+            shop.wallet.round();
+            Bookkeeper books = new Bookkeeper(shop.wallet.nodes(), new JdbcBookStore(shop.wallet.database()));
+            // An account's first payment also takes its lease.
+            sell(
+                    shop,
+                    chain,
+                    books,
+                    charges.stream().map(SaleCostTest::earlierVisit).toList());
+            ToLongFunction<Runnable> roundTrips = step -> {
+                long before = calls.roundTrips();
+                step.run();
+                Patience.until(
+                        "the submissions have ended",
+                        shop.wallet.engine().broadcaster().settled());
+                shop.wallet.engine().writer().run(chain.network(), _ -> {});
+                return calls.roundTrips() - before;
+            };
+            Runnable block =
+                    () -> shop.wallet.engine().tracker().advance(chain.mine().height());
+
+            long ofCharges = charges.stream()
+                    .skip(1)
+                    .mapToLong(charge -> roundTrips.applyAsLong(() -> shop.sales.charge(charge)))
+                    .sum();
+            List<Long> ofBlocks = Stream.of(block, shop.earnings::round, block)
+                    .map(roundTrips::applyAsLong)
+                    .toList();
+
+            assertThat(shop.sales
+                            .find(charges.getLast().seller(), "order-" + SALES)
+                            .isPending())
+                    .isFalse();
+            assertSoftly(softly -> {
+                softly.assertThat((double) ofCharges / SALES).as("of a charge").isCloseTo(29, within(0.5));
+                softly.assertThat(ofBlocks)
+                        .as("of the block with all charges, of ordering their points, and of that block")
+                        .containsExactly(22L, 41L, 23L);
+            });
+        }
+    }
+
+    private static Sales.Charge earlierVisit(Sales.Charge later) {
+        return new Sales.Charge(later.seller(), "before " + later.order(), later.card(), later.asset(), 1, 1);
+    }
+
     private record Cost(double statements, double commits, double kilobytes, double nodeCalls) {
 
         static Cost soFar(CountingDatabase database, FakeNode node) throws IOException {
             return new Cost(
-                    database.statements.doubleValue(),
-                    database.commits.doubleValue(),
+                    database.calls.statements.doubleValue(),
+                    database.calls.commits.doubleValue(),
                     database.loggedBytes() / 1e3,
                     node.requests());
         }
