@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -91,16 +90,7 @@ public final class RecoveryPhase {
 
     /** The same for the past of one account. */
     public void require(BooleanSupplier isKnown) {
-        require(isKnown, _ -> false);
-    }
-
-    /**
-     * The same for a request that may wait longer.
-     *
-     * @param goesOn is asked with the time that it has waited, once the brief wait is over
-     */
-    public void require(BooleanSupplier isKnown, Predicate<Duration> goesOn) {
-        requireNow(await(isKnown, goesOn));
+        requireNow(await(isKnown));
     }
 
     /** Looks for something that the database may have lost. The result is empty only after the phase. */
@@ -131,12 +121,11 @@ public final class RecoveryPhase {
         return waits.isEmpty() ? "the wallet is comparing this account with the ledger" : RecoveryWait.describe(waits);
     }
 
-    /** Returns whether the condition holds in the end. */
-    private boolean await(BooleanSupplier condition, Predicate<Duration> goesOn) {
+    /** Waits briefly, and returns whether the condition holds. */
+    private boolean await(BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            Duration waited = Duration.ofNanos(System.nanoTime() - start);
-            if ((waited.compareTo(patience) >= 0 && !goesOn.test(waited))
+            if (System.nanoTime() - start >= patience.toNanos()
                     || Thread.currentThread().isInterrupted()) {
                 return false;
             }

@@ -9,6 +9,7 @@ import jakarta.inject.Singleton;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -23,7 +24,7 @@ public final class RequestAdmission {
 
     private final RequestLoad load;
 
-    RequestAdmission(RequestLoad load) {
+    public RequestAdmission(RequestLoad load) {
         this.load = load;
     }
 
@@ -40,18 +41,31 @@ public final class RequestAdmission {
         }
     }
 
-    private Object admit(InvocationContext call) throws Exception {
-        // A resource's call of its own method must not be refused halfway.
-        if (HAS_PLACE.isBound()) {
-            return call.proceed();
+    /** Takes a place again for a request that has left its own, or refuses it. */
+    public void enter() {
+        if (HAS_PLACE.isBound() && !HAS_PLACE.get().get()) {
+            take(HAS_PLACE.get());
         }
+    }
+
+    private void take(AtomicBoolean hasPlace) {
         if (!load.tryEnter()) {
             throw new ProblemException(
                     WalletProblem.BUSY, "the wallet is overloaded; nothing was changed, try again in a moment");
         }
-        AtomicBoolean hasPlace = new AtomicBoolean(true);
+        hasPlace.set(true);
+    }
+
+    /** Runs a request with a place, or refuses it. */
+    public <T> T admit(Callable<T> request) throws Exception {
+        // A resource's call of its own method must not be refused halfway.
+        if (HAS_PLACE.isBound()) {
+            return request.call();
+        }
+        AtomicBoolean hasPlace = new AtomicBoolean();
+        take(hasPlace);
         try {
-            return ScopedValue.where(HAS_PLACE, hasPlace).call(call::proceed);
+            return ScopedValue.where(HAS_PLACE, hasPlace).call(request::call);
         } finally {
             release(hasPlace);
         }
@@ -72,7 +86,7 @@ public final class RequestAdmission {
 
         @AroundInvoke
         Object admit(InvocationContext call) throws Exception {
-            return admission.admit(call);
+            return admission.admit(call::proceed);
         }
     }
 }

@@ -33,11 +33,6 @@ public final class Waits {
         this.admission = admission;
     }
 
-    /** What is left of the time that the request's {@code Prefer} header names; zero without one. */
-    public Duration left(HttpServerRequest request) {
-        return WaitFilter.seconds(request).map(deadlines::left).orElse(Duration.ZERO);
-    }
-
     /**
      * Blocks for as long as the request's {@code Prefer} header says, and returns the newest state.
      *

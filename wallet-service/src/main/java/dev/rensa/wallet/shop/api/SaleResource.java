@@ -13,6 +13,7 @@ import dev.rensa.wallet.api.common.TransferLookup;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.api.payment.ReceiptReader;
+import dev.rensa.wallet.api.waiting.Retries;
 import dev.rensa.wallet.api.waiting.Waits;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
@@ -72,6 +73,7 @@ public class SaleResource {
     private final SellerLookup sellers;
     private final SalePresenter presenter;
     private final Waits waits;
+    private final Retries retries;
     private final Assets assets;
     private final Nodes nodes;
     private final TransferLookup transfers;
@@ -85,6 +87,7 @@ public class SaleResource {
             SellerLookup sellers,
             SalePresenter presenter,
             Waits waits,
+            Retries retries,
             Assets assets,
             Nodes nodes,
             TransferLookup transfers,
@@ -96,6 +99,7 @@ public class SaleResource {
         this.sellers = sellers;
         this.presenter = presenter;
         this.waits = waits;
+        this.retries = retries;
         this.assets = assets;
         this.nodes = nodes;
         this.transfers = transfers;
@@ -138,9 +142,8 @@ public class SaleResource {
         long spent = Objects.requireNonNullElse(units(body.amount(), body.quantity(), "", asset), 0L);
         long earned = Objects.requireNonNullElse(units(body.earnAmount(), body.earnQuantity(), "earn", asset), 0L);
         requirePositive(spent, earned);
-        Sales.Charged charged = sales.charge(
-                new Sales.Charge(seller, body.order(), CardCode.parse(body.card()), asset, spent, earned),
-                waits.left(request));
+        Sales.Charge charge = new Sales.Charge(seller, body.order(), CardCode.parse(body.card()), asset, spent, earned);
+        Sales.Charged charged = retries.afterObstacle(request, () -> sales.charge(charge), sales::awaitsValidators);
         boolean isOld = charged.repeated() && sales.isOfEarlierDay(charged.sale(), asset);
         Sale sale = follow(request, charged.sale());
         return accepted(presenter.sale(sale, charged.repeated(), isOld), charged.repeated());

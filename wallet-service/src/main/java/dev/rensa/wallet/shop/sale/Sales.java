@@ -99,21 +99,11 @@ public final class Sales {
     /** A sale, and whether an earlier request made it. */
     public record Charged(Sale sale, boolean repeated) {}
 
-    /** Accepts a sale whose client does not wait. */
+    /** Accepts a sale. A repetition is answered before anything else is checked, because that may have changed since. */
     public Charged charge(Charge charge) {
-        return charge(charge, Duration.ZERO);
-    }
-
-    /**
-     * Accepts a sale. A repetition is answered before anything else is checked, because that may have changed since.
-     *
-     * @param wait how long the request may queue for the recovery phase. It is not stored meanwhile, because its row
-     *     would keep a forgotten sale with its order number from returning
-     */
-    public Charged charge(Charge charge, Duration wait) {
         BlockHash network = nodes.requireNetwork().hash();
         // A stale node hides a forgotten sale, and the forgotten refund of a stored one.
-        trigger.require(RecoveryNeed.DENIAL, () -> knownAccount(charge), wait);
+        trigger.require(RecoveryNeed.DENIAL, () -> knownAccount(charge));
         String id = Sale.id(network, charge.seller().shop(), charge.order());
         return locks.holding(
                 id,
@@ -129,6 +119,14 @@ public final class Sales {
                                 .orElseThrow(() -> isUsedKey(e) ? orderTaken(charge.order()) : e);
                     }
                 }));
+    }
+
+    /**
+     * Whether sales are refused only until validators answer. A request can wait for that. It cannot be stored
+     * meanwhile, because its row would keep a forgotten sale with the same order number from returning.
+     */
+    public boolean awaitsValidators() {
+        return phase.state().waitsOnlyForNewBlock() && standstill().isEmpty();
     }
 
     /** The ledger has another sale with this order number, which could not return. */

@@ -4,12 +4,10 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Network;
-import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.RecoveryPhase;
-import dev.rensa.wallet.transfer.RecoveryWait;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -17,7 +15,6 @@ import dev.rensa.wallet.transfer.Transition;
 import dev.rensa.wallet.transfer.writer.Outbox;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -54,19 +51,10 @@ public final class BlockTrigger {
      * @param sender an account that the ledger knows; asked only then
      */
     public void require(RecoveryNeed need, Supplier<Optional<Account>> sender) {
-        require(need, sender, Duration.ZERO);
-    }
-
-    /** The same for a request that may wait for a time. A standstill or a lack of nodes ends that wait. */
-    public void require(RecoveryNeed need, Supplier<Optional<Account>> sender, Duration wait) {
-        phase.require(
-                () -> {
-                    ask(sender);
-                    return phase.allows(need);
-                },
-                waited -> waited.compareTo(wait) < 0
-                        && !phase.state().waits().contains(RecoveryWait.NODE)
-                        && !NodeHealth.isStandstillConfirmed(nodes.health()));
+        phase.require(() -> {
+            ask(sender);
+            return phase.allows(need);
+        });
     }
 
     /** Sends that transaction if it is needed, and does not wait for its block. */

@@ -3,7 +3,6 @@ package dev.rensa.wallet.shop.sale;
 import static dev.rensa.wallet.shop.sale.Cafe.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.api.standstill.StandstillCode;
 import dev.rensa.protocol.api.standstill.StandstillView;
 import dev.rensa.protocol.asset.Day;
@@ -27,8 +26,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -247,30 +244,23 @@ class RecoveringShopTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"accepted", "busy"})
-    void shouldQueueASaleAfterAStartUntilValidatorsReturnOrStandStill(String result) {
-        cafe.putBack(cafe.snapshot());
+    @ValueSource(strings = {"block", "standstill", "no node"})
+    void shouldLetSalesAwaitValidatorsAfterAStartUntil(String event) {
+        cafe.putBack(cafe.database);
         cafe.shop.wallet.round();
-        Sales.Charge charge = cafe.request(cafe.till, "1", 120, 0);
-        FutureTask<Sales.Charged> sale = new FutureTask<>(() -> cafe.shop.sales.charge(charge, Duration.ofHours(1)));
-        Thread till = Thread.ofVirtual().start(sale);
-        try {
-            cafe.shop.wallet.lookUntil(() -> cafe.chain.mempoolSize() == 1);
-            Patience.await().until(() -> sale.isDone() || till.getState() == Thread.State.TIMED_WAITING);
-            assertThat(sale.isDone()).isFalse();
+        assertRefused("busy", () -> cafe.charge("1", 120, 0));
+        cafe.shop.wallet.round();
+        assertThat(cafe.shop.sales.awaitsValidators()).isTrue();
 
-            if (result.equals("accepted")) {
-                cafe.chain.mine();
-            } else {
+        switch (event) {
+            case "block" -> cafe.chain.mine();
+            case "standstill" ->
                 cafe.shop.node.setStandstill(StandstillView.of(StandstillCode.VALIDATORS_MISSING, "too few"));
-            }
-            cafe.shop.wallet.lookUntil(sale::isDone);
-
-            assertThat(Cafe.codeOf(sale.state() == Future.State.FAILED ? sale.exceptionNow() : null))
-                    .isEqualTo(result);
-        } finally {
-            till.interrupt();
+            default -> cafe.shop.node.setDown(true);
         }
+        cafe.shop.wallet.round();
+
+        assertThat(cafe.shop.sales.awaitsValidators()).isFalse();
     }
 
     @Test
