@@ -82,6 +82,8 @@ public final class SalesBench {
                 memoryAndBacklog(turns);
             }
             if (has(Row.SPEND)) {
+                // Packing the sales of the main row must not count for this one.
+                turns.awaitPacking();
                 atFullLoad("spend only", measure(turns, Row.SPEND, SaleKind.SPEND, FULL_LOAD, plan.round()));
             }
             if (has(Row.REDEMPTION)) {
@@ -169,6 +171,7 @@ public final class SalesBench {
 
     private void atLightLoad(Turns turns, Duration round) {
         if (has(Row.LATENCY)) {
+            turns.awaitPacking();
             List<Rounds<SalesRound>> rounds = measure(turns, Row.LATENCY, SaleKind.SPEND, BUSY_SHOP, round);
             addMedian("spend only, " + BUSY_SHOP + " tills, p50", "ms", rounds, SalesRound::p50Millis);
         }
@@ -226,7 +229,7 @@ public final class SalesBench {
             }
             add("last tenth against the second", "×", List.of(rates.getLast() / rates.get(1)));
             plan.recordings().ifPresent(_ -> stopRecording(network));
-            network.awaitPacking();
+            ShopNetwork.awaitPacking(List.of(network));
             add("not packed when packing has ended", "payments", List.of((double) network.unpacked()));
             report.progress(network.checkLedger());
         }

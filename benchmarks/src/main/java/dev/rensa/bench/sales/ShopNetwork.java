@@ -142,11 +142,11 @@ final class ShopNetwork implements AutoCloseable {
         return tables.number("SELECT (SELECT COUNT(*) FROM transfer) + (SELECT COUNT(*) FROM received_payment)");
     }
 
-    /** Waits until the wallet packs nothing more. */
-    void awaitPacking() {
+    /** Waits until these wallets pack nothing more. */
+    static void awaitPacking(List<ShopNetwork> networks) {
         AtomicLong last = new AtomicLong(-1);
         Await.until("packing has ended", Duration.ofMinutes(30), QUIET, last::toString, () -> {
-            long unpacked = unpacked();
+            long unpacked = networks.stream().mapToLong(ShopNetwork::unpacked).sum();
             return last.getAndSet(unpacked) == unpacked;
         });
     }

@@ -38,6 +38,12 @@ final class Turns implements AutoCloseable {
                 .toList();
     }
 
+    /** Lets all versions pack what a full load has left. */
+    void awaitPacking() {
+        networks.forEach(ShopNetwork::resume);
+        ShopNetwork.awaitPacking(networks);
+    }
+
     private ShopNetwork only(ShopNetwork running) {
         networks.stream().filter(other -> !other.equals(running)).forEach(ShopNetwork::suspend);
         running.resume();

@@ -45,6 +45,19 @@ class DataSourceSettingsTest {
         assertThat(storage.trouble()).isEmpty();
     }
 
+    /** SaleCostTest counts the other round trips, but has a pool of its own. */
+    @Test
+    void shouldCheckOnlyRestedConnectionsToPostgreSql() {
+        Config settings = ConfigProvider.getConfig();
+        String pool = "quarkus.datasource.postgresql.jdbc.";
+
+        assertThat(settings.getOptionalValue(pool + "validate-on-borrow", Boolean.class)
+                        .orElse(false))
+                .isFalse();
+        assertThat(settings.getOptionalValue(pool + "foreground-validation-interval", String.class))
+                .isPresent();
+    }
+
     @Test
     void shouldSendNoStartupOptionsBecausePoolersRefuseThem() {
         Config settings = ConfigProvider.getConfig();

@@ -42,7 +42,7 @@ public final class HistoryPacker {
     private long passStartMillis = Long.MIN_VALUE;
     private long lastEvent = Long.MAX_VALUE;
 
-    /** When nothing was left to do. A new process has not seen that yet, so restarts cannot add up their delays. */
+    /** When nothing was left to do. After a start it does not yield until then, so a restart permits no new delay. */
     private long caughtUpMillis;
 
     /**

@@ -13,7 +13,7 @@ final class SubmissionPace {
     /** A quarter of the 100 ms between the blocks of a new quorum network. */
     private static final Duration USUAL = Duration.ofMillis(25);
 
-    /** While requests queue, waiting leaves no core idle. This bounds it if they wait for something else. */
+    /** The cores have other work while requests queue. The limit matters if those requests wait for a slow node. */
     private static final Duration CROWDED = Duration.ofMillis(500);
 
     /** Larger batches save little more, and the nodes would rest while the wallet fills them. */

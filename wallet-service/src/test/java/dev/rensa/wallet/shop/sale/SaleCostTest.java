@@ -78,7 +78,7 @@ class SaleCostTest {
         assertThat(cost.nodeCalls()).as("calls to nodes in %s", row).isCloseTo(nodeCalls, within(0.75));
     }
 
-    /** Each of them takes the time to the server and back. Concurrent sales share most of those of a charge. */
+    /** The charges come one by one. Concurrent ones would share most of their round trips. */
     @Test
     @Tag("postgres")
     void shouldMakeAsManyRoundTripsToPostgreSqlAsBefore(@TempDir Path directory) {
