@@ -48,7 +48,8 @@ final class RootsRequest {
         }
         for (JoinPeer peer : requests.free(state)) {
             if (asksAll ? !peer.owes(request) : !requests.isOwed(request)) {
-                requests.ask(peer, request);
+                boolean isAsked = requests.ask(peer, request);
+                heardMillis = isAsked && !asksAll ? nowMillis : heardMillis;
             }
         }
     }

@@ -56,6 +56,9 @@ public final class SnapshotJoin {
     private long progressMillis;
 
     private RootsRequest rootsRequest;
+    /** Answers with roots that are being checked. Nobody is asked meanwhile. */
+    private int openProofs;
+
     private volatile SnapshotProgress progress;
 
     /**
@@ -182,7 +185,7 @@ public final class SnapshotJoin {
         moveOn();
         if (!imports.isUnderWay() && rootsRequest.hasFailed(clock.millis())) {
             giveUp();
-        } else {
+        } else if (openProofs == 0) {
             rootsRequest.send(target.hash(), clock.millis());
         }
     }
@@ -250,6 +253,7 @@ public final class SnapshotJoin {
         }
         Optional<Hash> root = target.is(answer.block()) ? target.committedRoot() : Optional.empty();
         if (progress.state() == State.ROOTS && root.isPresent()) {
+            openProofs++;
             work.run(() -> {
                 Optional<BucketRoots> proved = StateProofs.roots(answer.pages(), root.get());
                 return () -> rootsProved(peer, answer.block(), proved);
@@ -258,6 +262,7 @@ public final class SnapshotJoin {
     }
 
     private void rootsProved(JoinPeer peer, BlockHash block, Optional<BucketRoots> proved) {
+        openProofs--;
         if (proved.isEmpty()) {
             refuted(peer, block, "the bucket roots do not match the state root");
         } else if (progress.state() == State.ROOTS

@@ -28,8 +28,8 @@
 /// **Claims delay a join for a minute at most.** The minute restarts only while headers of the past arrive. A
 /// download that began within it may finish, as long as each answer comes in time and leads a whole page further.
 ///
-/// **Slow peers cannot keep the requests.** All peers are asked for the bucket roots. A free request for buckets
-/// goes to the peer that has held such requests for the shortest time.
+/// **Slow peers cannot keep the requests.** All peers are asked for the bucket roots when the first does not deliver.
+/// A free request for buckets goes to the peer that has held such requests for the shortest time.
 ///
 /// **Who is banned.** A fast miner can make the best header commit to a wrong state, and a joining node cannot
 /// detect that. Only a peer whose own tip is based on that header is banned for data that does not match it.
