@@ -33,8 +33,8 @@ public final class BoundHost {
     public List<InetAddress> addresses() {
         List<InetAddress> all = lookUp.get();
         Optional<InetAddress> next = all.stream().findFirst();
-        // Without a network, a machine's own name can mean loopback.
-        next.filter(first -> !first.isLoopbackAddress() && isPresent.test(first))
+        // Without a network, a machine's own name can mean loopback or a link-local address.
+        next.filter(first -> !first.isLoopbackAddress() && !first.isLinkLocalAddress() && isPresent.test(first))
                 .filter(first -> kept.isEmpty() || isLateIpv4(first, kept.get(), all))
                 .ifPresent(first -> kept = Optional.of(first));
         return kept.or(() -> next).stream().toList();
