@@ -6,7 +6,6 @@ import dev.rensa.node.peer.message.FrameType;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
-import dev.rensa.service.limit.MinimumPace;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
@@ -98,9 +97,7 @@ final class InboundFrames implements FrameGate {
     private ReceiveBudget.@Nullable Share share;
 
     /** Null unless the present frame is long enough to need a minimum speed. */
-    private @Nullable MinimumPace pace;
-
-    private long beganNanos;
+    private @Nullable FrameProgress progress;
 
     /** When a part of a long frame last arrived. */
     private volatile long deliveredNanos = NEVER;
@@ -166,12 +163,9 @@ final class InboundFrames implements FrameGate {
      * frame goes first, because on a slow line every peer misses the minimum speed.
      */
     boolean isOverdue(long nowNanos) {
-        if (share == null || pace == null || paused) {
-            return false;
-        }
-        share.arrivesAt(frames.arrivedBytes() * 1e9 / Math.max(1, nowNanos - beganNanos));
-        return pace.isTooSlow(TimeUnit.NANOSECONDS.toMillis(nowNanos), share.isWaitedFor(), frames.arrivedBytes())
-                && share.isSlowestInTheWay();
+        return progress != null
+                && !paused
+                && progress.isOverdue(TimeUnit.NANOSECONDS.toMillis(nowNanos), frames.arrivedBytes());
     }
 
     /** From any thread. */
@@ -218,13 +212,11 @@ final class InboundFrames implements FrameGate {
             if (!share.isGranted()) {
                 return false;
             }
-            beganNanos = nanoTime.getAsLong();
-            deliveredNanos = beganNanos;
+            deliveredNanos = nanoTime.getAsLong();
             if (length > (type.isAnswer() ? harmlessBytes : harmlessBytes / SHARED_PART)) {
-                pace = new MinimumPace(
-                        MIN_BYTES_PER_SECOND, CROWDED_GRACE_MILLIS, TimeUnit.NANOSECONDS.toMillis(beganNanos));
+                progress = new FrameProgress(share, TimeUnit.NANOSECONDS.toMillis(deliveredNanos));
             } else {
-                share.arrivesAt(ReceiveBudget.UNHURRIED);
+                share.exempt();
             }
         }
         requests.answered(type);
@@ -261,9 +253,9 @@ final class InboundFrames implements FrameGate {
     private void hand(byte[] payload) {
         ReceiveBudget.Share held = share;
         if (held != null) {
-            held.arrivesAt(ReceiveBudget.UNHURRIED);
+            held.exempt();
         }
-        pace = null;
+        progress = null;
         share = null;
         inFlight.add(payload.length);
         sink.accept(new Incoming(payload, () -> {

@@ -1,12 +1,14 @@
 package dev.rensa.node.peer;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,11 +21,11 @@ import java.util.Set;
  */
 final class ReceiveBudget {
 
-    /** The speed of a frame that needs none, because it is short or complete. */
-    static final double UNHURRIED = Double.POSITIVE_INFINITY;
-
     private final long maximumBytes;
-    private final Set<Share> holding = new HashSet<>();
+
+    /** The granted frames that can be told to make room. */
+    private final Set<Share> arriving = new LinkedHashSet<>();
+
     private final Set<Share> waiting = new LinkedHashSet<>();
 
     /** The granted bytes, by owner of the quota. */
@@ -45,7 +47,9 @@ final class ReceiveBudget {
         private final Runnable whenGranted;
         private boolean granted;
         private boolean released;
-        private volatile double bytesPerSecond;
+        private double recentBytes;
+        private boolean isLate;
+        private boolean isChosen;
 
         private Share(int bytes, List<Quota> quotas, Runnable whenGranted) {
             this.bytes = bytes;
@@ -66,18 +70,31 @@ final class ReceiveBudget {
             }
         }
 
-        /** Reports the frame's average speed since it got its memory. It is 0 until then. */
-        void arrivesAt(double newBytesPerSecond) {
-            bytesPerSecond = newBytesPerSecond;
+        /**
+         * Takes the frame's progress, and returns whether it must make room. Of the frames that hold up a waiting one,
+         * only the slowest must, and only if it is late. Each report can choose any frame, so that frames cannot take
+         * turns at being the slowest.
+         *
+         * @param newRecentBytes what has arrived lately while others waited
+         * @param isLateNow whether it has missed the minimum speed
+         */
+        boolean mustLeave(double newRecentBytes, boolean isLateNow) {
+            synchronized (ReceiveBudget.this) {
+                recentBytes = newRecentBytes;
+                isLate = isLateNow;
+                isChosen &= isLateNow;
+                waiting.stream()
+                        .filter(this::holdsUp)
+                        .flatMap(waiter -> slowestBefore(waiter).stream())
+                        .forEach(slowest -> slowest.isChosen = slowest.isLate);
+                return isChosen;
+            }
         }
 
-        /** Whether it is the slowest of the frames that hold up one waiting frame. */
-        boolean isSlowestInTheWay() {
+        /** The frame needs no speed, because it is short or complete. */
+        void exempt() {
             synchronized (ReceiveBudget.this) {
-                return waiting.stream()
-                        .filter(this::holdsUp)
-                        .anyMatch(waiter -> holding.stream()
-                                .noneMatch(other -> other.bytesPerSecond < bytesPerSecond && other.holdsUp(waiter)));
+                arriving.remove(this);
             }
         }
 
@@ -99,7 +116,7 @@ final class ReceiveBudget {
                 }
                 released = true;
                 if (granted) {
-                    holding.remove(this);
+                    arriving.remove(this);
                     book(this, -bytes);
                 } else {
                     waiting.remove(this);
@@ -178,6 +195,12 @@ final class ReceiveBudget {
         return true;
     }
 
+    private Optional<Share> slowestBefore(Share waiter) {
+        return arriving.stream()
+                .filter(share -> share.holdsUp(waiter))
+                .min(Comparator.comparingDouble(share -> share.recentBytes));
+    }
+
     private boolean fits(Share share) {
         return usedBytes + share.bytes <= maximumBytes;
     }
@@ -193,7 +216,7 @@ final class ReceiveBudget {
 
     private void grant(Share share) {
         share.granted = true;
-        holding.add(share);
+        arriving.add(share);
         book(share, share.bytes);
     }
 

@@ -81,11 +81,19 @@ class ReceiveBudgetTest {
         ask("stalled elsewhere", 30);
         ask("waits", 20, common);
 
-        slow.arrivesAt(10);
-        faster.arrivesAt(20);
+        assertThat(faster.mustLeave(20, true)).isFalse();
+        assertThat(slow.mustLeave(10, true)).isTrue();
+    }
 
-        assertThat(slow.isSlowestInTheWay()).isTrue();
-        assertThat(faster.isSlowestInTheWay()).isFalse();
+    @Test
+    void shouldNotLetLateFramesTakeTurnsAtBeingTheSlowest() {
+        ReceiveBudget.Share first = ask("first", 50);
+        ReceiveBudget.Share second = ask("second", 50);
+        ask("waits", 20);
+
+        assertThat(first.mustLeave(1, true)).isFalse();
+        assertThat(second.mustLeave(2, true)).isFalse();
+        assertThat(first.mustLeave(3, true)).isTrue();
     }
 
     @Test

@@ -175,21 +175,35 @@ class PeerBudgetTest {
         restartWithStoppedClock(TestLimits.withBudgets(OFTEN_CHECKED, 16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
         byte[] bodies =
                 MessageCodec.encode(new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[4 << 20]))));
-        int arrived = 10_000;
+        int arrived = 300;
         int trickling = 12 << 20;
         List<Wire> wires = new ArrayList<>();
         try (Wire honest = askedForBodies(2)) {
             honest.write(Wire.head(FrameType.BODIES, bodies.length));
             Patience.until("its share", () -> node.transport.receivingBytes() == bodies.length);
             PeerLink link = node.transport.links().getFirst();
-            node.pass(1_000);
-            honest.write(Arrays.copyOfRange(bodies, 1, arrived));
-            Patience.until("a first part", () -> link.millisSinceDelivery() == 0);
-            for (int key = 3; key < 9; key++) {
+            for (int key = 3; key < 6; key++) {
+                wires.add(askedForBodies(key));
+                wires.getLast().write(Wire.head(FrameType.BODIES, trickling));
+            }
+            Patience.until("all shares", () -> node.transport.receivingBytes() == bodies.length + 3L * trickling);
+            node.pass(100);
+            // An earlier burst gives them the higher average speed.
+            for (Wire wire : wires) {
+                wire.write(new byte[3 * arrived]);
+            }
+            Patience.until(
+                    "the bursts",
+                    () -> node.transport.links().stream()
+                            .allMatch(other -> other.equals(link) || other.millisSinceDelivery() == 0));
+            node.pass(100);
+            for (int key = 6; key < 9; key++) {
                 wires.add(askedForBodies(key));
                 wires.getLast().write(Wire.head(FrameType.BODIES, trickling));
             }
             Patience.until("three pauses", () -> node.transport.waitingForRoom() == 3);
+            honest.write(Arrays.copyOfRange(bodies, 1, arrived));
+            Patience.until("a first part", () -> link.millisSinceDelivery() == 0);
 
             node.pass(3_000);
 
