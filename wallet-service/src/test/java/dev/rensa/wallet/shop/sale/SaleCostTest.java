@@ -103,6 +103,8 @@ class SaleCostTest {
             ToLongFunction<Runnable> roundTrips = step -> {
                 long before = calls.roundTrips();
                 step.run();
+                // The writer answers a request before it queues the submission.
+                shop.wallet.engine().writer().run(chain.network(), _ -> {});
                 Patience.until(
                         "the submissions have ended",
                         shop.wallet.engine().broadcaster().settled());
