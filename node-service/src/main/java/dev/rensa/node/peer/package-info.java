@@ -15,8 +15,8 @@
 /// handshake, so half-open connections could not be counted. The handshake's proofs cover the keying material
 /// that the TLS session exports (RFC 9266). A relay, even with a trusted certificate, cannot forward the
 /// proofs of two nodes between two sessions. The certificate's hash would not be enough, because it is the same
-/// in every session. Host names in certificates are not checked, because the key identifies a node. Certificate
-/// files are read at start, so a renewed certificate needs a restart.
+/// in every session. Host names in certificates are not checked, because the key identifies a node. New links use
+/// a renewed certificate without a restart.
 ///
 /// **A connection stays on one event loop.** The event for the end of a TLS handshake comes from Netty and has
 /// no Vert.x context. Asking Vert.x for a context at that point returns another event loop, and two threads
