@@ -46,7 +46,7 @@ Usage: ./rensa test [WHAT] [options]
   checks                      only the static checks
   CLASS[#METHOD]              one class or one test
   cluster                     the chart, on the cluster that KUBECONFIG names; see CONTRIBUTING.md
-  upgrade                     replace validators of earlier releases one by one, under load
+  upgrade                     replace validators and wallets of earlier releases one by one, under load
   native                      build the native programs, and play the demo and other stories on them
 
 Options; all others go to Maven, after changed only in the form -o or -DNAME=VALUE:

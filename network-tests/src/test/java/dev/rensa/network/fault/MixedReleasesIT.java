@@ -7,6 +7,7 @@ import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.TestGenesis;
+import dev.rensa.network.released.ReleasedCheckout;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import dev.rensa.protocol.block.Block;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -50,8 +50,7 @@ class MixedReleasesIT {
     @CsvSource({"released.plain.checkout, 2, false", "released.last.checkout, 3, true"})
     void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(
             String property, int rules, boolean encrypts, @TempDir Path directory) {
-        released = Path.of(
-                Objects.requireNonNull(System.getProperty(property), "run this test with ./rensa test upgrade"));
+        released = ReleasedCheckout.namedBy(property, "./rensa test upgrade");
         releaseEncrypts = encrypts;
         genesis = TestGenesis.ofValidators("mixed", VALIDATORS, 100, Block.MAX_TRANSACTION_BYTES / 8, accounts, rules);
         Map<String, String> settings =

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.function.Executable;
 final class RehearsalReport {
 
     private static final String LIMITS = """
-        - Probes and metrics have no TLS, nor has the nodes' API in the last release. Only NetworkPolicies protect these links.
+        - Probes and metrics have no TLS, nor has the nodes' API before the step upgrade-again. Only NetworkPolicies protect these links.
         - The first start and a restore need all four validators. The rehearsal does not try them with three.
         - A restore loses the sales after both backups, unless the tills repeat them. These tills do.
         - The wallet's backup is the newer one here. The wallet's own tests cover the other order.

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,7 +113,7 @@ class MixedReplicasIT {
     }
 
     private static Path checkout(String property) {
-        return Path.of(Objects.requireNonNull(System.getProperty(property), "run this test with ./rensa test upgrade"));
+        return ReleasedCheckout.namedBy(property, "./rensa test upgrade");
     }
 
     private Map<String, String> settingsFor(PostgresServer postgres) {

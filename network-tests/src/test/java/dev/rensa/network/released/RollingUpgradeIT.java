@@ -25,7 +25,7 @@ class RollingUpgradeIT {
 
     @Test
     void shouldLoseNoPaymentWhileProgramsAndRulesChange(@TempDir Path home) throws IOException {
-        Path checkout = Path.of(System.getProperty("released.quorum.checkout"));
+        Path checkout = ReleasedCheckout.namedBy("released.quorum.checkout", "./rensa test cluster");
         ReleasedData released = new ReleasedData("a892541d");
         try (LocalNetwork network = released.validators(home);
                 LocalWallet wallet = new LocalWallet(network, "wallet", Map.of())) {
