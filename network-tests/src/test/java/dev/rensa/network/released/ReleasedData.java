@@ -23,8 +23,12 @@ record ReleasedData(String version) {
 
     /** Writes the data directories of nodes, wallet and explorer into a folder. */
     void extract(Path home) throws IOException {
-        try (TarArchiveInputStream archive =
-                new TarArchiveInputStream(new XZCompressorInputStream(open("data.tar.xz")))) {
+        extract("data.tar.xz", home);
+    }
+
+    /** Writes the content of an archive into a folder. */
+    void extract(String name, Path home) throws IOException {
+        try (TarArchiveInputStream archive = new TarArchiveInputStream(new XZCompressorInputStream(open(name)))) {
             for (TarArchiveEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {
                 Path file = home.resolve(entry.getName());
                 if (entry.isDirectory()) {

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shop of release 0.4 gives the same answers, and its sales can be repeated and undone. */
 class ReleasedSalesIT {
@@ -35,13 +37,15 @@ class ReleasedSalesIT {
         }
     }
 
-    @Test
-    void shouldVerifyItsReceipts() throws IOException {
-        ReceiptVerifier verifier = ReceiptVerifier.of(RELEASED.text("genesis.json"));
+    /** Release 0.5 wrote the same shop again. */
+    @ParameterizedTest
+    @ValueSource(strings = {"12932791", "79968f20"})
+    void shouldVerifyItsReceipts(ReleasedData released) throws IOException {
+        ReceiptVerifier verifier = ReceiptVerifier.of(released.text("genesis.json"));
 
-        assertThat(verifier.verify(RELEASED.text("receipt-asset.json")).operations())
+        assertThat(verifier.verify(released.text("receipt-asset.json")).operations())
                 .isNotEmpty();
-        assertThat(verifier.verify(RELEASED.text("statement-proof.json")).statements())
+        assertThat(verifier.verify(released.text("statement-proof.json")).statements())
                 .hasSize(1);
     }
 }

@@ -73,7 +73,7 @@ class SchemaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"44", "46", "70", "76"})
+    @ValueSource(strings = {"44", "46", "70", "76", "86"})
     void shouldTakeNothingFromTheReleasedVersion(String lastReleasedMigration) throws SQLException {
         flyway().target(lastReleasedMigration).load().migrate();
         TableColumns released = new TableColumns(source());

@@ -1,0 +1,120 @@
+package dev.rensa.network.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.cli.local.ValidatorSecrets;
+import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.FundedAccount;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.LocalPorts;
+import dev.rensa.network.cluster.RensaScript;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.mnemonic.AccountPath;
+import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.TransferBody;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two founders wrote their keys, genesis and list of members with release 0.5, and start with this version. */
+class ReleasedMembersIT {
+
+    private static final ReleasedData RELEASED = new ReleasedData("79968f20");
+    private static final String NETWORK_HASH = "8f6a2bf560a1278a6f51db0d4774063565003afb16c36086692f70e40e1497ca";
+    private static final List<String> FOUNDERS = List.of("bank", "cafe");
+    private static final Duration BOUND = Duration.ofMinutes(2);
+
+    @TempDir
+    Path home;
+
+    @Test
+    void shouldReadTheFoundersFilesAndAgreeOnABlock() throws IOException {
+        RELEASED.extract("members.tar.xz", home);
+        Genesis genesis = GenesisDocument.parse(Files.readString(file("network/genesis.json")));
+        try (LocalNetwork network = new LocalNetwork(home.resolve("nodes"), FOUNDERS.size(), genesis, Map.of())) {
+            List<LocalNode> nodes = network.nodes();
+            for (int i = 0; i < nodes.size(); i++) {
+                prepare(nodes.get(i), FOUNDERS.get(i));
+            }
+            assertTermsAreShownTo("bank");
+
+            network.start(nodes.size());
+            Transaction payment = paymentOfTheOwner(genesis);
+            nodes.getFirst().client().submit(List.of(payment));
+
+            Await.until(
+                    "both founders have the payment in a block",
+                    BOUND,
+                    network::summary,
+                    () -> nodes.stream().allMatch(node -> hasInABlock(node, payment)));
+            network.awaitAgreement();
+            assertThat(nodes).map(node -> node.client().status().networkHash()).containsOnly(NETWORK_HASH);
+            assertThat(nodes).map(node -> node.client().status().name()).isEqualTo(FOUNDERS);
+        }
+    }
+
+    /** The node finds the other founder only through the list. Its released port may be taken, so it is replaced. */
+    private void prepare(LocalNode node, String founder) throws IOException {
+        Path own = file(founder + "/member.txt");
+        Path list = file("network/members.txt");
+        String released = Files.readString(own).strip();
+        String moved = released.replaceFirst("[0-9]+$", Integer.toString(node.peerPort()));
+        Files.writeString(own, moved + "\n");
+        Files.writeString(list, Files.readString(list).replace(released, moved));
+        Path key = Files.writeString(
+                home.resolve(founder + ".key"), ValidatorSecrets.beside(own).getFirst());
+
+        node.set("rensa.key-file", key.toString());
+        node.set("rensa.members-file", list.toString());
+        node.set("rensa.discovery.static-enabled", "false");
+    }
+
+    /** The command reads all files before it asks for the founder's consent. Nobody answers, so it starts nothing. */
+    private void assertTermsAreShownTo(String founder) throws IOException {
+        RensaScript.Outcome outcome = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
+                .with("JAVA_HOME", System.getProperty("java.home"))
+                .with("RENSA_HOME", home.resolve(founder))
+                .run(
+                        "up",
+                        "--no-build",
+                        "--port-offset=" + LocalPorts.freeOffset(),
+                        "--genesis=" + file("network/genesis.json"),
+                        "--validator=" + file(founder));
+
+        String line = Files.readString(file(founder + "/member.txt")).strip();
+        assertThat(outcome.output()).contains(NETWORK_HASH, line + " (you)", "Nothing was started");
+    }
+
+    private Transaction paymentOfTheOwner(Genesis genesis) throws IOException {
+        Mnemonic words = Mnemonic.parse(Files.readString(file("network/owner-words.txt")));
+        BlockHash network = genesis.networkHash();
+        try (PrivateKey owner = AccountPath.derive(words.toSeed(""), 0)) {
+            PublicKey recipient = new FundedAccount(0).publicKey();
+            return TransferBody.of(Genesis.networkId(network), owner.publicKey(), 0, recipient, Amount.ofMon(1))
+                    .sign(owner, network, new byte[32]);
+        }
+    }
+
+    private static boolean hasInABlock(LocalNode node, Transaction payment) {
+        return node.client()
+                .transaction(payment.id().toHex())
+                .filter(view -> view.block() != null)
+                .isPresent();
+    }
+
+    private Path file(String name) {
+        return home.resolve("members").resolve(name);
+    }
+}
