@@ -40,6 +40,9 @@ template:
           - name: {{ if $.isAgreed }}AGREED_RESTORE{{ else }}RENSA_TRUSTED_BLOCK{{ end }}
             {{- omit . "where" | toYaml | nindent 12 }}
           {{- end }}
+          {{- if not .isAgreed }}
+          {{- include "rensa.factEnv" (list .root "backup" "rensa.trusted-block") | nindent 10 }}
+          {{- end }}
           {{- if and (has "restore" .args) (not (has "--all" .args)) }}
           # With any window, a restore begins at the newest state. Older images do that too, but refuse --newest-state.
           - name: RENSA_HISTORY_WINDOW

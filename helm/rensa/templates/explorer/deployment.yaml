@@ -58,6 +58,7 @@ spec:
             {{- include "rensa.postgresqlEnv" (dict "component" "explorer" "values" .Values.explorer) | nindent 12 }}
             {{- include "rensa.seedEnv" (dict "root" $ "component" "explorer") | nindent 12 }}
             {{- include "rensa.trustedBlockEnv" (dict "root" $ "component" "explorer") | nindent 12 }}
+            {{- include "rensa.factEnv" (list . "explorer" "rensa.explorer.trusted-block") | nindent 12 }}
             {{- include "rensa.env" .Values.explorer | nindent 12 }}
           {{- with .Values.explorer.extraEnvFrom }}
           envFrom:

@@ -21,9 +21,8 @@ The user's false replaces both variables. The user's true does not, because it w
       name: {{ include "rensa.fullname" . }}-installation
       key: new-network
       optional: true
-{{- $profile := get (include "rensa.override" (list . "node" "quarkus.profile") | fromJson) "value" | default "prod" }}
 # A setting for the active profile overrides the variable above.
-- name: _{{ include "rensa.variable" (splitList "," $profile | last | trim) }}_RENSA_NEW_NETWORK
+- name: {{ include "rensa.profileVariable" (list . "node" "rensa.new-network") }}
   valueFrom:
     configMapKeyRef:
       name: {{ include "rensa.rolledBackName" . }}

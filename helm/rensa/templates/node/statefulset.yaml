@@ -86,8 +86,10 @@ spec:
               value: /etc/rensa/validators/node-$(POD_INDEX).key
             {{- include "rensa.newNetworkEnv" . | nindent 12 }}
             {{- end }}
+            {{- include "rensa.factEnv" (list . "node" "rensa.peer.allowed-keys") | nindent 12 }}
+            {{- include "rensa.factEnv" (list . "node" "rensa.trusted-block") | nindent 12 }}
             {{- if and $member (not (include "rensa.override" (list $ "node" "rensa.members-stay-removed") | fromJson)) }}
-            # A rollback brings an earlier list. This is a variable, because older images refuse a file with the setting.
+            # Old values bring an earlier list. This is a variable, because older images refuse a file with the setting.
             - name: RENSA_MEMBERS_STAY_REMOVED
               value: "true"
             {{- end }}
@@ -155,8 +157,18 @@ spec:
             name: {{ $name }}
         {{- if $member }}
         - name: members
-          configMap:
-            name: {{ include "rensa.fullname" . }}-members
+          projected:
+            sources:
+              - configMap:
+                  name: {{ include "rensa.fullname" . }}-members
+              {{- if include "rensa.seesCluster" . }}
+              # The later source wins.
+              - configMap:
+                  name: {{ include "rensa.fullname" . }}-facts
+                  optional: true
+                  items:
+                    - {key: members.txt, path: members.txt}
+              {{- end }}
         {{- end }}
         {{- if $genesis }}
         {{- include "rensa.genesisVolume" . | nindent 8 }}

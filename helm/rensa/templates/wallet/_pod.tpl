@@ -16,6 +16,7 @@ env:
   {{- include "rensa.seedEnv" (dict "root" $ "component" "wallet") | nindent 2 }}
   {{- include "rensa.wallet.ownNodesEnv" . | nindent 2 }}
   {{- include "rensa.trustedBlockEnv" (dict "root" $ "component" "wallet") | nindent 2 }}
+  {{- include "rensa.factEnv" (list . "wallet" "rensa.wallet.trusted-block") | nindent 2 }}
   {{- include "rensa.env" .Values.wallet | nindent 2 }}
 {{- with .Values.wallet.extraEnvFrom }}
 envFrom:

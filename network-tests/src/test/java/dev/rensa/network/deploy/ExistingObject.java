@@ -101,6 +101,7 @@ record ExistingObject(String name, String json) {
         for (String file : List.of(
                 "_helpers.tpl",
                 "_claims.tpl",
+                "_facts.tpl",
                 "_history.tpl",
                 "_members.tpl",
                 "_overrides.tpl",

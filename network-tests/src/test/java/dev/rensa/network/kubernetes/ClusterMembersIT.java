@@ -85,14 +85,14 @@ class ClusterMembersIT {
 
             changeMembers(namespace, "remove", "auditor");
             network.await("the auditor is cut off", () -> !peers(network).contains("auditor"));
+            assertThat(containers(namespace)).hasSize(2).isEqualTo(containers);
+
             namespace.helm("rollback", "rensa");
-            namespace.kubectl("annotate", "pod", "rensa-node-0", "release=earlier");
-            network.await(
-                    "the node reports the earlier list",
-                    () -> network.askNode(0, "/status").path("membership").has("listProblem"));
+            network.deleteVolume(0);
+
+            network.await("the new node is connected", () -> peers(network).contains("shop"));
             assertThat(network.askNode(0, "/members").findValuesAsText("name"))
                     .containsExactlyInAnyOrder("bank", "shop");
-            assertThat(containers(namespace)).hasSize(2).isEqualTo(containers);
         }
     }
 

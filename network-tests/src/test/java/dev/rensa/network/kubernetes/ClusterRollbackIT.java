@@ -1,6 +1,7 @@
 package dev.rensa.network.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -16,13 +17,7 @@ class ClusterRollbackIT {
     @Test
     void shouldDeleteNoClaimAndBeginNoSecondLedger(@TempDir Path directory) {
         try (Namespace namespace = Namespace.create()) {
-            Installation network = new Installation(namespace);
-            GeneratedFiles files =
-                    GeneratedFiles.by(directory, "genesis", "--name=points", "--validators=1", "--heartbeat=2");
-            files.applySecrets(namespace);
-            network.install(
-                    files.values(), Installation.SHORT_LIVED, "--set=wallet.enabled=false,explorer.enabled=false");
-            network.await("there are blocks", () -> height(network) > 0);
+            Installation network = installFirstRevision(namespace, directory);
             network.install(
                     "--reuse-values", "--set=node.replicas=2,node.history.keepAll={1},node.history.allBlocksSize=11Gi");
             // A claim that the StatefulSet has created again lacks the policy too.
@@ -44,6 +39,48 @@ class ClusterRollbackIT {
                     .isEqualTo("11Gi");
             assertThat(namespace.field(CLAIM, ".metadata.deletionTimestamp")).isEmpty();
         }
+    }
+
+    @Test
+    void shouldKeepThePermittedKeysAndTheTrustedBlock(@TempDir Path directory) {
+        try (Namespace namespace = Namespace.create()) {
+            Installation network = installFirstRevision(namespace, directory);
+            String key = network.askNode(0, "/status").required("nodeKey").asText();
+            namespace.helm(
+                    "upgrade",
+                    "rensa",
+                    Installation.CHART.toString(),
+                    "--reuse-values",
+                    "--set=node.stopped=true,node.allowedKeys={" + key + "}",
+                    "--set=node.config.rensa\\.trusted-block=1000000:" + "ab".repeat(32));
+            network.await("the node has stopped", () -> network.readiness().isEmpty());
+
+            namespace.helm("rollback", "rensa", "1");
+
+            network.await("the node answers", () -> height(network) > 0);
+            assertThat(network.askNode(0, "/members").required("restricted").asBoolean())
+                    .isTrue();
+            assertThat(new PodHttp(namespace, "rensa-node-0")
+                            .get("127.0.0.1:9000", "/q/health/ready")
+                            .body()
+                            .findPath("trustedBlock")
+                            .asText())
+                    .contains("1000000");
+            String[] reuse = {"upgrade", "rensa", Installation.CHART.toString(), "--reset-then-reuse-values"};
+            assertThatThrownBy(() -> namespace.helm(reuse)).hasMessageContaining("rensa.peer.allowed-keys is " + key);
+            namespace.kubectl("delete", "configmap", "rensa-facts");
+            namespace.helm(reuse);
+        }
+    }
+
+    private static Installation installFirstRevision(Namespace namespace, Path directory) {
+        Installation network = new Installation(namespace);
+        GeneratedFiles files =
+                GeneratedFiles.by(directory, "genesis", "--name=points", "--validators=1", "--heartbeat=2");
+        files.applySecrets(namespace);
+        network.install(files.values(), Installation.SHORT_LIVED, "--set=wallet.enabled=false,explorer.enabled=false");
+        network.await("there are blocks", () -> height(network) > 0);
+        return network;
     }
 
     private static long height(Installation network) {

@@ -1,0 +1,74 @@
+package dev.rensa.network.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The values that the chart keeps outside its revisions. {@code ClusterRollbackIT} shows their effect. */
+@Tag("system")
+class ChartFactsTest {
+
+    private static final Scenario MEMBER = new Scenario("member");
+    private static final String NAME = "rensa-facts";
+    private static final String KEY = "ab".repeat(32);
+    private static final String RESTORED = "7:" + "cd".repeat(32) + ":1772370000000000";
+    private static final String TRUSTED = "node.config.rensa\\.trusted-block=" + RESTORED;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void shouldWriteThemAtEachUpgradeAndAtNoRollback() throws IOException {
+        Manifest facts = Scenario.find(render(MEMBER, TRUSTED + ",node.allowedKeys={" + KEY + "}"), "ConfigMap", NAME);
+        JsonNode data = facts.at("/data");
+
+        assertThat(facts.at("/metadata/annotations/helm.sh~1hook").asText()).isEqualTo("pre-install,pre-upgrade");
+        assertThat(data.path("rensa.peer.allowed-keys").asText()).isEqualTo(KEY);
+        assertThat(data.path("members.txt"))
+                .isEqualTo(MEMBER.object("ConfigMap", "rensa-members").at("/data/members.txt"));
+        assertThat(List.of("rensa.trusted-block", "rensa.wallet.trusted-block", "rensa.explorer.trusted-block"))
+                .allMatch(setting -> data.path(setting).asText().equals(RESTORED));
+    }
+
+    @Test
+    void shouldKeepTheOwnBlockOfAService() throws IOException {
+        String own = "9:" + KEY;
+        String fromSecret = "explorer.extraEnv[0].name=RENSA_EXPLORER_TRUSTED_BLOCK,"
+                + "explorer.extraEnv[0].valueFrom.secretKeyRef.name=anchor";
+
+        JsonNode data = data(render(
+                Scenario.DEFAULT, TRUSTED + ",wallet.config.rensa\\.wallet\\.trusted-block=" + own + "," + fromSecret));
+
+        assertThat(data.path("rensa.wallet.trusted-block").asText()).isEqualTo(own);
+        assertThat(data.has("rensa.explorer.trusted-block")).isFalse();
+    }
+
+    @Test
+    void shouldForgetWhatAnUpgradeRemoves() throws IOException {
+        ExistingObject earlier = new ExistingObject("configmaps/" + NAME, """
+                {"apiVersion": "v1", "kind": "ConfigMap", "data": {"rensa.trusted-block": "%s"}}""".formatted(RESTORED));
+
+        assertThat(data(render(Scenario.DEFAULT, "", earlier)).fieldNames()).toIterable().containsExactly("revision");
+    }
+
+    /** Argo CD may leave an object that it no longer gets, which would then override the values. */
+    @Test
+    void shouldUseNoneWithoutAViewOfTheCluster() {
+        assertThat(MEMBER.render("--set=" + TRUSTED))
+                .noneMatch(object -> object.tree().toString().contains(NAME));
+    }
+
+    private List<Manifest> render(Scenario scenario, String values, ExistingObject... existing) throws IOException {
+        return ExistingObject.CLAIM_LIST.render(directory, scenario, "facts.yaml", values, existing);
+    }
+
+    private static JsonNode data(List<Manifest> objects) {
+        return Scenario.find(objects, "ConfigMap", NAME).at("/data");
+    }
+}
