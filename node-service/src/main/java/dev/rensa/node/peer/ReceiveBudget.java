@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The receive memory shared by all peers. A large frame reserves its whole length before it is read, so it can always
@@ -66,7 +67,7 @@ final class ReceiveBudget {
         /** Whether another frame waits for this memory. */
         boolean isWaitedFor() {
             synchronized (ReceiveBudget.this) {
-                return granted && waiting.stream().anyMatch(this::holdsUp);
+                return granted && obstacles().stream().anyMatch(isInTheWay -> isInTheWay.test(this));
             }
         }
 
@@ -83,9 +84,9 @@ final class ReceiveBudget {
                 recentBytes = newRecentBytes;
                 isLate = isLateNow;
                 isChosen &= isLateNow;
-                waiting.stream()
-                        .filter(this::holdsUp)
-                        .flatMap(waiter -> slowestBefore(waiter).stream())
+                obstacles().stream()
+                        .filter(isInTheWay -> isInTheWay.test(this))
+                        .flatMap(isInTheWay -> slowest(isInTheWay).stream())
                         .forEach(slowest -> slowest.isChosen = slowest.isLate);
                 return isChosen;
             }
@@ -96,10 +97,6 @@ final class ReceiveBudget {
             synchronized (ReceiveBudget.this) {
                 arriving.remove(this);
             }
-        }
-
-        private boolean holdsUp(Share waiter) {
-            return quotasAllow(waiter) || waiter.lacks(quotas);
         }
 
         /** Whether one of these quotas has too little left for it. */
@@ -195,18 +192,22 @@ final class ReceiveBudget {
         return true;
     }
 
-    private Optional<Share> slowestBefore(Share waiter) {
-        return arriving.stream()
-                .filter(share -> share.holdsUp(waiter))
-                .min(Comparator.comparingDouble(share -> share.recentBytes));
+    /** For each waiting frame, which granted ones are in its way. All are, if it no longer waits for a quota. */
+    private List<Predicate<Share>> obstacles() {
+        List<Predicate<Share>> obstacles = new ArrayList<>();
+        Set<Quota> contested = new HashSet<>();
+        for (Share waiter : waiting) {
+            obstacles.add(isNext(waiter, contested) ? _ -> true : held -> waiter.lacks(held.quotas));
+        }
+        return obstacles;
+    }
+
+    private Optional<Share> slowest(Predicate<Share> isInTheWay) {
+        return arriving.stream().filter(isInTheWay).min(Comparator.comparingDouble(share -> share.recentBytes));
     }
 
     private boolean fits(Share share) {
         return usedBytes + share.bytes <= maximumBytes;
-    }
-
-    private boolean quotasAllow(Share share) {
-        return share.quotas.stream().allMatch(quota -> holds(quota, share.bytes));
     }
 
     private boolean holds(Quota quota, int bytes) {

@@ -86,6 +86,19 @@ class ReceiveBudgetTest {
     }
 
     @Test
+    void shouldHurryNoOtherOwnerForAFrameThatQueuesWithinItsQuota() {
+        List<ReceiveBudget.Quota> greedy = List.of(new ReceiveBudget.Quota("greedy", 40));
+        ReceiveBudget.Share slow = ask("slow", 30, List.of(new ReceiveBudget.Quota("honest", 40)));
+        ask("first", 30, greedy);
+        ask("long", 20, greedy);
+
+        ask("short, behind the long one", 5, greedy);
+
+        assertThat(slow.isWaitedFor()).isFalse();
+        assertThat(slow.mustLeave(0, true)).isFalse();
+    }
+
+    @Test
     void shouldNotLetLateFramesTakeTurnsAtBeingTheSlowest() {
         ReceiveBudget.Share first = ask("first", 50);
         ReceiveBudget.Share second = ask("second", 50);
