@@ -183,9 +183,12 @@ public final class SnapshotJoin {
 
     private void askForRoots() {
         moveOn();
+        if (openProofs > 0) {
+            return;
+        }
         if (!imports.isUnderWay() && rootsRequest.hasFailed(clock.millis())) {
             giveUp();
-        } else if (openProofs == 0) {
+        } else {
             rootsRequest.send(target.hash(), clock.millis());
         }
     }

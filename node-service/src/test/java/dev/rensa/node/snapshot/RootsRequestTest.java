@@ -1,5 +1,7 @@
 package dev.rensa.node.snapshot;
 
+import dev.rensa.node.peer.link.PeerLink;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -19,5 +21,17 @@ class RootsRequestTest {
         assertThat(story.state()).isEqualTo(SnapshotProgress.State.ROOTS);
         assertThat(story.request(0)).isEmpty();
         assertThat(story.request(1)).isEmpty();
+    }
+
+    @Test
+    void shouldNotGiveUpWhileItChecksTheRoots() {
+        story.come(0);
+        story.pass(PeerLink.DELIVERY_PAUSE_MILLIS);
+        story.answerTruly(0);
+
+        story.pass(Duration.ofMinutes(2).toMillis());
+        story.think();
+
+        assertThat(story.state()).isEqualTo(SnapshotProgress.State.CHUNKS);
     }
 }
