@@ -36,7 +36,8 @@ final class RocksErrors {
         boolean damaged = status != null && status.getCode() == Status.Code.Corruption;
         if (damaged || DiskErrors.says(message, "no such file") || DiskErrors.says(message, "does not exist")) {
             return "it is damaged (" + message
-                    + "). Restore the directory from a backup, or delete it and let the node catch up from its peers";
+                    + "). Move the directory away, and let the node catch up from its peers. If no peer has the chain,"
+                    + " see docs/operate/restore.md";
         }
         return DiskErrors.advice(cause);
     }

@@ -62,9 +62,9 @@ final class SyncMark implements AutoCloseable {
                 mark.close();
                 throw new StorageException("the store in " + directory + " is damaged: " + synced
                         + " changes were confirmed on the disk, and only " + newest
-                        + " can be read, because its log is damaged or files are missing. Restore the directory "
-                        + "from a backup, or delete it and let the node catch up from its peers. If neither is "
-                        + "possible, delete " + file
+                        + " can be read, because its log is damaged or files are missing. Move the directory "
+                        + "away, and let the node catch up from its peers. If no peer has the chain, see "
+                        + "docs/operate/restore.md. Without a backup, delete " + file
                         + " to continue with the remaining data; the newest blocks are then lost");
             }
             return mark;
