@@ -14,12 +14,18 @@ record Processes(List<Long> ids) {
     /** Linux counts 100 ticks per second. */
     private static final int MILLIS_PER_TICK = 10;
 
+    /** Fields of proc_pid_stat(5). */
+    private static final int OWN_TIME = 14;
+
+    private static final int TIME_OF_ENDED_CHILDREN = 16;
+
     /** CPU time since the start. On Linux it leaves out the JIT compilers, whose work ends when a JVM is warm. */
     double cpuMillis() {
         return ids.stream()
                 .flatMap(id -> ProcessHandle.of(id).stream())
                 .mapToLong(process ->
                         process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis()
+                                + endedChildrenMillis(process.pid())
                                 - compilerMillis(process.pid()))
                 .sum();
     }
@@ -86,17 +92,23 @@ record Processes(List<Long> ids) {
             // Linux keeps 15 characters of "C2 CompilerThread0".
             return threads.map(thread -> read(thread.resolve("stat")))
                     .filter(stat -> stat.contains(" CompilerThre"))
-                    .mapToLong(stat -> ticks(stat) * MILLIS_PER_TICK)
+                    .mapToLong(stat -> millis(stat, OWN_TIME))
                     .sum();
         } catch (IOException endedOrNotLinux) {
             return 0;
         }
     }
 
-    /** User and system time: fields 14 and 15 of proc_pid_stat(5). Field 2 is the name, which may contain spaces. */
-    private static long ticks(String stat) {
-        String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        return Long.parseLong(afterName[11]) + Long.parseLong(afterName[12]);
+    /** PostgreSQL has one process for each connection, and a pool closes connections. */
+    private static long endedChildrenMillis(long id) {
+        String stat = read(Path.of("/proc/" + id + "/stat"));
+        return stat.isEmpty() ? 0 : millis(stat, TIME_OF_ENDED_CHILDREN);
+    }
+
+    /** The user time in this field, and the system time in the next. Field 2 is the name, which may contain spaces. */
+    private static long millis(String stat, int field) {
+        String[] fromThird = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return (Long.parseLong(fromThird[field - 3]) + Long.parseLong(fromThird[field - 2])) * MILLIS_PER_TICK;
     }
 
     private static String read(Path file) {
