@@ -8,16 +8,28 @@
 {{- $_ := set $facts $setting (get $facts "rensa.trusted-block") }}
 {{- with include "rensa.override" (list $ $component $setting) | fromJson }}{{ $_ := set $facts $setting (get . "value") }}{{ end }}
 {{- end }}
-{{- /* An empty fact would hide a setting that the chart cannot see, such as one in extraEnvFrom. */}}
-{{- range $key, $value := $facts }}{{ if not $value }}{{ $_ := unset $facts $key }}{{ end }}{{ end }}
+{{- /* An empty fact would hide a setting that the chart cannot see, such as one in extraEnvFrom. Only a pod can expand $(NAME). */}}
+{{- range $key, $value := $facts }}
+{{- if or (not $value) (and (ne $key "members.txt") (contains "$(" $value)) }}{{ $_ := unset $facts $key }}{{ end }}
+{{- end }}
 {{- $kept := lookup "v1" "ConfigMap" .Release.Namespace $name }}
 {{- $revision := dig "data" "revision" "" $kept }}
 {{- /* A revision in between was a rollback, whose values this upgrade may reuse. The nodes refuse an earlier list themselves. */}}
 {{- if and $revision (gt (int .Release.Revision) (add1 $revision)) }}
+{{- $changed := list }}
 {{- range $setting, $value := omit $kept.data "revision" "members.txt" }}
-{{- if ne $value (get $facts $setting) }}
-{{- fail (printf "Since revision %s, %s is %s. The rollback has kept that, but these values would change it. Give this upgrade that value, as in the values that this prints:\nhelm --namespace %s get values %s --revision %[1]s --output yaml\nIf you want the change, run the following, and repeat this command.\nkubectl --namespace %[4]s delete configmap %[6]s" $revision $setting $value $.Release.Namespace $.Release.Name $name) }}
+{{- if ne $value (get $facts $setting) }}{{ $changed = append $changed (printf "%s=%s" $setting $value) }}{{ end }}
 {{- end }}
+{{- if $changed }}
+{{- $kubectl := printf "kubectl --namespace %s" .Release.Namespace }}
+{{- fail (join "\n" (list
+  (printf "The rollback has kept these settings of revision %s, but this upgrade would change them:" $revision)
+  (join "\n" $changed)
+  "Add them to the values of this upgrade. This prints the values that had them:"
+  (printf "helm --namespace %s get values %s --revision %s --output yaml" .Release.Namespace .Release.Name $revision)
+  "If you want the change, run the first command, repeat the upgrade, and run the second:"
+  (printf "%s delete configmap %s" $kubectl $name)
+  (printf "%s rollout restart statefulset,deployment --selector %s" $kubectl (include "rensa.selector" (dict "root" $) | replace ": " "=" | replace "\n" ",")))) }}
 {{- end }}
 {{- end }}
 {{- if and (include "rensa.seesCluster" .) (or $facts $kept) }}

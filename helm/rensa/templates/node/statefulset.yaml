@@ -157,18 +157,21 @@ spec:
             name: {{ $name }}
         {{- if $member }}
         - name: members
+          {{- if include "rensa.seesCluster" . }}
+          # The later source wins.
           projected:
             sources:
               - configMap:
                   name: {{ include "rensa.fullname" . }}-members
-              {{- if include "rensa.seesCluster" . }}
-              # The later source wins.
               - configMap:
                   name: {{ include "rensa.fullname" . }}-facts
                   optional: true
                   items:
                     - {key: members.txt, path: members.txt}
-              {{- end }}
+          {{- else }}
+          configMap:
+            name: {{ include "rensa.fullname" . }}-members
+          {{- end }}
         {{- end }}
         {{- if $genesis }}
         {{- include "rensa.genesisVolume" . | nindent 8 }}

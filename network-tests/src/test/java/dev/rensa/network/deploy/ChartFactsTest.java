@@ -50,6 +50,13 @@ class ChartFactsTest {
     }
 
     @Test
+    void shouldKeepNoValueThatOnlyAPodCanExpand() throws IOException {
+        String keys = "node.extraEnv[0].name=RENSA_PEER_ALLOWED_KEYS,node.extraEnv[0].value=$(BANK)";
+
+        assertThat(data(render(MEMBER, keys)).has("rensa.peer.allowed-keys")).isFalse();
+    }
+
+    @Test
     void shouldForgetWhatAnUpgradeRemoves() throws IOException {
         ExistingObject earlier = new ExistingObject("configmaps/" + NAME, """
                 {"apiVersion": "v1", "kind": "ConfigMap", "data": {"rensa.trusted-block": "%s"}}""".formatted(RESTORED));
