@@ -31,7 +31,7 @@ public final class BaseSearch {
     /** How long a peer with the next block is waited for. Discovered nodes respond within seconds. */
     static final long GAP_MILLIS = 10_000;
 
-    /** How long a node with a window believes a peer that claims the next block, and does not deliver it. */
+    /** How long a node that may jump believes a peer that claims the next block, and does not deliver it. */
     private static final long CLAIM_MILLIS = 60_000;
 
     /** How long an empty node counts as such, although blocks arrive. Peers that have just started have no state yet. */
@@ -124,7 +124,7 @@ public final class BaseSearch {
         found = found.filter(chain.installer()::mayBeginAt);
         foundHeight = found.map(base -> base.header().height()).orElse(0L);
         long waited = clock.millis() - Math.max(foundMillis, neededSinceMillis);
-        boolean isOffered = (policy.window().isEmpty() || waited < CLAIM_MILLIS)
+        boolean isOffered = (!mayJump() || waited < CLAIM_MILLIS)
                 && sources.values().stream().anyMatch(it -> it.baseHeight < needed && it.height >= needed);
         Optional<ProvenBase> afterGap = found.filter(_ -> waited >= GAP_MILLIS && !isOffered);
         problem = afterGap.flatMap(this::obstacle)
@@ -152,7 +152,7 @@ public final class BaseSearch {
 
     /** Why the node must not give up its blocks for a checkpoint. */
     private Optional<String> obstacle(ProvenBase base) {
-        if (policy.mode() == SyncMode.FULL || (!isEmpty() && policy.window().isEmpty())) {
+        if (!mayJump()) {
             return Optional.of(advice());
         }
         if (!isEmpty() && base.followsUnknownRestore(chain.bestHeader().height())) {
@@ -163,6 +163,10 @@ public final class BaseSearch {
         return Optional.of("No peer has block " + needed + " any more, and the backup lacks this node's blocks above "
                         + saved + ". The node joins again after the next backup, or after DELETE /history/backup.")
                 .filter(_ -> !isEmpty() && saved < chain.head().height());
+    }
+
+    private boolean mayJump() {
+        return policy.mode() != SyncMode.FULL && (isEmpty() || policy.window().isPresent());
     }
 
     private String advice() {

@@ -41,6 +41,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Networks that are older than their nodes' windows. A node keeps at least 128 blocks, which are a second apart. See
@@ -286,8 +288,9 @@ class OldLedgerSimulationTest {
         assertThat(node.chain().lowestHeight()).isZero();
     }
 
-    @Test
-    void shouldJoinAgainAlthoughAPeerClaimsTheNextBlock() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldJoinAgainAlthoughAPeerClaimsTheNextBlock(boolean isEmpty) {
         World world = World.ofValidators(1, 1, RulesVersion.REFUNDS);
         world.network().mesh().start();
         List<SimulatedNode> nodes = world.addNodes(2).transferEvery(700).nodes();
@@ -304,7 +307,10 @@ class OldLedgerSimulationTest {
                 chain.proveBase(chain.newestCommitted(chain.head().height()), 0).orElseThrow();
         ScriptedValidator liar = new ScriptedValidator(world, Money.key(2));
 
-        away.restartWith(SyncMode.AUTO, WINDOW);
+        if (isEmpty) {
+            away.loseDisk();
+        }
+        away.restartWith(SyncMode.AUTO, isEmpty ? FOR_EVER : WINDOW);
         world.await("it joins", () -> {
             liar.tell(away, tip);
             if (liar.takeHeard().stream().anyMatch(Message.GetBase.class::isInstance)) {
