@@ -61,7 +61,9 @@ class ChartFactsTest {
         ExistingObject earlier = new ExistingObject("configmaps/" + NAME, """
                 {"apiVersion": "v1", "kind": "ConfigMap", "data": {"rensa.trusted-block": "%s"}}""".formatted(RESTORED));
 
-        assertThat(data(render(Scenario.DEFAULT, "", earlier)).fieldNames()).toIterable().containsExactly("revision");
+        assertThat(data(render(Scenario.DEFAULT, "", earlier)).fieldNames())
+                .toIterable()
+                .containsExactly("revision");
     }
 
     /** Argo CD may leave an object that it no longer gets, which would then override the values. */

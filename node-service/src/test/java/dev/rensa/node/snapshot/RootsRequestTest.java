@@ -1,9 +1,9 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.peer.link.PeerLink;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.peer.link.PeerLink;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class RootsRequestTest {
