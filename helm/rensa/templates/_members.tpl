@@ -12,6 +12,11 @@
 {{- (.Values.members).list | default "" | trimPrefix "\ufeff" | replace "\r\n" "\n" }}
 {{- end }}
 
+{{/* The number that ./rensa members raises with each change, or nothing. Takes a list's text. */}}
+{{- define "rensa.listRevision" -}}
+{{- regexFind `(?m)^# revision [0-9]+` . | trimPrefix "# revision " }}
+{{- end }}
+
 {{/* The value of rensa.name in a pod. Takes (dict "root" $ "pod" "4"). */}}
 {{- define "rensa.nodeName" -}}
 {{- with include "rensa.memberName" .root }}

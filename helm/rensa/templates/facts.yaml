@@ -14,11 +14,22 @@
 {{- end }}
 {{- $kept := lookup "v1" "ConfigMap" .Release.Namespace $name }}
 {{- $revision := dig "data" "revision" "" $kept }}
-{{- /* A revision in between was a rollback, whose values this upgrade may reuse. The nodes refuse an earlier list themselves. */}}
+{{- /* A revision in between was a rollback, whose values this upgrade may reuse. */}}
 {{- if and $revision (gt (int .Release.Revision) (add1 $revision)) }}
 {{- $changed := list }}
-{{- range $setting, $value := omit $kept.data "revision" "members.txt" }}
-{{- if ne $value (get $facts $setting) }}{{ $changed = append $changed (printf "%s=%s" $setting $value) }}{{ end }}
+{{- range $setting, $value := omit $kept.data "revision" }}
+{{- $next := get $facts $setting }}
+{{- if eq $value $next }}
+{{- else if eq $setting "members.txt" }}
+{{- if le (include "rensa.listRevision" $next | atoi) (include "rensa.listRevision" $value | atoi) }}
+{{- $changed = append $changed "members.list" }}
+{{- end }}
+{{- else if eq $setting "rensa.peer.allowed-keys" }}
+{{- $changed = append $changed (printf "node.allowedKeys={%s}" $value) }}
+{{- else if or (eq $setting "rensa.trusted-block") (ne $value (get $kept.data "rensa.trusted-block")) }}
+{{- /* A service's copy of the nodes' block is left out, because the user must not set it. */}}
+{{- $changed = append $changed (printf "%s=%s" $setting $value) }}
+{{- end }}
 {{- end }}
 {{- if $changed }}
 {{- $kubectl := printf "kubectl --namespace %s" .Release.Namespace }}

@@ -1,8 +1,10 @@
 package dev.rensa.network.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,6 +68,24 @@ class ChartFactsTest {
                 .containsExactly("revision");
     }
 
+    @Test
+    void shouldRefuseTheValuesOfARollbackButNotALaterList() throws IOException {
+        ObjectNode facts = Scenario.find(render(MEMBER, TRUSTED + "," + listOfRevision(2)), "ConfigMap", NAME)
+                .tree()
+                .deepCopy();
+        // The command template always renders revision 1, so revision 0 stands for the rollback.
+        facts.withObject("/data").put("revision", "-1");
+        ExistingObject kept = new ExistingObject("configmaps/" + NAME, facts.toString());
+
+        assertThatThrownBy(() -> render(MEMBER, listOfRevision(1), kept))
+                .hasMessageContainingAll("members.list", "rensa.trusted-block=" + RESTORED)
+                .hasMessageNotContaining("rensa.wallet.trusted-block");
+        assertThat(data(render(MEMBER, TRUSTED + "," + listOfRevision(3), kept))
+                        .path("members.txt")
+                        .asText())
+                .endsWith("# revision 3");
+    }
+
     /** Argo CD may leave an object that it no longer gets, which would then override the values. */
     @Test
     void shouldUseNoneWithoutAViewOfTheCluster() {
@@ -75,6 +95,10 @@ class ChartFactsTest {
 
     private List<Manifest> render(Scenario scenario, String values, ExistingObject... existing) throws IOException {
         return ExistingObject.CLAIM_LIST.render(directory, scenario, "facts.yaml", values, existing);
+    }
+
+    private static String listOfRevision(int revision) {
+        return "members.list=bank=" + KEY + "\n# revision " + revision;
     }
 
     private static JsonNode data(List<Manifest> objects) {

@@ -67,7 +67,7 @@ class ClusterRollbackIT {
                             .asText())
                     .contains("1000000");
             String[] reuse = {"upgrade", "rensa", Installation.CHART.toString(), "--reset-then-reuse-values"};
-            assertThatThrownBy(() -> namespace.helm(reuse)).hasMessageContaining("rensa.peer.allowed-keys=" + key);
+            assertThatThrownBy(() -> namespace.helm(reuse)).hasMessageContaining("node.allowedKeys={" + key + "}");
             namespace.kubectl("delete", "configmap", "rensa-facts");
             namespace.helm(reuse);
         }
