@@ -31,11 +31,13 @@ public final class BaseSearch {
     /** How long a peer with the next block is waited for. Discovered nodes respond within seconds. */
     static final long GAP_MILLIS = 10_000;
 
-    /** How long a node that may jump believes a peer that claims the next block, and does not deliver it. */
+    /** How long a node that may jump believes a claim of the next block, if another peer has deleted that block. */
     private static final long CLAIM_MILLIS = 60_000;
 
     /** How long an empty node counts as such, although blocks arrive. Peers that have just started have no state yet. */
     private static final long EMPTY_MILLIS = 60_000;
+
+    private static final long UNKNOWN = Long.MAX_VALUE;
 
     private final Chain chain;
     private final HistoryPolicy policy;
@@ -62,7 +64,7 @@ public final class BaseSearch {
     private static final class Source {
         private final PeerLink link;
         private long height;
-        private long baseHeight = Long.MAX_VALUE;
+        private long baseHeight = UNKNOWN;
         private boolean lacksTrustedBlock;
         private boolean isAsked;
         private long notBeforeMillis = Long.MIN_VALUE;
@@ -124,7 +126,10 @@ public final class BaseSearch {
         found = found.filter(chain.installer()::mayBeginAt);
         foundHeight = found.map(base -> base.header().height()).orElse(0L);
         long waited = clock.millis() - Math.max(foundMillis, neededSinceMillis);
-        boolean isOffered = (!mayJump() || waited < CLAIM_MILLIS)
+        boolean isDeleted =
+                sources.values().stream().anyMatch(it -> it.baseHeight != UNKNOWN && it.baseHeight >= needed);
+        boolean doubtsClaims = mayJump() && isDeleted && waited >= CLAIM_MILLIS;
+        boolean isOffered = !doubtsClaims
                 && sources.values().stream().anyMatch(it -> it.baseHeight < needed && it.height >= needed);
         Optional<ProvenBase> afterGap = found.filter(_ -> waited >= GAP_MILLIS && !isOffered);
         problem = afterGap.flatMap(this::obstacle)

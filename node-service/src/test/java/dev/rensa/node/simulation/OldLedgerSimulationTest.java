@@ -306,16 +306,29 @@ class OldLedgerSimulationTest {
         byte[] proof =
                 chain.proveBase(chain.newestCommitted(chain.head().height()), 0).orElseThrow();
         ScriptedValidator liar = new ScriptedValidator(world, Money.key(2));
-
         if (isEmpty) {
             away.loseDisk();
         }
-        away.restartWith(SyncMode.AUTO, isEmpty ? FOR_EVER : WINDOW);
-        world.await("it joins", () -> {
+        Runnable claim = () -> {
             liar.tell(away, tip);
             if (liar.takeHeard().stream().anyMatch(Message.GetBase.class::isInstance)) {
                 liar.tell(away, new Message.Base(0, ByteBuffer.wrap(proof)));
             }
+        };
+
+        validator.kill();
+        away.restartWith(SyncMode.AUTO, isEmpty ? FOR_EVER : WINDOW);
+        for (int second = 0; second < 120; second++) {
+            claim.run();
+            world.runFor(1_000);
+        }
+        assertThat(away.chain().lowestHeight())
+                .as("a lone peer may just be slow")
+                .isZero();
+
+        validator.start();
+        world.await("it joins", () -> {
+            claim.run();
             return isLevel(away, validator);
         });
     }
