@@ -79,12 +79,14 @@ public final class SalesBench {
             awaitQuietCompilers(turns, first);
             if (has(Row.MAIN)) {
                 atFullLoad("spend and earn", measure(turns, Row.MAIN, first, FULL_LOAD, plan.round()));
-                memoryAndBacklog(turns);
+                backlog(turns, "main");
+                memory(turns);
             }
             if (has(Row.SPEND)) {
                 // Packing the sales of the main row must not count for this one.
                 turns.awaitPacking();
                 atFullLoad("spend only", measure(turns, Row.SPEND, SaleKind.SPEND, FULL_LOAD, plan.round()));
+                backlog(turns, "spend");
             }
             if (has(Row.REDEMPTION)) {
                 atFullLoad("redemption", measure(turns, Row.REDEMPTION, SaleKind.REDEMPTION, FULL_LOAD, plan.round()));
@@ -156,13 +158,16 @@ public final class SalesBench {
         addMedian(kind + ", wallet's CPU per sale", "ms", rounds, round -> round.perSale(Usage::walletMillis));
     }
 
-    private void memoryAndBacklog(Turns turns) {
+    private void backlog(Turns turns, String row) {
+        add("not packed after the " + row + " row", "payments", turns.each(network -> (double) network.unpacked()));
+    }
+
+    private void memory(Turns turns) {
         add(
                 "resident memory, wallet",
                 "MiB",
                 turns.each(network -> network.wallet().residentMebibytes()));
         add("resident memory, validator", "MiB", turns.each(SalesBench::nodeMebibytes));
-        add("not packed after the main row", "payments", turns.each(network -> (double) network.unpacked()));
     }
 
     private static double nodeMebibytes(ShopNetwork network) {
