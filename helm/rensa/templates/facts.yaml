@@ -26,7 +26,7 @@
 {{- end }}
 {{- else if eq $setting "rensa.peer.allowed-keys" }}
 {{- $changed = append $changed (printf "node.allowedKeys={%s}" $value) }}
-{{- else if or (eq $setting "rensa.trusted-block") (ne $value (get $kept.data "rensa.trusted-block")) }}
+{{- else if or (eq $setting "rensa.trusted-block") (ne $value (get $kept.data "rensa.trusted-block")) (ne $next (get $facts "rensa.trusted-block")) }}
 {{- /* A service's copy of the nodes' block is left out, because the user must not set it. */}}
 {{- $changed = append $changed (printf "%s=%s" $setting $value) }}
 {{- end }}

@@ -80,6 +80,9 @@ class ChartFactsTest {
         assertThatThrownBy(() -> render(MEMBER, listOfRevision(1), kept))
                 .hasMessageContainingAll("members.list", "rensa.trusted-block=" + RESTORED)
                 .hasMessageNotContaining("rensa.wallet.trusted-block");
+        String ownBlock = TRUSTED + ",wallet.config.rensa\\.wallet\\.trusted-block=1:" + KEY;
+        assertThatThrownBy(() -> render(MEMBER, ownBlock + "," + listOfRevision(2), kept))
+                .hasMessageContaining("rensa.wallet.trusted-block=" + RESTORED);
         assertThat(data(render(MEMBER, TRUSTED + "," + listOfRevision(3), kept))
                         .path("members.txt")
                         .asText())
