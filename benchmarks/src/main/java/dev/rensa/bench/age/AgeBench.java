@@ -87,8 +87,9 @@ public final class AgeBench {
                     "%s, %,d blocks".formatted(what, lengths.get(i)),
                     rounds.median(seconds),
                     "s",
-                    "%.2f times the first; CPU %.1f s, %.2f times"
+                    "%s; %.2f times the first; CPU %.1f s, %.2f times"
                             .formatted(
+                                    rounds.range("%.1f", seconds),
                                     rounds.median(seconds) / times.getFirst().median(seconds),
                                     rounds.median(processor),
                                     rounds.median(processor) / times.getFirst().median(processor))));

@@ -56,7 +56,7 @@ public final class LinksBench {
                 driver.atFullLoad(ledger);
                 driver.verify();
                 NewcomerBench.run(report, directory.resolve("newcomer"), network, bytesOf(ledger));
-                add("10 payments per second, Rensa", steadyMillis(driver), "ms");
+                addMedian("10 payments per second, Rensa", steadyMillis(driver));
                 measureLeader(driver);
 
                 lines.restartRouter(0);
@@ -64,7 +64,7 @@ public final class LinksBench {
                 measureBursts(driver, lines.to(LAST));
                 measureLinkDown("Rensa", driver, lines);
                 nodes.get(LAST - 1).kill();
-                add("a lone payment, one link and one validator down", median(loneMillis(driver, 12)), "ms");
+                addMedian("a lone payment, one link and one validator down", loneMillis(driver, 12));
             }
         }
     }
@@ -72,21 +72,21 @@ public final class LinksBench {
     /** Reports the steady load of another program, which runs on these lines. */
     public void measure(String name, FinalChain chain, Lines lines) {
         FinalityDriver driver = new FinalityDriver(chain, 1);
-        add("10 payments per second, " + name, steadyMillis(driver), "ms");
+        addMedian("10 payments per second, " + name, steadyMillis(driver));
         measureLinkDown(name, driver, lines);
     }
 
     private void measureLinkDown(String name, FinalityDriver driver, Lines lines) {
         lines.cut(0, LAST);
         loneMillis(driver, 2);
-        add("10 payments per second, one link down, " + name, steadyMillis(driver), "ms");
+        addMedian("10 payments per second, one link down, " + name, steadyMillis(driver));
     }
 
     /** The payer's node leads every fourth slot, and these payments are the fastest. */
     private void measureLeader(FinalityDriver driver) {
         int turns = 5;
         double[] millis = loneMillis(driver, turns * FinalChain.VALIDATORS);
-        add("a lone payment", median(millis), "ms");
+        addMedian("a lone payment", millis);
         add("a lone payment at the leader", millis[turns / 2] / Lines.DELAY.toMillis(), "one-way delays");
     }
 
@@ -111,9 +111,10 @@ public final class LinksBench {
         }
     }
 
-    private double steadyMillis(FinalityDriver driver) {
+    /** The times of a steady load, ascending. */
+    private double[] steadyMillis(FinalityDriver driver) {
         driver.atSteadyRate(signer.transfers(10 * plan.seconds().orElse(15), 1), STEP);
-        return median(driver.verify());
+        return driver.verify();
     }
 
     /** The times of payments that are made one after another, ascending. */
@@ -129,8 +130,10 @@ public final class LinksBench {
         report.add(Figure.of("v", what, value, unit, ""));
     }
 
-    private static double median(double[] ascending) {
-        return ascending[ascending.length / 2];
+    private void addMedian(String what, double[] ascendingMillis) {
+        int count = ascendingMillis.length;
+        String spread = "median of %d; %,.0f to %,.0f".formatted(count, ascendingMillis[0], ascendingMillis[count - 1]);
+        report.add(Figure.of("v", what, ascendingMillis[count / 2], "ms", spread));
     }
 
     private static long bytesOf(List<List<byte[]>> requests) {

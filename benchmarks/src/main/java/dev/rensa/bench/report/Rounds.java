@@ -1,5 +1,6 @@
 package dev.rensa.bench.report;
 
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -10,6 +11,12 @@ public record Rounds<T>(List<T> all) {
 
     public double median(ToDoubleFunction<T> value) {
         return all.stream().mapToDouble(value).sorted().toArray()[all.size() / 2];
+    }
+
+    /** The lowest and the highest value, each in a format such as {@code %.1f}. */
+    public String range(String format, ToDoubleFunction<T> value) {
+        DoubleSummaryStatistics values = all.stream().mapToDouble(value).summaryStatistics();
+        return String.format(Locale.ROOT, format + " to " + format, values.getMin(), values.getMax());
     }
 
     /** The value of each round, such as {@code 1,802 / 2,075 / 2,152}. */

@@ -1,7 +1,6 @@
 package dev.rensa.bench.sales;
 
 import dev.rensa.bench.report.Rounds;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -16,7 +15,7 @@ record PairedRounds(List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRou
 
     /** The spread, and the comparison with the baseline. */
     String note() {
-        String spread = range("%,.1f to %,.1f", versions.getFirst(), figure);
+        String spread = versions.getFirst().range("%,.1f", figure);
         if (versions.size() == 1) {
             return spread;
         }
@@ -26,7 +25,7 @@ record PairedRounds(List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRou
                 "%s; %.2f × (%s) the %,.1f of the baseline",
                 spread,
                 ratios.median(it -> it),
-                range("%.2f to %.2f", ratios, it -> it),
+                ratios.range("%.2f", it -> it),
                 versions.getLast().median(figure));
     }
 
@@ -37,10 +36,5 @@ record PairedRounds(List<Rounds<SalesRound>> versions, ToDoubleFunction<SalesRou
         return new Rounds<>(IntStream.range(0, own.size())
                 .mapToObj(round -> figure.applyAsDouble(own.get(round)) / figure.applyAsDouble(other.get(round)))
                 .toList());
-    }
-
-    private static <T> String range(String format, Rounds<T> rounds, ToDoubleFunction<T> value) {
-        DoubleSummaryStatistics all = rounds.all().stream().mapToDouble(value).summaryStatistics();
-        return String.format(Locale.ROOT, format, all.getMin(), all.getMax());
     }
 }

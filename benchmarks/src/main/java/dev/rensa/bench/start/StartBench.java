@@ -2,6 +2,7 @@ package dev.rensa.bench.start;
 
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
+import dev.rensa.bench.report.Rounds;
 import dev.rensa.cli.training.TrainingGenesis;
 import dev.rensa.cli.training.TrainingLoad;
 import dev.rensa.network.cluster.LocalExplorer;
@@ -14,7 +15,7 @@ import dev.rensa.network.cluster.ServiceProcess;
 import dev.rensa.network.cluster.ValidatorKeys;
 import dev.rensa.protocol.genesis.Genesis;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,19 +40,20 @@ public final class StartBench {
         }
     }
 
-    /** The median time in milliseconds from the start of a service until it is ready. Stops it again. */
-    public static double median(LocalService service, Packaging packaging) {
-        double[] millis = new double[RUNS];
+    /** The median time from the start of a service until it is ready. Stops it again. */
+    public static Figure startToReady(String part, String name, LocalService service, Packaging packaging) {
+        List<Double> millis = new ArrayList<>();
         for (int i = 0; i < RUNS; i++) {
             // This may first record a cache.
             ServiceProcess process = service.start(packaging);
             long began = System.nanoTime();
             service.awaitReady();
-            millis[i] = (System.nanoTime() - began) / 1e6;
+            millis.add((System.nanoTime() - began) / 1e6);
             process.stop();
         }
-        Arrays.sort(millis);
-        return millis[RUNS / 2];
+        Rounds<Double> rounds = new Rounds<>(millis);
+        return Figure.of(
+                part, "start to ready, " + name, rounds.median(it -> it), "ms", "median of " + rounds.text(it -> it));
     }
 
     private static void measure(Packaging packaging, Path directory, Report report) {
@@ -69,8 +71,7 @@ public final class StartBench {
             for (int i = 0; i < services.size(); i++) {
                 String name = NAMES.get(i) + ", " + form;
                 LocalService service = services.get(i);
-                report.add(Figure.of(
-                        "e", "start to ready, " + name, median(service, packaging), "ms", "median of " + RUNS));
+                report.add(startToReady("e", name, service, packaging));
                 ServiceProcess process = service.start(packaging);
                 service.awaitReady();
                 processes.put(name, process);

@@ -145,8 +145,7 @@ public final class StoreBench {
     private void measureProcess(Path folder, String size) {
         try (LocalNetwork network = new LocalNetwork(folder, 1, genesis, Map.of("rensa.mining.enabled", "false"))) {
             LocalNode node = network.nodes().getFirst();
-            report.add(
-                    Figure.of("d", "start to ready, " + size, StartBench.median(node, Packaging.selected()), "ms", ""));
+            report.add(StartBench.startToReady("d", size, node, Packaging.selected()));
             node.start();
             node.awaitReady();
             collectGarbage(node.processId());
