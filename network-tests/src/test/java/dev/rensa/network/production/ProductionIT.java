@@ -277,9 +277,14 @@ class ProductionIT {
         network.renew(next);
         awaitText(walletStatus, "\"in-use\"");
         awaitText(explorerNodes, "\"followedBy\":\"events\"");
-        assertThat(network.explorer().metric(expiry.formatted("nodes", "authority")))
-                .isGreaterThan(formerExpiry);
-        assertThat(node.metric(expiry.formatted("peer", "certificate"))).isEqualTo(formerExpiry);
+        double nextExpiry = network.explorer().metric(expiry.formatted("nodes", "authority"));
+        assertThat(nextExpiry).isGreaterThan(formerExpiry);
+        Supplier<Double> peerExpiry = () -> node.metric(expiry.formatted("peer", "certificate"));
+        Await.until(
+                "the node has renewed its certificate for peers",
+                BOUND,
+                () -> "it expires at " + peerExpiry.get(),
+                () -> peerExpiry.get() == nextExpiry);
     }
 
     private static void awaitText(URI url, String text) {
