@@ -19,14 +19,14 @@
     </licenses>
 
     <modules>
-        <module>protocol</module>
-        <module>host</module>
-        <module>service-base</module>
+        <module>libs/protocol</module>
+        <module>libs/host</module>
+        <module>libs/service-base</module>
         <module>node-service</module>
         <module>wallet-service</module>
         <module>explorer-service</module>
-        <module>client</module>
-        <module>transport</module>
+        <module>libs/client</module>
+        <module>libs/transport</module>
         <module>cli</module>
     </modules>
 
@@ -584,9 +584,9 @@
                 </property>
             </activation>
             <modules>
-                <module>test-fixtures</module>
-                <module>client-junit</module>
-                <module>network-tests</module>
+                <module>testing/test-fixtures</module>
+                <module>libs/client-junit</module>
+                <module>testing/network-tests</module>
             </modules>
             <build>
                 <pluginManagement>
@@ -700,7 +700,7 @@
         <profile>
             <id>install</id>
             <modules>
-                <module>client-junit</module>
+                <module>libs/client-junit</module>
             </modules>
             <build>
                 <plugins>
@@ -881,8 +881,8 @@
         <profile>
             <id>benchmarks</id>
             <modules>
-                <module>network-tests</module>
-                <module>benchmarks</module>
+                <module>testing/network-tests</module>
+                <module>testing/benchmarks</module>
             </modules>
         </profile>
     </profiles>

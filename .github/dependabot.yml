@@ -20,21 +20,21 @@ updates:
   - package-ecosystem: npm
     directories:
       - /examples/typescript
-      - /network-tests/src/test/clients/npm
+      - /testing/network-tests/src/test/clients/npm
       - /explorer-service/src/libraries
       - /wallet-service/src/libraries
-      - /service-base/src/test/browsers
+      - /libs/service-base/src/test/browsers
     schedule:
       interval: monthly
   - package-ecosystem: pip
-    directory: /network-tests/src/test/clients
+    directory: /testing/network-tests/src/test/clients
     schedule:
       interval: monthly
     groups:
       client-tools:
         patterns: ["*"]
   - package-ecosystem: gomod
-    directory: /benchmarks/cometbft-coins
+    directory: /testing/benchmarks/cometbft-coins
     schedule:
       interval: monthly
   - package-ecosystem: github-actions

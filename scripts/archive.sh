@@ -50,7 +50,7 @@ archive_build() {
     say "Building for Linux and macOS …"
     programs=$root/$ARCHIVE_BUILD
     rm -rf "$programs"
-    for path in "$root"/{mvnw,.mvn,pom.xml,*/pom.xml,*/src/main,service-base/src/pages}; do
+    for path in "$root"/{mvnw,.mvn,pom.xml,{*,libs/*,testing/*}/{pom.xml,src/main},libs/service-base/src/pages}; do
         archive_copy "$root" "$programs" "${path#"$root"/}" || fail "The sources could not be copied to $programs."
     done
     root=$programs build_product "$MAVEN_WITH_MACOS" || fail "The build failed."

@@ -68,8 +68,8 @@ bench_command() {
     build_if_needed benchmarks
     mkdir -p "$home/bench"
     local node=$root/node-service/target/quarkus-app commit release='' status=0
-    local classes="$root/benchmarks/target/classes:$root/benchmarks/target/lib/*:$root/network-tests/target/classes"
-    classes=$classes:$root/cli/target/classes:$root/client/target/classes
+    local classes="$root/testing/benchmarks/target/classes:$root/testing/benchmarks/target/lib/*:$root/testing/network-tests/target/classes"
+    classes=$classes:$root/cli/target/classes:$root/libs/client/target/classes
     commit=$(git -C "$root" rev-parse --short HEAD 2>/dev/null) || commit=unknown
     if git -C "$root" cat-file -e "$CLUSTER_RELEASED_LAST^{commit}" 2>/dev/null; then
         release=$home/released/$CLUSTER_RELEASED_LAST

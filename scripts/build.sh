@@ -8,8 +8,8 @@ build_has_sources() {
 build_artifact() {
     case $1 in
         cli) printf '%s' "$root/cli/target/rensa-cli/lib/rensa-cli.jar" ;;
-        network-tests) printf '%s' "$root/network-tests/target/classes" ;;
-        benchmarks) printf '%s' "$root/benchmarks/target/lib/jmh-core.jar" ;;
+        testing/network-tests) printf '%s' "$root/testing/network-tests/target/classes" ;;
+        testing/benchmarks) printf '%s' "$root/testing/benchmarks/target/lib/jmh-core.jar" ;;
         *) printf '%s' "$root/$1/target/quarkus-app/quarkus-run.jar" ;;
     esac
 }
@@ -22,8 +22,8 @@ build_native_artifact() {
 
 # The first source that passes the given tests of find. The first argument names modules, separated by spaces.
 build_sources() {
-    local module paths=("$root/pom.xml" "$root/service-base/src/pages")
-    for module in protocol host service-base client transport $1; do
+    local module paths=("$root/pom.xml" "$root/libs/service-base/src/pages")
+    for module in libs/{protocol,host,service-base,client,transport} $1; do
         paths+=("$root/$module"/{pom.xml,src/main})
     done
     shift
@@ -35,7 +35,7 @@ build_sources() {
 # With the argument benchmarks that module counts too, and network-tests, which it uses.
 build_is_stale() {
     local module artifact stamp=$home/built${1:+-$1}
-    local modules="node-service wallet-service explorer-service cli ${1:+network-tests $1}"
+    local modules="node-service wallet-service explorer-service cli ${1:+testing/network-tests testing/$1}"
     build_has_sources || return 1
     for module in $modules; do
         artifact=$(build_artifact "$module")
@@ -215,7 +215,7 @@ build_folder_runs() {
 # Maven copies resources and takes none away: a template or a migration that was deleted since the last build would be built in again.
 build_forget_deleted() {
     local module part left
-    for module in protocol service-base node-service wallet-service explorer-service; do
+    for module in libs/protocol libs/service-base node-service wallet-service explorer-service; do
         for part in main:classes test:test-classes; do
             left=$(build_left_over "$root/$module/src/${part%:*}/resources" "$root/$module/target/${part#*:}")
             if [ -n "$left" ]; then
@@ -230,7 +230,7 @@ build_forget_deleted() {
 build_left_over() {
     [ -d "$2" ] || return 0
     (cd "$2" && find . -type f ! -name '*.class' -print) | while read -r file; do
-        if [ ! -e "$1/$file" ] && [ ! -e "$root/service-base/src/pages/$file" ]; then
+        if [ ! -e "$1/$file" ] && [ ! -e "$root/libs/service-base/src/pages/$file" ]; then
             printf '%s' "$file"
             break
         fi

@@ -1,9 +1,9 @@
 # What the tests of the OpenAPI documents need: generators of clients, a validator and a contract test, in the versions that
-# network-tests/src/test/clients and examples/typescript name.
+# testing/network-tests/src/test/clients and examples/typescript name.
 
 # Sets clienttools to the folder that holds them; installs them once. Fails, having said why, where that cannot be.
 clienttools_find() {
-    local wanted=$root/network-tests/src/test/clients example=$root/examples/typescript partial=$home/tools/partial.$$ version
+    local wanted=$root/testing/network-tests/src/test/clients example=$root/examples/typescript partial=$home/tools/partial.$$ version
     version=$(cat "$wanted/requirements.txt" "$wanted/npm/package-lock.json" "$example/package-lock.json" | cksum | cut -d ' ' -f 1)
     clienttools=$home/tools/clients-$version
     [ ! -d "$clienttools" ] || return 0

@@ -14,11 +14,11 @@ install_command() {
     build_hold
     build_if_needed
     say "Installing …"
-    build_maven -Dmaven.test.skip -Dunchecked -Pinstall -pl client,client-junit -am install \
+    build_maven -Dmaven.test.skip -Dunchecked -Pinstall -pl libs/client,libs/client-junit -am install \
         || fail "The library could not be installed."
     local version folder
-    version=$(sed -n 's/^version=//p' "$root/client-junit/target/maven-archiver/pom.properties")
-    [ -n "$version" ] || fail "The build left no version. Delete client-junit/target, then repeat the command."
+    version=$(sed -n 's/^version=//p' "$root/libs/client-junit/target/maven-archiver/pom.properties")
+    [ -n "$version" ] || fail "The build left no version. Delete libs/client-junit/target, then repeat the command."
     folder=$HOME/.local/share/rensa/$version
     install_services "$folder" || fail "The services could not be copied to $folder."
     say "dev.rensa:rensa-client and dev.rensa:rensa-client-junit $version are in your local Maven repository."
@@ -39,7 +39,7 @@ install_deploy() {
     case ${1#*::} in file:*) advice= ;; esac
     jdk_use
     say "Deploying …"
-    build_maven -Dmaven.test.skip -Dunchecked -Pinstall -pl client,client-junit -am deploy \
+    build_maven -Dmaven.test.skip -Dunchecked -Pinstall -pl libs/client,libs/client-junit -am deploy \
         -Dmaven.install.skip -DdeployAtEnd "-DaltDeploymentRepository=$1" \
         || fail "The library could not be deployed.$advice"
     say "dev.rensa:rensa-client and dev.rensa:rensa-client-junit $(RENSA_TAG='' images_tag) are in ${1#*::}."

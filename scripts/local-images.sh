@@ -22,8 +22,8 @@ local_images_names() {
 # Takes a service. The dates of files do not count, so every checkout of the same sources finds the same image.
 local_images_inputs() (
     cd "$root" || exit
-    find pom.xml {protocol,host,client,service-base,transport,"$1-service"}/{pom.xml,src/main} service-base/src/pages \
-        scripts/{images,image-cache,base-image,native}.sh -type f -exec cksum {} +
+    find pom.xml {libs/{protocol,host,client,service-base,transport},"$1-service"}/{pom.xml,src/main} \
+        libs/service-base/src/pages scripts/{images,image-cache,base-image,native}.sh -type f -exec cksum {} +
     say "$form $base ${MAVEN_ARGS:-}"
     env | sed -n '/^QUARKUS_/p'
     [ -z "$base" ] || cksum <"$JAVA_HOME/release"

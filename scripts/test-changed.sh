@@ -20,9 +20,10 @@ test_changed() {
     fi
     modules=$(cd "$root" && printf '%s\n' "$files" | changed_modules | sort -u | paste -s -d , -)
     say "The changes since commit ${since:0:8} can affect: ${modules//,/, }"
-    set -- -Pbenchmarks -pl "test-fixtures,$modules" -am "-Dsurefire.includes=$(changed_test_patterns "$modules")"
+    set -- -Pbenchmarks -pl "testing/test-fixtures,$modules" -am "-Dsurefire.includes=$(changed_test_patterns "$modules")"
     # Documents and the tests of other modules cannot change what the packaged services do.
-    if ! printf '%s\n' "$files" | sed 's|^network-tests/src/test/||' | grep -vE '\.md$|^docs/.*\.png$|^[^/]*/src/test/' >/dev/null; then
+    if ! printf '%s\n' "$files" | sed 's|^testing/network-tests/src/test/||' \
+        | grep -vE '\.md$|^docs/.*\.png$|^(libs/|testing/)?[^/]*/src/test/' >/dev/null; then
         set -- "$@" -DskipITs -Dquarkus.build.skip
     fi
     test_quick "$@" ${options[@]+"${options[@]}"}
@@ -47,21 +48,24 @@ changed_files() {
 
 # Reads paths, and prints the modules that they can affect. A module may appear several times. It runs in the root.
 changed_modules() {
-    local file module visited=' '
+    local file folder module all_modules visited=' '
+    all_modules=$(printf '%s\n' {*,libs/*,testing/*}/pom.xml | sed 's|/pom.xml$||')
     while IFS= read -r file; do
-        module=${file%%/*}
-        [ -f "$module/pom.xml" ] || module=
+        module=
+        for folder in $all_modules; do
+            case $file in "$folder"/*) module=$folder ;; esac
+        done
         case $file in
-            pom.xml | mvnw | .mvn/*) printf '%s\n' */pom.xml | cut -d / -f 1 ;;
+            pom.xml | mvnw | .mvn/*) say "$all_modules" ;;
             "$module"/src/test/resources/*) say "$module" && changed_readers "$module/src/test/resources" ;;
             "$module"/src/test/java/*)
                 say "$module"
                 # DocumentLinksTest checks the documents that any source names.
-                ! grep -qs docs/ "$file" || say network-tests
+                ! grep -qs docs/ "$file" || say testing/network-tests
                 ;;
-            "$module"/pom.xml | "$module"/src/*) changed_dependents "$module" && say network-tests ;;
+            "$module"/pom.xml | "$module"/src/*) changed_dependents "$module" && say testing/network-tests ;;
             # That module tests the scripts, the chart and the documents.
-            *) say network-tests ;;
+            *) say testing/network-tests ;;
         esac
         case $file in *.java | *pom.xml) ;; *) changed_readers "${file##*/}" ;; esac
     done
@@ -69,18 +73,19 @@ changed_modules() {
 
 # Prints a module, and those that depend on it directly or indirectly.
 changed_dependents() {
-    local pom
+    local folder name=${1##*/}
     case $visited in *" $1 "*) return 0 ;; esac
     visited="$visited$1 "
     say "$1"
-    for pom in */pom.xml; do
-        ! grep -qF "<artifactId>rensa-${1%-service}</artifactId>" "$pom" || changed_dependents "${pom%/*}"
+    for folder in $all_modules; do
+        ! grep -qF "<artifactId>rensa-${name%-service}</artifactId>" "$folder/pom.xml" || changed_dependents "$folder"
     done
 }
 
 # Prints the modules whose tests have this part of a path in a string, because some tests read files of other modules.
 changed_readers() {
-    grep -rlF --include '*.java' -e "\"$1\"" -e "/$1\"" -e "\"$1/" -e "../$1/" ./*/src/test/java | cut -d / -f 2
+    grep -rlF --include '*.java' -e "\"$1\"" -e "/$1\"" -e "\"$1/" -e "../$1/" {.,libs,testing}/*/src/test/java \
+        | sed 's|^\./||; s|/src/test/java/.*||'
 }
 
 # Takes modules, separated by commas. Maven also builds the modules that they need, and these patterns skip their tests.

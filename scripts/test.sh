@@ -67,7 +67,7 @@ test_exclusions() (
     cd "$root" || exit
     # The option replaces Surefire's own exclusion of nested classes.
     printf '%s' '-Dsurefire.excludes=**/*$*'
-    grep -rlx --include '*.java' @QuarkusTest ./*/src/test/java | while read -r file; do
+    grep -rlx --include '*.java' @QuarkusTest {.,libs,testing}/*/src/test/java | while read -r file; do
         case $1 in
             quick) grep -qE '^@Tag\("(postgres|browser|system|slow|long)"\)' "$file" ;;
             rest | long) test_has_no_tag "$file" ;;
@@ -92,12 +92,12 @@ test_checked() {
         say "The scripts are not checked, because ShellCheck is missing."
     fi
     if command -v npm >/dev/null; then
-        (cd "$root/service-base/src/test/browsers" && npm ci --loglevel error --ignore-scripts --no-audit --no-fund && node check.js) \
+        (cd "$root/libs/service-base/src/test/browsers" && npm ci --loglevel error --ignore-scripts --no-audit --no-fund && node check.js) \
             || fail "The pages did not pass the check for the oldest browsers. The reason is above."
     else
         say "The pages are not checked for the oldest browsers, because npm is missing."
     fi
-    rm -rf "$root"/*/target/{classes,test-classes,maven-status}
+    rm -rf "$root"/{.,libs,testing}/*/target/{classes,test-classes,maven-status}
 }
 
 test_checks() {
@@ -118,12 +118,12 @@ test_named() {
     shift
     # A nested class is in the file of its outer class.
     path=$(printf '%s' "${class%%\$*}" | tr . /)
-    files=$(cd "$root" && find ./*/src/test/java -path "*/$path.java")
+    files=$(cd "$root" && find {.,libs,testing}/*/src/test/java -path "*/$path.java")
     [ -n "$files" ] || fail "There is no test class '$class'. Usage: ./rensa test [changed | all | rest | checks | CLASS[#METHOD]]"
-    modules=$(printf '%s\n' "$files" | cut -d / -f 2 | sort -u | paste -s -d , -)
+    modules=$(printf '%s\n' "$files" | sed 's|^\./||; s|/src/test/java/.*||' | sort -u | paste -s -d , -)
     name=$(printf '%s' "$name" | tr . /)
     test_prepare
-    set -- -Dunchecked -Pbenchmarks -pl "test-fixtures,$modules" -am "$@"
+    set -- -Dunchecked -Pbenchmarks -pl "testing/test-fixtures,$modules" -am "$@"
     case $class in
         *IT) test_run 100 "$@" verify -Dtest=none "-Dit.test=$name" ;;
         *) test_run 100 "$@" test "-Dtest=$name" ;;
@@ -135,9 +135,9 @@ test_packaged() {
     local name
     # Maven ignores a name without a class, so a renamed test would disappear unnoticed.
     for name in $(printf '%s' "$1" | tr , '\n' | grep -x '[A-Za-z]*'); do
-        [ -n "$(find "$root/network-tests/src/test/java" -name "$name.java")" ] || fail "There is no test class '$name'."
+        [ -n "$(find "$root/testing/network-tests/src/test/java" -name "$name.java")" ] || fail "There is no test class '$name'."
     done
-    test_run 100 -Dunchecked -pl network-tests -am verify -Dquarkus.build.skip -Dservices.built \
+    test_run 100 -Dunchecked -pl testing/network-tests -am verify -Dquarkus.build.skip -Dservices.built \
         -Dtest=none "-Dit.test=$1" "${@:2}"
 }
 
@@ -160,11 +160,11 @@ test_run() {
     esac
     build_hold
     say "Testing with seed $seed …"
-    rm -rf "$root"/*/target/{surefire,failsafe}-reports
+    rm -rf "$root"/{.,libs,testing}/*/target/{surefire,failsafe}-reports
     # A failed test does not stop the other modules. The report sets the exit status.
     build_maven --threads "$TEST_THREADS" -Dmaven.test.failure.ignore "-Dseed=$seed" ${percent:+"-Dsimulation.percent=$percent"} \
         "${arguments[@]}" || built=false
-    if [ "$built" = true ] || [ -e "$root/test-fixtures/target/classes/dev/rensa/fixture/report/TestReport.class" ]; then
+    if [ "$built" = true ] || [ -e "$root/testing/test-fixtures/target/classes/dev/rensa/fixture/report/TestReport.class" ]; then
         test_report "$seed" "$strict" "$built" || exit 1
     else
         fail "The build failed."
@@ -172,5 +172,5 @@ test_run() {
 }
 
 test_report() {
-    "$JAVA_HOME/bin/java" -cp "$root/test-fixtures/target/classes" dev.rensa.fixture.report.TestReport "$root" "$@"
+    "$JAVA_HOME/bin/java" -cp "$root/testing/test-fixtures/target/classes" dev.rensa.fixture.report.TestReport "$root" "$@"
 }

@@ -154,7 +154,7 @@
             </resource>
             <!-- The look that wallet and explorer share. -->
             <resource>
-                <directory>../service-base/src/pages</directory>
+                <directory>../libs/service-base/src/pages</directory>
             </resource>
         </resources>
         <plugins>

@@ -39,7 +39,10 @@ jobs:
         if: failure()
         with:
           name: test-reports
-          path: "*/target/*-reports"
+          path: |
+            */target/*-reports
+            libs/*/target/*-reports
+            testing/*/target/*-reports
 
   macos:
     runs-on: macos-latest

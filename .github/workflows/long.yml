@@ -31,4 +31,7 @@ jobs:
         if: failure()
         with:
           name: test-reports
-          path: "*/target/*-reports"
+          path: |
+            */target/*-reports
+            libs/*/target/*-reports
+            testing/*/target/*-reports

@@ -7,6 +7,7 @@
         <groupId>dev.rensa</groupId>
         <artifactId>rensa-parent</artifactId>
         <version>0.6.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
     </parent>
 
     <artifactId>rensa-network-tests</artifactId>

@@ -5,8 +5,8 @@ import { fileURLToPath } from "node:url";
 import { inScript, inStyle, inTemplate } from "./features.js";
 import { lacking } from "./support.js";
 
-const PAGES = ["service-base/src/pages", "wallet-service/src/main/resources", "explorer-service/src/main/resources"]
-  .map((folder) => fileURLToPath(new URL(`../../../../${folder}`, import.meta.url)));
+const PAGES = ["libs/service-base/src/pages", "wallet-service/src/main/resources", "explorer-service/src/main/resources"]
+  .map((folder) => fileURLToPath(new URL(`../../../../../${folder}`, import.meta.url)));
 const READERS = { ".js": inScript, ".css": inStyle, ".html": inTemplate };
 
 /** Features that the pages work without, either everywhere or in one file. */

@@ -8,8 +8,8 @@ silent_api=0 silent_pod=0
 # A small checkout, which tests may change.
 cd "$home"
 if [ ! -d checkout ]; then
-    mkdir -p engine cluster checkout/{protocol,host,client,service-base,transport,{node,wallet,explorer}-service}/src/{main,pages}
-    touch release checkout/{.,protocol,host,client,service-base,transport,{node,wallet,explorer}-service}/pom.xml
+    mkdir -p engine cluster checkout/{libs/{protocol,host,client,service-base,transport},{node,wallet,explorer}-service}/src/{main,pages}
+    touch release checkout/{.,libs/{protocol,host,client,service-base,transport},{node,wallet,explorer}-service}/pom.xml
     tar -c -f - -C "$root" scripts helm/rensa/{Chart,values}.yaml k8s/overlays/kind | tar -x -f - -C checkout
 fi
 root=$home/checkout

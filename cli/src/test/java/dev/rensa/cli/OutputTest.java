@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** No command loses its output or a user's file without a word. */
 class OutputTest {
 
-    private static final String VECTORS = "../protocol/src/test/resources/vectors/assets/";
+    private static final String VECTORS = "../libs/protocol/src/test/resources/vectors/assets/";
     private static final String RECEIPT = "{\"receipt\":2}";
 
     private static final OutputStream FULL_DISK = new OutputStream() {

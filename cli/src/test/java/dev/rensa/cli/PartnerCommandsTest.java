@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A partner's key, statement and proof. The receipts are those of the frozen vectors. */
 class PartnerCommandsTest {
 
-    private static final Path VECTORS = Path.of("../protocol/src/test/resources/vectors/assets");
+    private static final Path VECTORS = Path.of("../libs/protocol/src/test/resources/vectors/assets");
     private static final String STATEMENT = "statement POINT --month 2026-02 --shop ";
     private static final String SALE = "5a".repeat(32);
     private static final String SUMS = "{'shop':'s','redeemed':120,'issued':7,'revoked':2}";

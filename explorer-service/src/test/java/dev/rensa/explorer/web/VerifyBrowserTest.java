@@ -45,7 +45,8 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class VerifyBrowserTest extends BrowserStories {
 
-    private static final Path VECTORS = Path.of("../protocol/src/test/resources/vectors/bip-0340/test-vectors.csv");
+    private static final Path VECTORS =
+            Path.of("../libs/protocol/src/test/resources/vectors/bip-0340/test-vectors.csv");
 
     private static final Receipt RECEIPT =
             new FakeVotes(GENESIS).receipt(CHAIN, PAYMENT.id()).orElseThrow();
@@ -146,7 +147,8 @@ class VerifyBrowserTest extends BrowserStories {
 
     @Test
     void shouldAgreeWithTheOtherVerifiersOnRestores() throws IOException {
-        List<String> rows = Files.readAllLines(Path.of("../protocol/src/test/resources/vectors/assets/restores.csv"));
+        List<String> rows =
+                Files.readAllLines(Path.of("../libs/protocol/src/test/resources/vectors/assets/restores.csv"));
         Page page = browser.desk();
         page.navigate("/verify");
         choose(page, "#genesis", sample("genesis"));
@@ -164,7 +166,7 @@ class VerifyBrowserTest extends BrowserStories {
     }
 
     private static String sample(String name) throws IOException {
-        return Files.readString(Path.of("../protocol/src/test/resources/vectors/assets", name + ".json"));
+        return Files.readString(Path.of("../libs/protocol/src/test/resources/vectors/assets", name + ".json"));
     }
 
     @Test

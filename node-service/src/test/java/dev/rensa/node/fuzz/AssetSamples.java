@@ -14,7 +14,7 @@ public final class AssetSamples {
     /** The project's folder. Tests run in that of their module. */
     static final Path ROOT = Path.of(System.getProperty("rensa.root", ".."));
 
-    private static final Path FOLDER = ROOT.resolve("protocol/src/test/resources/vectors/assets");
+    private static final Path FOLDER = ROOT.resolve("libs/protocol/src/test/resources/vectors/assets");
 
     private AssetSamples() {}
 

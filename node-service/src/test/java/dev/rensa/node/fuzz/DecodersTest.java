@@ -66,7 +66,7 @@ class DecodersTest {
     @Test
     void shouldHaveATargetForEveryDecoderOfUntrustedBytes() throws IOException {
         List<String> decoders = new ArrayList<>();
-        for (String sources : List.of("../protocol/src/main/java", "src/main/java")) {
+        for (String sources : List.of("../libs/protocol/src/main/java", "src/main/java")) {
             try (Stream<Path> files = Files.walk(Path.of(sources))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     if (DECODES.matcher(Files.readString(file)).find()) {

@@ -95,7 +95,7 @@ class ReceiptCommandTest {
     }
 
     @ParameterizedTest
-    @CsvFileSource(files = "../protocol/src/test/resources/vectors/assets/restores.csv", numLinesToSkip = 1)
+    @CsvFileSource(files = "../libs/protocol/src/test/resources/vectors/assets/restores.csv", numLinesToSkip = 1)
     void shouldAgreeWithTheOtherVerifiersOnRestores(String name, String restores, boolean valid) throws IOException {
         String[] options = Stream.of(restores.split(" "))
                 .map(value -> "--restored=" + value)
@@ -111,7 +111,7 @@ class ReceiptCommandTest {
 
     @Test
     void shouldSayWhyAValidatorHasNotSigned() throws IOException {
-        Path released = Path.of("../network-tests/src/test/resources/released/a892541d");
+        Path released = Path.of("../testing/network-tests/src/test/resources/released/a892541d");
         Genesis network = GenesisDocument.parse(Files.readString(released.resolve("genesis.json")));
 
         assertThat(verify(network, Files.readAllBytes(released.resolve("receipt-epoch-1.json"))))

@@ -11,7 +11,10 @@ import java.util.stream.IntStream;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** Four validators of CometBFT with the application in {@code benchmarks/cometbft-coins}. The first gets the requests. */
+/**
+ * Four validators of CometBFT with the application in {@code testing/benchmarks/cometbft-coins}. The first gets
+ * the requests.
+ */
 final class CometCoins implements MeasuredProgram {
 
     static final String COMMAND = "cometbft-coins";

@@ -41,7 +41,7 @@ public final class Comparison {
     private boolean isInstalled(String command) {
         boolean installed = Programs.isInstalled(command);
         if (!installed) {
-            report.progress(command + " is skipped: it is not on the PATH; see benchmarks/README.md");
+            report.progress(command + " is skipped: it is not on the PATH; see testing/benchmarks/README.md");
         }
         return installed;
     }

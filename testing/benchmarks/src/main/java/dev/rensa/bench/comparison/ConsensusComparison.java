@@ -46,7 +46,7 @@ public final class ConsensusComparison {
     private static boolean isInstalled(Report report) {
         boolean isInstalled = Programs.isInstalled(CometBft.COMMAND);
         if (!isInstalled) {
-            report.progress(CometBft.COMMAND + " is skipped: it is not on the PATH; see benchmarks/README.md");
+            report.progress(CometBft.COMMAND + " is skipped: it is not on the PATH; see testing/benchmarks/README.md");
         }
         return isInstalled;
     }

@@ -58,8 +58,9 @@ public enum Packaging {
                         .toList());
     }
 
+    /** The benchmarks run in the root of the checkout, and tests run in the folder of their module. */
     static Path root(String module) {
-        return Stream.of("..", ".")
+        return Stream.of(".", "../..")
                 .map(root -> Path.of(root).toAbsolutePath().normalize())
                 .filter(root -> Files.exists(ServiceKind.ofModule(module).jar(root)))
                 .findFirst()

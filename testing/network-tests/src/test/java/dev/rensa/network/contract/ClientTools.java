@@ -21,7 +21,7 @@ final class ClientTools {
 
     /** The programs that use the generated clients, and the settings of the tools. */
     private static final List<String> SOURCES =
-            List.of("examples/typescript", "examples/python", "network-tests/src/test/clients");
+            List.of("examples/typescript", "examples/python", "testing/network-tests/src/test/clients");
 
     /** Each call takes some seconds, and the contract test some minutes; this only ends what hangs. */
     private static final Duration LIMIT = Duration.ofMinutes(15);

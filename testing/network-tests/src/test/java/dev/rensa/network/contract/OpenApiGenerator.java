@@ -19,7 +19,7 @@ final class OpenApiGenerator {
 
     OpenApiGenerator(Path work) throws IOException {
         this.work = work;
-        ClientTools.copyFiles(ROOT.resolve("network-tests/src/test/clients/java"), work);
+        ClientTools.copyFiles(ROOT.resolve("testing/network-tests/src/test/clients/java"), work);
         succeed(RensaScript.at(ROOT.resolve("mvnw")).with("JAVA_HOME", JDK), "-B", "-f", work + "/pom.xml");
     }
 

@@ -324,7 +324,7 @@ class ImagesIT {
     @Test
     void shouldHaveTheSameLayersWhenTheyAreBuiltAgain() throws IOException {
         List<String> before = layers("node");
-        for (String made : List.of("protocol/target", "node-service/target")) {
+        for (String made : List.of("libs/protocol/target", "node-service/target")) {
             try (Stream<Path> files = Files.list(KubeTools.ROOT.resolve(made))) {
                 for (Path jar :
                         files.filter(it -> it.toString().endsWith(".jar")).toList()) {

@@ -68,7 +68,8 @@ final class KubeTools {
             builder.environment()
                     .put(
                             "KUBECACHEDIR",
-                            ROOT.resolve("network-tests/target/kube-cache").toString());
+                            ROOT.resolve("testing/network-tests/target/kube-cache")
+                                    .toString());
             Process process = builder.start();
             CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> read(process.errorReader()));
             String output = read(process.inputReader(StandardCharsets.UTF_8));

@@ -58,9 +58,9 @@ class NativeRegistrationsIT {
     void shouldLetSecp256k1FindItsClasses(String machine) {
         String library = "fr/acinq/secp256k1/jni/native/linux-" + machine + "/libsecp256k1-jni.so";
 
-        assertThat(registered("protocol", "rensa-protocol", "jni-config.json"))
+        assertThat(registered("libs/protocol", "rensa-protocol", "jni-config.json"))
                 .containsAll(classesNamedIn(jar("wallet-service", "secp256k1-kmp-jni-jvm-linux"), library));
-        assertThat(resources("protocol", "rensa-protocol")).anyMatch(pattern -> library.matches(pattern));
+        assertThat(resources("libs/protocol", "rensa-protocol")).anyMatch(pattern -> library.matches(pattern));
     }
 
     /** The wallet's and the explorer's library brings its own registrations, in the extension that they use it by. */
@@ -83,7 +83,7 @@ class NativeRegistrationsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol", "node-service", "wallet-service", "explorer-service"})
+    @ValueSource(strings = {"libs/protocol", "node-service", "wallet-service", "explorer-service"})
     void shouldTakeItsResourcesAlong(String module) throws IOException {
         Path sources = KubeTools.ROOT.resolve(module + "/src/main/java");
         Pattern loading = Pattern.compile("getResourceAsStream\\(\"([^\"]+)\"\\)");
@@ -105,10 +105,10 @@ class NativeRegistrationsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol", "node-service", "wallet-service", "explorer-service"})
+    @ValueSource(strings = {"libs/protocol", "node-service", "wallet-service", "explorer-service"})
     void shouldTouchNothingNativeOrRandomWhileItIsBuilt(String module) {
         Set<String> later = new HashSet<>(atRunTime(module));
-        later.addAll(atRunTime("protocol"));
+        later.addAll(atRunTime("libs/protocol"));
 
         Set<String> touching = new TreeSet<>();
         for (JavaClass type : classes(module)) {
@@ -142,7 +142,7 @@ class NativeRegistrationsIT {
     }
 
     private static String artifact(String module) {
-        return "rensa-" + module.replace("-service", "");
+        return "rensa-" + module.replace("libs/", "").replace("-service", "");
     }
 
     private static Path folder(String module, String artifact) {

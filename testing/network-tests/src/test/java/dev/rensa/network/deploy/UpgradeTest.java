@@ -84,7 +84,8 @@ class UpgradeTest {
     /** {@code helm upgrade --reuse-values} puts the defaults of the chart that is installed in the place of this one's. */
     @Test
     void shouldInstallTheSameWithTheValuesOfTheReleasedChart() throws IOException {
-        Path released = KubeTools.ROOT.resolve("network-tests/src/test/resources/released/4eac4c9/chart-values.yaml");
+        Path released =
+                KubeTools.ROOT.resolve("testing/network-tests/src/test/resources/released/4eac4c9/chart-values.yaml");
         Files.copy(released, newer.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
 
         List<Manifest> upgraded = Scenario.DEFAULT.renderFrom(newer);

@@ -28,7 +28,7 @@ class DocumentLinksTest {
     private static final Set<String> CREATED = Set.of("target", ".git", ".rensa", "node_modules", "data");
 
     /** Files of earlier releases name the pages of their time. */
-    private static final Path RELEASED = ROOT.resolve("network-tests/src/test/resources/released");
+    private static final Path RELEASED = ROOT.resolve("testing/network-tests/src/test/resources/released");
 
     private static final Pattern SOURCE =
             Pattern.compile(".*\\.(java|md|sh|yaml|yml|xml|json|properties|conf|js|py|html|txt|tpl)");

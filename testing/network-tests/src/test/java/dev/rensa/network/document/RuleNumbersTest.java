@@ -24,7 +24,7 @@ class RuleNumbersTest {
                 "docs/reference/protocol.md", "docs/reference/protocol-assets.md", "docs/reference/protocol-peers.md");
 
         assertThat(documented).contains("R-T1", "R-A1", "P-1");
-        assertThat(rulesIn("protocol/src/main/java", "node-service/src/main/java"))
+        assertThat(rulesIn("libs/protocol/src/main/java", "node-service/src/main/java"))
                 .containsExactlyInAnyOrderElementsOf(documented);
     }
 

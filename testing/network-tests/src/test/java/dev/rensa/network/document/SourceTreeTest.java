@@ -2,6 +2,7 @@ package dev.rensa.network.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.MavenModules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,18 @@ import org.junit.jupiter.api.Test;
 class SourceTreeTest {
 
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
+
+    /** The scripts search the same folders, so a module elsewhere would escape their checks too. */
+    @Test
+    void shouldFindEveryModuleOfTheParentPom() throws IOException {
+        List<Path> declared = Pattern.compile("<module>(.+)</module>")
+                .matcher(Files.readString(ROOT.resolve("pom.xml")))
+                .results()
+                .map(module -> ROOT.resolve(module.group(1)))
+                .toList();
+
+        assertThat(MavenModules.folders(ROOT)).hasSameElementsAs(declared);
+    }
 
     @Test
     void shouldLogThroughOneApi() throws IOException {
@@ -36,7 +49,8 @@ class SourceTreeTest {
     void shouldFormatNoNumberOfALibraryInTheDefaultLocale() throws IOException {
         Pattern number = Pattern.compile("%([0-9]+\\$)?[-+,0-9.]*[df]");
         for (Path file : sources()) {
-            if (Stream.of("protocol", "client", "client-junit").anyMatch(ROOT.relativize(file)::startsWith)) {
+            if (Stream.of("libs/protocol", "libs/client", "libs/client-junit")
+                    .anyMatch(ROOT.relativize(file)::startsWith)) {
                 assertThat(Files.readString(file).split(";\\R", -1))
                         .filteredOn(number.asPredicate())
                         .as("statements in %s", file)
@@ -66,13 +80,12 @@ class SourceTreeTest {
 
     private static List<Path> files(String folderInModule) throws IOException {
         List<Path> sources = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(ROOT)) {
-            for (Path folder : modules.map(module -> module.resolve(folderInModule))
-                    .filter(Files::isDirectory)
-                    .toList()) {
-                try (Stream<Path> files = Files.walk(folder)) {
-                    files.filter(Files::isRegularFile).forEach(sources::add);
-                }
+        for (Path folder : MavenModules.folders(ROOT).stream()
+                .map(module -> module.resolve(folderInModule))
+                .filter(Files::isDirectory)
+                .toList()) {
+            try (Stream<Path> files = Files.walk(folder)) {
+                files.filter(Files::isRegularFile).forEach(sources::add);
             }
         }
         assertThat(sources).isNotEmpty();

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 /** Three PostgreSQL servers under Patroni with etcd, on loopback, with the configuration of the manual. */
 final class PatroniCluster implements AutoCloseable {
 
-    private static final Path CONFIGURATION = Path.of("../examples/postgresql/patroni.yml");
+    private static final Path CONFIGURATION =
+            Path.of(System.getProperty("rensa.root"), "examples/postgresql/patroni.yml");
     private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
     private static final String PASSWORD = "password-of-this-test";
     private static final String OWNER = "postgres";

@@ -117,7 +117,7 @@ class ClusterMembersIT {
                 BESIDE_CLUSTER,
                 name,
                 "node-service",
-                Namespace.ROOT.resolve("network-tests/target/cluster-member-" + name + ".log"),
+                Namespace.ROOT.resolve("testing/network-tests/target/cluster-member-" + name + ".log"),
                 List.of(),
                 Map.of(
                         "quarkus.http.port", ports.get(0).toString(),

@@ -43,7 +43,7 @@ class OtherJavaIT {
         String library = Stream.of("rensa-client", "jackson-core", "jspecify")
                 .map(name -> PROGRAM.resolve("lib/" + name + ".jar").toString())
                 .collect(Collectors.joining(File.pathSeparator));
-        Path sources = ROOT.resolve("network-tests/src/test/clients/till");
+        Path sources = ROOT.resolve("testing/network-tests/src/test/clients/till");
         String[] javac = {
             "--release=" + OLDEST,
             "--module-path=" + library,

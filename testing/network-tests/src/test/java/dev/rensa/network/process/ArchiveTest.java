@@ -87,10 +87,11 @@ class ArchiveTest {
     @Test
     void shouldBuildForMacOsAndLeaveTheBuildOfTheCheckoutAlone() throws IOException {
         var outcome = run("""
-                mkdir -p .mvn cli/src/main service-base/src/pages && touch pom.xml cli/pom.xml
+                mkdir -p .mvn {cli,libs/service-base,testing/benchmarks}/src/main libs/service-base/src/pages
+                touch {.,cli,libs/service-base,testing/benchmarks}/pom.xml
                 cat >mvnw <<'END'
                 #!/bin/bash
-                [[ $* = *-Pnatives-macos* ]] || exit 1
+                [[ $* = *-Pnatives-macos* && -d libs/service-base/src/main ]] || exit 1
                 library=secp256k1-kmp-jni-jvm-darwin.jar
                 mkdir -p cli/target/rensa-cli/lib && touch cli/target/rensa-cli/{rensa,lib/{rensa-cli.jar,$library}}
                 for app in {node,wallet,explorer}-service/target/quarkus-app; do
@@ -128,7 +129,9 @@ class ArchiveTest {
 
         assertThat(deadLinks.output().lines())
                 .containsOnly(
-                        "CONTRIBUTING.md", "benchmarks/README.md", "protocol/src/test/resources/vectors/README.md");
+                        "CONTRIBUTING.md",
+                        "testing/benchmarks/README.md",
+                        "libs/protocol/src/test/resources/vectors/README.md");
     }
 
     @ParameterizedTest

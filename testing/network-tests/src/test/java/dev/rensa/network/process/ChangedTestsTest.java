@@ -19,12 +19,12 @@ class ChangedTestsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             wallet-service/src/test/java/PayTest.java | wallet-service
-            wallet-service/src/main/java/Pay.java     | benchmarks network-tests wallet-service
-            client/pom.xml                            | benchmarks cli client client-junit network-tests node-service transport
-            scripts/jdk.sh                            | network-tests
-            docs/reference/metrics.md                 | network-tests node-service
-            docs/reference/api-node.md                | network-tests node-service
-            protocol/src/test/resources/new.csv       | cli client explorer-service network-tests node-service protocol
+            wallet-service/src/main/java/Pay.java     | testing/benchmarks testing/network-tests wallet-service
+            libs/client/pom.xml                       | testing/benchmarks cli libs/client libs/client-junit testing/network-tests node-service libs/transport
+            scripts/jdk.sh                            | testing/network-tests
+            docs/reference/metrics.md                 | testing/network-tests node-service
+            docs/reference/api-node.md                | testing/network-tests node-service
+            libs/protocol/src/test/resources/new.csv  | cli libs/client explorer-service testing/network-tests node-service libs/protocol
             """)
     void shouldFollowTheDependenciesOfThisCheckout(String file, String modules) throws IOException {
         var outcome =
@@ -35,13 +35,13 @@ class ChangedTestsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            touch a/src/test/java/New.java                  | a
-            git rm -q b/src/test/java/Old.java              | b
-            git mv b/src/test/java/Old.java a/src/test/java | a, b
-            touch b/src/test/java/New.java; commit          | b
-            touch a/src/test/java/New.java; cd b            | a
-            echo docs/build/cli.md >a/src/test/java/New.java | a, network-tests
-            touch pom.xml                                   | a, b, network-tests
+            touch a/src/test/java/New.java                       | a
+            git rm -q libs/b/src/test/java/Old.java              | libs/b
+            git mv libs/b/src/test/java/Old.java a/src/test/java | a, libs/b
+            touch libs/b/src/test/java/New.java; commit          | libs/b
+            touch a/src/test/java/New.java; cd libs/b            | a
+            echo docs/build/cli.md >a/src/test/java/New.java     | a, testing/network-tests
+            touch pom.xml                                        | a, libs/b, testing/network-tests
             """)
     void shouldFindEachKindOfChange(String change, String modules) throws IOException {
         assertThat(inRepository(change + "\ntest_changed").output()).contains("can affect: " + modules + "\n");
@@ -51,8 +51,9 @@ class ChangedTestsTest {
     @CsvSource({
         "README.md, false",
         "a/src/test/java/New.java, false",
+        "libs/b/src/test/java/New.java, false",
         "a/src/New.java, true",
-        "network-tests/src/test/java/New.java, true",
+        "testing/network-tests/src/test/java/New.java, true",
         "rensa, true"
     })
     void shouldPlayTheDemoOnlyIfTheChangeCanReachIt(String file, boolean played) throws IOException {
@@ -66,7 +67,7 @@ class ChangedTestsTest {
     void shouldRunOnlyTheTestsOfTheAffectedModules() throws IOException {
         assertThat(inRepository("touch a/src/test/java/New.java\ntest_changed --seed 7")
                         .output())
-                .contains(" -pl test-fixtures,a -am -Dsurefire.includes=dev/rensa/a/**/*Test.java ")
+                .contains(" -pl testing/test-fixtures,a -am -Dsurefire.includes=dev/rensa/a/**/*Test.java ")
                 .endsWith(" --seed 7\n");
     }
 
@@ -91,12 +92,12 @@ class ChangedTestsTest {
                 export GIT_CONFIG_GLOBAL=/dev/null
                 unset GIT_DIR GIT_INDEX_FILE GIT_WORK_TREE
                 root=$home/checkout
-                for module in a b network-tests; do
-                    mkdir -p "$root/$module/src/test/java/dev/rensa/$module"
+                for module in a libs/b testing/network-tests; do
+                    mkdir -p "$root/$module/src/test/java/dev/rensa/${module#*/}"
                     touch "$root/$module/pom.xml"
                 done
                 cd "$root"
-                echo old >b/src/test/java/Old.java
+                echo old >libs/b/src/test/java/Old.java
                 commit() { git add --all && git -c user.name=test -c user.email=test@example.com commit -qm step; }
                 git init -q -b main && commit && git checkout -qb work
                 test_quick() { echo "MAVEN $*"; }

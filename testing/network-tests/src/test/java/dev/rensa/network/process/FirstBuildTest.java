@@ -2,13 +2,13 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.fixture.MavenModules;
 import dev.rensa.network.cluster.RensaScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
@@ -151,13 +151,10 @@ class FirstBuildTest {
 
     /** Outside the profile {@code tests}, the first start would download it. */
     @Test
-    void shouldDeclareNoTestDependencyOutsideItsProfile() throws IOException, XPathExpressionException {
-        List<Path> poms;
-        try (Stream<Path> modules = Files.list(Path.of(System.getProperty("rensa.root")))) {
-            poms = modules.map(module -> module.resolve("pom.xml"))
-                    .filter(Files::exists)
-                    .toList();
-        }
+    void shouldDeclareNoTestDependencyOutsideItsProfile() throws XPathExpressionException {
+        List<Path> poms = MavenModules.folders(Path.of(System.getProperty("rensa.root"))).stream()
+                .map(module -> module.resolve("pom.xml"))
+                .toList();
 
         assertThat(poms).isNotEmpty();
         for (Path pom : poms) {

@@ -68,7 +68,7 @@ class LeftOverBuildTest {
         put(sources, MIGRATIONS + "/V1__kept.sql");
         put(built, MIGRATIONS + "/V1__kept.sql");
         put(built, "dev/rensa/wallet/Made.class");
-        put(checkout, "service-base/src/pages/theme.css");
+        put(checkout, "libs/service-base/src/pages/theme.css");
         put(built, "theme.css");
 
         var outcome = rensa.run("up");
@@ -81,16 +81,16 @@ class LeftOverBuildTest {
     void shouldNoticeADeletedFileThoughNothingIsNewer() throws IOException {
         Path template = put(sources, "templates/gone.html");
         put(checkout, "pom.xml");
-        put(checkout, "service-base/src/pages/theme.css");
+        put(checkout, "libs/service-base/src/pages/theme.css");
         for (String module : List.of(
-                "protocol",
-                "service-base",
+                "libs/protocol",
+                "libs/service-base",
                 "node-service",
                 "wallet-service",
                 "explorer-service",
-                "client",
-                "transport",
-                "host",
+                "libs/client",
+                "libs/transport",
+                "libs/host",
                 "cli")) {
             put(checkout, module + "/pom.xml");
             put(checkout, module + "/src/main/java/A.java");

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LocalClusterTest {
 
     private static final String PARTS = "console jdk images image-cache local-cluster local-images local-release";
-    private static final String STAND_INS = ". \"$root/network-tests/src/test/resources/scripts/local-cluster.sh\"\n";
+    private static final String STAND_INS =
+            ". \"$root/testing/network-tests/src/test/resources/scripts/local-cluster.sh\"\n";
 
     @TempDir
     Path home;

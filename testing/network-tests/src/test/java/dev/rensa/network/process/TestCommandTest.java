@@ -25,8 +25,9 @@ class TestCommandTest {
             ci                                | -Dunchecked -Pbenchmarks,ci verify
             long                              | -Dsimulation.percent=100 -Dunchecked -Pbenchmarks,long verify
             rest -Dkills=50                   | -Dkills=50
-            wallet.PayTest#shouldPay -Dseed=7 | -Dseed=7 -Dunchecked -Pbenchmarks -pl test-fixtures,wallet-service
+            wallet.PayTest#shouldPay -Dseed=7 | -Dseed=7 -Dunchecked -Pbenchmarks -pl testing/test-fixtures,wallet-service
             wallet.PayTest#shouldPay          | -Dtest=wallet/PayTest#shouldPay
+            CodecTest                         | -pl testing/test-fixtures,libs/protocol -am
             PayIT --strict                    | -Dit.test=PayIT
             NoTest                            | There is no test class 'NoTest'
             --strict all                      | Name the tests before the options
@@ -77,7 +78,8 @@ class TestCommandTest {
         return ScriptParts.run(home, "console test test-tools", """
                 root=$home
                 tests=$root/wallet-service/src/test/java/dev/rensa/wallet
-                mkdir -p "$tests"
+                mkdir -p "$tests" "$root"/{libs/protocol,testing/network-tests}/src/test/java
+                touch "$root/libs/protocol/src/test/java/CodecTest.java"
                 touch "$tests/PayTest.java" "$tests/PayIT.java"
                 test_prepare() { :; }
                 test_checked() { :; }

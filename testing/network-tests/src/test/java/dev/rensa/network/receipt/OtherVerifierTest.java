@@ -100,7 +100,7 @@ class OtherVerifierTest {
     }
 
     @ParameterizedTest
-    @CsvFileSource(files = "../protocol/src/test/resources/vectors/assets/restores.csv", numLinesToSkip = 1)
+    @CsvFileSource(files = "../../libs/protocol/src/test/resources/vectors/assets/restores.csv", numLinesToSkip = 1)
     void shouldAgreeWithTheOtherVerifiersOnRestores(String name, String restores, boolean valid) throws IOException {
         PythonVerifier.Answer answer =
                 PythonVerifier.in(directory, sample("genesis")).verify(sample("payment"), restores.split(" "));
@@ -110,7 +110,7 @@ class OtherVerifierTest {
 
     private static String sample(String name) throws IOException {
         return Files.readString(Path.of(
-                System.getProperty("rensa.root"), "protocol/src/test/resources/vectors/assets", name + ".json"));
+                System.getProperty("rensa.root"), "libs/protocol/src/test/resources/vectors/assets", name + ".json"));
     }
 
     private static String example(String name) throws IOException {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A program that was written for a released library or extension still compiles and links. */
 class ReleasedLibraryTest {
 
-    private static final Path MODULE = Path.of(System.getProperty("rensa.root"), "network-tests");
+    private static final Path MODULE = Path.of(System.getProperty("rensa.root"), "testing/network-tests");
     private static final String LISTING = "library-api.txt";
 
     @Test
@@ -38,7 +38,7 @@ class ReleasedLibraryTest {
         broken.removeAll(Set.copyOf(current));
 
         assertThat(broken)
-                .as("released signatures that network-tests/target/%s lacks", LISTING)
+                .as("released signatures that testing/network-tests/target/%s lacks", LISTING)
                 .isEmpty();
     }
 
