@@ -7,7 +7,9 @@ CLUSTER_RELEASED_QUORUM=a892541d
 # The last release whose links between nodes are not encrypted by default. ./rensa test upgrade replaces its validators too.
 CLUSTER_RELEASED_PLAIN=105ee3c9
 # The last release, which .ci/rehearsal and ./rensa test upgrade start from.
-CLUSTER_RELEASED_LAST=79968f20
+CLUSTER_RELEASED_LAST=41891b9b
+# The release before the last one. Its nodes still work as peers, but wallet and explorer refuse them.
+CLUSTER_RELEASED_BEFORE_LAST=79968f20
 # The first release with tills. ./rensa test upgrade runs its wallet beside this one.
 CLUSTER_RELEASED_SALES=12932791
 CLUSTER_TAG=cluster-test
@@ -70,13 +72,17 @@ cluster_unpack() {
 upgrade_test() {
     test_prepare
     upgrade_build "$CLUSTER_RELEASED_PLAIN" node-service
+    upgrade_build "$CLUSTER_RELEASED_BEFORE_LAST" node-service
     upgrade_build "$CLUSTER_RELEASED_LAST" node-service
     upgrade_build "$CLUSTER_RELEASED_LAST" wallet-service
     upgrade_build "$CLUSTER_RELEASED_SALES" wallet-service
-    test_named MixedReleasesIT -Dit.tags=cluster "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" \
-        "-Dreleased.plain.checkout=$home/released/$CLUSTER_RELEASED_PLAIN" "$@"
-    test_named MixedReplicasIT -Dit.tags=cluster "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" \
-        "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" "$@"
+    set -- -Dit.tags=cluster "-Dreleased.last.checkout=$home/released/$CLUSTER_RELEASED_LAST" \
+        "-Dreleased.before-last.checkout=$home/released/$CLUSTER_RELEASED_BEFORE_LAST" \
+        "-Dreleased.plain.checkout=$home/released/$CLUSTER_RELEASED_PLAIN" \
+        "-Dreleased.sales.checkout=$home/released/$CLUSTER_RELEASED_SALES" "$@"
+    test_named MixedReleasesIT "$@"
+    test_named MixedReplicasIT "$@"
+    test_named OlderNodeIT "$@"
 }
 
 # Takes a commit and a module, and builds it once.

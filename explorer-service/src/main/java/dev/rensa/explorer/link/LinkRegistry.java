@@ -46,7 +46,7 @@ public final class LinkRegistry extends NodeReportCache<LinkRegistry.Peers> {
         List<MemberView> members = node
                 .report()
                 .filter(report -> report.status().membership() != null)
-                .flatMap(_ -> client.members())
+                .map(_ -> client.members())
                 .map(MembersView::members)
                 .stream()
                 .flatMap(List::stream)

@@ -9,6 +9,7 @@ import dev.rensa.protocol.api.NodeEvent.Reorganisation;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import dev.rensa.protocol.api.NodeEvent.ValidatorChanged;
 import dev.rensa.service.node.NodeSources.Contact;
+import dev.rensa.service.node.NodeTooOldException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.service.node.StreamReader;
 import dev.rensa.service.proof.UnprovenException;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
 
 /**
  * Follows whatever node answers at one address: polls its status on request, and listens to its events while it is
@@ -30,6 +32,8 @@ final class NodeFollower implements AutoCloseable {
 
     /** Blocks that follow each other more closely share a poll, which costs far more than their events. */
     private static final long MIN_POLL_GAP_MILLIS = 250;
+
+    private static final Logger LOG = Logger.getLogger(NodeFollower.class);
 
     private final ObservedNode client;
     private final StreamReader chainEvents;
@@ -160,6 +164,12 @@ final class NodeFollower implements AutoCloseable {
                     url(), report, true, null, first, clock.getAsLong(), latencyMillis, offset, chainEvents.isOpen());
         } catch (UnprovenException e) {
             return previous.lost("it fails the proof and is not used: " + e.getMessage());
+        } catch (NodeTooOldException e) {
+            String reason = String.valueOf(e.getMessage());
+            if (!reason.equals(previous.trouble())) {
+                LOG.warnf("node %s is not used: %s", url(), reason);
+            }
+            return previous.lost(reason);
         } catch (NodeUnavailableException e) {
             return previous.lost(e.getMessage() == null ? "it does not answer" : e.getMessage());
         }

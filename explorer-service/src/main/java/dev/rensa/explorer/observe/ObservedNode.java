@@ -58,8 +58,8 @@ public interface ObservedNode extends RemoteNode, RemoteAssets {
     /** Who is connected to it. */
     PeersView peers();
 
-    /** Who may connect to it; empty for a node of 0.4. */
-    Optional<MembersView> members();
+    /** The members that may connect to the node. */
+    MembersView members();
 
     /**
      * The head of the node's mempool.

@@ -119,7 +119,7 @@ public final class ProvenObservedNode extends ProvenReads implements ObservedNod
     }
 
     @Override
-    public Optional<MembersView> members() {
+    public MembersView members() {
         return node.members();
     }
 

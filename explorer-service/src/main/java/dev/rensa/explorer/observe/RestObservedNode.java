@@ -92,8 +92,8 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
     }
 
     @Override
-    public Optional<MembersView> members() {
-        return calls.find(api::members);
+    public MembersView members() {
+        return calls.require(api::members);
     }
 
     @Override

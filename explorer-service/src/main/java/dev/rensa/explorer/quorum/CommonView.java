@@ -69,7 +69,7 @@ public record CommonView(ValidatorsView newest, Map<String, ValidatorsView> byNo
         return troubles;
     }
 
-    /** An older node names no code, so its words come last. */
+    /** A node that reports no standstill comes last. */
     private static StandstillView cause(ValidatorsView view) {
         return Objects.requireNonNullElse(view.standstill(), StandstillView.of(StandstillCode.FOLLOWER_WAITING, ""));
     }
@@ -83,7 +83,7 @@ public record CommonView(ValidatorsView newest, Map<String, ValidatorsView> byNo
                 .toList();
     }
 
-    /** Merges what nodes say about one validator. One sign of life is enough. An older node knows only its links. */
+    /** Merges what nodes say about one validator. One sign of life is enough. */
     public static String presence(List<ValidatorView> said) {
         List<String> all = said.stream()
                 .map(view -> view.connected()
@@ -107,7 +107,7 @@ public record CommonView(ValidatorsView newest, Map<String, ValidatorsView> byNo
         return List.copyOf(byValidator.values());
     }
 
-    /** What each node says about the rules, by its key. Nodes that know only rules 1 say nothing. */
+    /** What each node says about the rules, by its key. */
     public Map<String, ValidatorsView.RulesView> rulesByNode() {
         Map<String, ValidatorsView.RulesView> said = new LinkedHashMap<>();
         byNode.forEach((node, view) -> Optional.ofNullable(view.rules()).ifPresent(rules -> said.put(node, rules)));

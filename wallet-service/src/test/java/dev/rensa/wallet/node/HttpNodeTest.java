@@ -3,19 +3,13 @@ package dev.rensa.wallet.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.Problem;
-import dev.rensa.protocol.api.asset.ShopsPage;
-import dev.rensa.protocol.api.asset.StatementView.ShopView;
 import dev.rensa.protocol.api.route.HistoryApi;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.api.route.QuorumApi;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.node.NodeCalls;
-import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeTooOldException;
 import dev.rensa.service.node.NodeUnavailableException;
 import io.vertx.core.http.HttpClosedException;
@@ -27,10 +21,8 @@ import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -67,11 +59,18 @@ class HttpNodeTest {
         assertThat(node.blockOf(TRANSACTION)).isEmpty();
     }
 
-    @Test
-    void shouldCallANodeWithoutTheListOfCertificatesTooOld() {
-        HttpNode node = failing(notFound(Problem.of(404, "not-found", "this path does not exist")));
+    @ParameterizedTest
+    @ValueSource(strings = {"0.1.0-SNAPSHOT", "0.4.0-SNAPSHOT", "0.5.0-SNAPSHOT", "0.5.12"})
+    void shouldRefuseANodeOlderThanThePreviousRelease(String version) {
+        assertThatThrownBy(reporting(version)::status)
+                .isInstanceOf(NodeTooOldException.class)
+                .hasMessageEndingWith("upgrade it to release 0.6 or later");
+    }
 
-        assertThatThrownBy(() -> node.certificates(1)).isInstanceOf(NodeTooOldException.class);
+    @ParameterizedTest
+    @ValueSource(strings = {"0.6.0", "0.6.99-SNAPSHOT", "0.7.0", "0.10.0", "1.0.0", "custom", "99999999999.0"})
+    void shouldAcceptThePreviousReleaseLaterOnesAndCustomBuilds(String version) {
+        assertThat(reporting(version).status().version()).isEqualTo(version);
     }
 
     @Test
@@ -87,48 +86,9 @@ class HttpNodeTest {
         }
     }
 
-    @Test
-    void shouldTakeTheSumsPerShopFromTheStatementOfAnOlderNode() throws NodeRefusalException {
-        List<ShopView> shops = IntStream.range(1, 6)
-                .mapToObj(digit -> PublicKey.fromHex(String.valueOf(digit).repeat(64)))
-                .map(key -> new ShopView(new Address("rns", key).toString(), 7, 0))
-                .toList();
-        HttpNode node = older(shops.reversed(), 0);
-        String known = shops.get(3).shop();
-        String unknown = new Address("rns", PublicKey.fromHex("9".repeat(64))).toString();
-
-        ShopsPage first = node.assetShops("POINT", null, null, null, null, 3);
-        ShopsPage last = node.assetShops("POINT", null, null, null, first.next(), 2);
-
-        assertThat(List.of(first.shops(), last.shops())).containsExactly(shops.subList(0, 3), shops.subList(3, 5));
-        assertThat(last.next()).isNull();
-        assertThat(node.assetShops("POINT", null, null, known.toUpperCase(Locale.ROOT), null, 1)
-                        .shops())
-                .containsExactly(shops.get(3));
-        assertThat(node.assetShops("POINT", null, null, unknown, null, 1).shops())
-                .containsExactly(new ShopView(unknown, 0, 0));
-        assertRefuses(node, "nobody", "invalid-address");
-        assertRefuses(older(shops, 1), known, "node-too-old");
-    }
-
-    /** A refusal keeps the node in use, unlike a failure. */
-    private static void assertRefuses(HttpNode node, String shop, String code) {
-        assertThatThrownBy(() -> node.assetShops("POINT", null, null, shop, null, 1))
-                .isInstanceOfSatisfying(
-                        NodeRefusalException.class,
-                        refusal -> assertThat(refusal.problem().code()).isEqualTo(code));
-    }
-
-    private static HttpNode older(List<ShopView> shops, long unlisted) {
-        Map<String, Object> fields = Map.of("addressPrefix", "rns", "shops", shops, "unlisted", unlisted);
-        return node((proxy, method, arguments) -> {
-            if (method.getName().equals("assetShops")) {
-                throw notFound(Problem.of(404, "not-found", "this path does not exist"));
-            }
-            return new ObjectMapper()
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .convertValue(fields, method.getReturnType());
-        });
+    private static HttpNode reporting(String version) {
+        return node((proxy, method, arguments) ->
+                new ObjectMapper().convertValue(Map.of("version", version), method.getReturnType()));
     }
 
     private static NotFoundException notFound(Object answer) {

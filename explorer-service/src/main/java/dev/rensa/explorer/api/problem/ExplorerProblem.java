@@ -40,7 +40,7 @@ public enum ExplorerProblem implements ProblemCode {
     UNKNOWN_TRANSACTION(404),
 
     LAB_OFF(409),
-    /** {@code StatementShops} gives it in the name of an older node. */
+    /** No call answers with this code. It stays because the released API lists it. */
     NODE_TOO_OLD(409),
     NO_STEP(409),
     NO_TEST_COINS(409),

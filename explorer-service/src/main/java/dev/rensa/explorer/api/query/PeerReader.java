@@ -93,7 +93,7 @@ public class PeerReader {
                         .orElse(null));
     }
 
-    /** Releases before 0.4 name no sources, so their list is empty. */
+    /** Groups a node's peers by the discovery sources that found them. */
     private static List<FoundPeers> bySources(Peers report, Names known) {
         Map<List<String>, List<NodeRef>> groups = new TreeMap<>(Comparator.comparing(Object::toString));
         for (PeerView peer : report.connected()) {

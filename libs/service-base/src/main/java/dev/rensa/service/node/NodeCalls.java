@@ -110,7 +110,7 @@ public final class NodeCalls {
     /**
      * Tries a call that the caller can replace with others.
      *
-     * @return empty if it is refused, as by an older node or by a proxy that does not know the path
+     * @return empty if the call is refused, as by a node that lacks the data or a proxy that does not know the path
      */
     public <T> Optional<T> attempt(Supplier<@Nullable T> call) {
         try {
@@ -143,28 +143,12 @@ public final class NodeCalls {
         try {
             return command(call);
         } catch (NodeRefusalException e) {
-            throw ofParameters(e);
-        }
-    }
-
-    /** As {@link #query}, for a path that older nodes lack. The result is empty then, because the node has not failed. */
-    <T> Optional<T> queryIfServed(Supplier<@Nullable T> call) throws NodeRefusalException {
-        try {
-            return Optional.of(command(call));
-        } catch (NodeRefusalException e) {
-            if (e.problem().code().equals(RejectionReason.NOT_FOUND.code())) {
-                return Optional.empty();
+            Problem problem = e.problem();
+            if (problem.status() == BAD_REQUEST || problem.code().equals(RejectionReason.UNKNOWN_ASSET.code())) {
+                throw e;
             }
-            throw ofParameters(e);
+            throw new NodeUnavailableException("the node at " + url + " cannot answer: " + problem.detail(), e);
         }
-    }
-
-    private NodeRefusalException ofParameters(NodeRefusalException refusal) {
-        Problem problem = refusal.problem();
-        if (problem.status() == BAD_REQUEST || problem.code().equals(RejectionReason.UNKNOWN_ASSET.code())) {
-            return refusal;
-        }
-        throw new NodeUnavailableException("the node at " + url + " cannot answer: " + problem.detail(), refusal);
     }
 
     /**
@@ -300,7 +284,7 @@ public final class NodeCalls {
                 + (message == null ? failure.getClass().getSimpleName() : message);
     }
 
-    /** An older node must refuse a filter that it does not know, instead of answering without it. */
+    /** A node of the previous release must refuse an unknown filter, instead of answering without it. */
     private static final class StrictHandling implements ClientRequestFilter {
         @Override
         public void filter(ClientRequestContext request) {

@@ -1,11 +1,14 @@
 package dev.rensa.service.node;
 
-/** A quorum node of release 0.2, which cannot prove its blocks. */
+/**
+ * A node is older than the previous release. The message does not quote the node's version, because releases 0.2 and
+ * 0.3 report 0.1.
+ */
 public final class NodeTooOldException extends NodeUnavailableException {
 
     private static final long serialVersionUID = 1L;
 
     public NodeTooOldException() {
-        super("the node is too old to list certificates: upgrade it to release 0.3 or later");
+        super("the node is too old for this service: upgrade it to release " + NodeRelease.OLDEST + " or later");
     }
 }

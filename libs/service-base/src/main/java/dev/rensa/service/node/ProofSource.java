@@ -29,7 +29,7 @@ public interface ProofSource extends RemoteNode {
         return List.of();
     }
 
-    /** Canonical blocks from a height on. Empty if the node lacks the first one, or is of release 0.4 or older. */
+    /** Canonical blocks from a height on. Empty if the node lacks the first one, or the call is refused. */
     default Optional<CertifiedPage> certifiedBlocks(long from, int limit) {
         return Optional.empty();
     }

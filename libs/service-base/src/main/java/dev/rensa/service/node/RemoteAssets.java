@@ -41,7 +41,7 @@ public interface RemoteAssets {
             int limit)
             throws NodeRefusalException;
 
-    /** The refunds and revocations that name a transaction, whose id is hexadecimal. It needs a node of 0.4 or later. */
+    /** The refunds and revocations that name a transaction, whose id is hexadecimal. */
     ReversalsView reversals(String asset, String sale) throws NodeRefusalException;
 
     /** A page of an account's lots and standings, of one asset or of all. */

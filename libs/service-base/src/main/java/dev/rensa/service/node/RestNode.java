@@ -51,9 +51,14 @@ public class RestNode implements ProofSource, RemoteAssets {
         this.history = history;
     }
 
+    /** Throws {@link NodeTooOldException} for an unsupported release. A service uses no node without its status. */
     @Override
     public StatusView status() {
-        return calls.require(api::status);
+        StatusView status = calls.require(api::status);
+        if (NodeRelease.isTooOld(status.version())) {
+            throw new NodeTooOldException();
+        }
+        return status;
     }
 
     @Override
@@ -85,10 +90,8 @@ public class RestNode implements ProofSource, RemoteAssets {
 
     @Override
     public List<Certificate> certificates(long from) {
-        return calls.find(() -> readAll(
-                        new ByteReader(Objects.requireNonNullElse(quorum.certificates(from), new byte[0])),
-                        Certificate::read))
-                .orElseThrow(NodeTooOldException::new);
+        return calls.require(() -> readAll(
+                new ByteReader(Objects.requireNonNullElse(quorum.certificates(from), new byte[0])), Certificate::read));
     }
 
     @Override
@@ -163,10 +166,7 @@ public class RestNode implements ProofSource, RemoteAssets {
             int limit)
             throws NodeRefusalException {
         String name = requireName(asset);
-        Optional<ShopsPage> page = calls.queryIfServed(() -> api.assetShops(name, from, to, shop, after, limit));
-        return page.isPresent()
-                ? page.get()
-                : new StatementShops(assetStatement(name, from, to), status().addressPrefix()).page(shop, after, limit);
+        return calls.query(() -> api.assetShops(name, from, to, shop, after, limit));
     }
 
     @Override

@@ -25,9 +25,6 @@ public class ProvenReads extends UnprovenReads {
     /** How long a forgery or a withheld block counts against a node. */
     private static final long PENALTY_MILLIS = 60_000;
 
-    /** How long an older node is not asked for blocks with their certificate. It may be upgraded. */
-    private static final long OLD_NODE_MILLIS = 60_000;
-
     private static final Logger LOG = Logger.getLogger(ProvenReads.class);
 
     private final String url;
@@ -35,7 +32,6 @@ public class ProvenReads extends UnprovenReads {
     private final Proofs proofs;
     private volatile Forgery forgery = new Forgery("", Long.MIN_VALUE);
     private volatile long withholdsUntilMillis = Long.MIN_VALUE;
-    private volatile long isOldUntilMillis = Long.MIN_VALUE;
     private volatile long warnsFromMillis = Long.MIN_VALUE;
     private volatile boolean isClosed;
 
@@ -146,13 +142,10 @@ public class ProvenReads extends UnprovenReads {
      */
     protected final List<Block> page(long from, int limit, Supplier<List<Block>> plain) {
         return read(chain -> {
-            boolean asks = chain.ledger().isQuorum() && proofs.now() >= isOldUntilMillis;
-            Optional<ProofSource.CertifiedPage> page = asks ? node.certifiedBlocks(from, limit) : Optional.empty();
+            Optional<ProofSource.CertifiedPage> page =
+                    chain.ledger().isQuorum() ? node.certifiedBlocks(from, limit) : Optional.empty();
             List<Block> blocks = page.map(ProofSource.CertifiedPage::blocks).orElseGet(plain);
             if (!blocks.isEmpty()) {
-                if (asks && page.isEmpty()) {
-                    isOldUntilMillis = proofs.now() + OLD_NODE_MILLIS;
-                }
                 chain.prove(
                         proofs.timed(() -> headersOf(blocks, from)),
                         page.flatMap(ProofSource.CertifiedPage::certificate));

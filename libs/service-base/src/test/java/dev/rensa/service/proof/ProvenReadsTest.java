@@ -42,7 +42,7 @@ class ProvenReadsTest {
     @Test
     void shouldNeedNoRequestBesidesThatForANewBlock() {
         ProvenReads reads = reads(node);
-        node.isNew = true;
+        node.sendsCertifiedPages = true;
         reads.status();
 
         page(reads, node.change(2), 1, 1);

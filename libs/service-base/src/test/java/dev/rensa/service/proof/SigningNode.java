@@ -48,7 +48,7 @@ final class SigningNode implements ProofSource {
     long base;
 
     /** Whether it sends a certificate with its blocks. */
-    boolean isNew;
+    boolean sendsCertifiedPages;
 
     SigningNode(String network, boolean votes) {
         CompactTarget target = votes ? QuorumRules.TARGET : EASY;
@@ -143,7 +143,7 @@ final class SigningNode implements ProofSource {
     public Optional<CertifiedPage> certifiedBlocks(long from, int limit) {
         return Optional.of(
                         new CertifiedPage(Optional.ofNullable(certificates.get(from + limit - 1)), blocks(from, limit)))
-                .filter(_ -> isNew);
+                .filter(_ -> sendsCertifiedPages);
     }
 
     @Override

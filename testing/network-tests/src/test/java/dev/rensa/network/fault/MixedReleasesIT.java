@@ -47,7 +47,11 @@ class MixedReleasesIT {
     private TransferLoad load;
 
     @ParameterizedTest
-    @CsvSource({"released.plain.checkout, 2, false", "released.last.checkout, 3, true"})
+    @CsvSource({
+        "released.plain.checkout, 2, false",
+        "released.before-last.checkout, 3, true",
+        "released.last.checkout, 3, true"
+    })
     void shouldFormOneNetworkAtEveryStepOfAnUpgradeAndARollback(
             String property, int rules, boolean encrypts, @TempDir Path directory) {
         released = ReleasedCheckout.namedBy(property, "./rensa test upgrade");

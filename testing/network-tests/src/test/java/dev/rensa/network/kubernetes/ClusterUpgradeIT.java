@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The released chart and images, upgraded to this checkout and rolled back while a client pays. */
+/**
+ * The released chart and images, upgraded to this checkout and rolled back while a client pays. These upgrades skip
+ * releases, so the client repeats its request until the new wallet has an upgraded node.
+ */
 @Tag("cluster")
 class ClusterUpgradeIT {
 
