@@ -81,16 +81,6 @@ final class RocksSettings implements AutoCloseable {
         return keep(new WriteOptions());
     }
 
-    /** Settings of a table by its name on disk; RocksDB's own for one that this version does not know. */
-    ColumnFamilyOptions table(String label) {
-        for (Column column : Column.values()) {
-            if (column.label().equals(label)) {
-                return column(column);
-            }
-        }
-        return keep(new ColumnFamilyOptions());
-    }
-
     ColumnFamilyOptions column(Column column) {
         ColumnFamilyOptions options = keep(new ColumnFamilyOptions())
                 .setWriteBufferSize(MEMTABLE_BYTES_PER_COLUMN)

@@ -59,10 +59,10 @@ public final class RocksStorage implements ChainStorage {
     /** Held states, which must be released before the database can close. */
     private final Set<HeldSnapshot> snapshots = ConcurrentHashMap.newKeySet();
 
-    private RocksStorage(Path directory, boolean syncToDisk, StoreFormat format) {
+    private RocksStorage(Path directory, boolean syncToDisk) {
         this.directory = directory;
         this.syncToDisk = syncToDisk;
-        Path files = format.ensure(directory);
+        Path files = StoreFormat.ensure(directory);
         // Must run before the first options object is created, because that object is native.
         RocksDB.loadLibrary();
         this.settings = new RocksSettings();
@@ -101,7 +101,7 @@ public final class RocksStorage implements ChainStorage {
     }
 
     /**
-     * Opens a data directory, or creates it. A store of an older format is converted first.
+     * Opens a data directory, or creates it.
      *
      * @throws StorageException if another process has it open, it is damaged, has lost what was confirmed, was written
      *     by a newer node, or may not be written
@@ -118,12 +118,7 @@ public final class RocksStorage implements ChainStorage {
      * @throws StorageException as {@link #open(Path)}
      */
     public static RocksStorage open(Path directory, boolean syncToDisk) {
-        return open(directory, syncToDisk, StoreFormat.CURRENT);
-    }
-
-    /** Opens a data directory in another format than this version's. */
-    static RocksStorage open(Path directory, boolean syncToDisk, StoreFormat format) {
-        return new RocksStorage(directory, syncToDisk, format);
+        return new RocksStorage(directory, syncToDisk);
     }
 
     /** Whether there is a store in this directory, readable or not; {@link #open(Path)} would create one. */

@@ -5,41 +5,20 @@ import dev.rensa.node.chain.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The version of a data directory's layout, in a human-readable file.
- *
- * <p>A store of an older format is migrated when it is opened. To change the format, append a step to {@link #STEPS}:
- * the version follows from their number.
- */
+/** The version of a data directory's layout, in a human-readable file. */
 final class StoreFormat {
-    /** The first format of a released version; every later version opens it. */
-    static final int OLDEST = 2;
+    /** The format of all releases. A release with another format must convert this one. */
+    private static final int VERSION = 2;
 
-    /** The step at index 0 leads from format 2 to format 3, and so on. Released steps are never changed or removed. */
-    private static final List<FormatStep> STEPS = List.of();
-
-    /** The format that this version of the node writes. */
-    static final StoreFormat CURRENT = new StoreFormat(STEPS);
-
-    private static final Logger LOG = Logger.getLogger(StoreFormat.class);
     private static final String FILE = "format-version";
     private static final String DATABASE = "ledger";
 
     /** Far above the expected size. A larger file is not a format file. */
     private static final long MAX_FILE_BYTES = 64;
 
-    private final List<FormatStep> steps;
-    private final int version;
-
-    /** A format that these steps lead to, from {@link #OLDEST}. */
-    StoreFormat(List<FormatStep> steps) {
-        this.steps = List.copyOf(steps);
-        this.version = OLDEST + steps.size();
-    }
+    private StoreFormat() {}
 
     /** Whether a node ever opened this directory. */
     static boolean exists(Path directory) {
@@ -47,29 +26,28 @@ final class StoreFormat {
     }
 
     /**
-     * Creates the directory where it is missing, and brings a store of an older format to this one.
+     * Creates the directory where it is missing, and checks the format of an existing store.
      *
      * @return the folder of the database, which may not exist yet
      * @throws StorageException if it was written by a newer node or before the first release, is not a node's, or
      *     cannot be read or written
      */
-    Path ensure(Path directory) {
+    static Path ensure(Path directory) {
         try {
             Files.createDirectories(directory);
             Path file = directory.resolve(FILE);
             if (Files.exists(file)) {
-                int found = check(
+                check(
                         directory,
                         Files.size(file) > MAX_FILE_BYTES
                                 ? ""
                                 : Files.readString(file).strip());
-                migrate(directory, found);
-            } else if (Files.exists(database(directory, OLDEST)) || Files.exists(database(directory, version))) {
+            } else if (Files.exists(directory.resolve(DATABASE))) {
                 throw notANodes(directory, "has a store but no " + FILE + " file", null);
             } else {
-                write(file, version);
+                AtomicFile.write(file, VERSION + "\n");
             }
-            return database(directory, version);
+            return directory.resolve(DATABASE);
         } catch (IOException e) {
             throw new StorageException(
                     "the data directory " + directory + " cannot be used: " + DiskErrors.advice(e)
@@ -79,59 +57,28 @@ final class StoreFormat {
         }
     }
 
-    /** Each format has a folder of its own, so that writing the version's file is what completes a migration. */
-    private static Path database(Path directory, int version) {
-        return directory.resolve(version == OLDEST ? DATABASE : DATABASE + "-" + version);
-    }
-
-    private void migrate(Path directory, int found) throws IOException {
-        Path target = database(directory, version);
-        if (found < version) {
-            Path source = database(directory, found);
-            if (Files.exists(source)) {
-                LOG.infof(
-                        "Converting the store in %s from format %d to format %d; a large one takes minutes",
-                        directory, found, version);
-                StoreMigration.run(
-                        directory,
-                        source,
-                        target,
-                        steps.subList(found - OLDEST, steps.size()),
-                        () -> write(directory.resolve(FILE), version));
-            } else {
-                write(directory.resolve(FILE), version);
-            }
-            LOG.infof("The store in %s has format %d now", directory, version);
-        }
-        for (int former = OLDEST; former < version; former++) {
-            // A crash right after an earlier migration may have left it.
-            Folders.delete(database(directory, former));
-        }
-    }
-
-    private int check(Path directory, String text) {
+    private static void check(Path directory, String text) {
         int found;
         try {
             found = Integer.parseInt(text);
         } catch (NumberFormatException e) {
             throw notANodes(directory, "has no valid " + FILE + " file", e);
         }
-        if (found > version) {
+        if (found > VERSION) {
             throw new StorageException("the data directory " + directory + " has format " + found
-                    + ", written by a newer version of the node; this one supports formats up to " + version
+                    + ", written by a newer version of the node; this one supports formats up to " + VERSION
                     + ". Start the newer version, or use another directory");
         }
         if (found < 1) {
             throw notANodes(directory, "has a " + FILE + " file that says " + found, null);
         }
-        if (found < OLDEST) {
+        if (found < VERSION) {
             throw new StorageException("the data directory " + directory + " has format " + found
                     + ", written by a version of the node before the first release; this one reads formats from "
-                    + OLDEST
+                    + VERSION
                     + " on. Delete the directory and let the node catch up from its peers, or export the chain with the"
                     + " older version and import it here");
         }
-        return found;
     }
 
     private static StorageException notANodes(Path directory, String finding, @Nullable Throwable cause) {
@@ -140,9 +87,5 @@ final class StoreFormat {
                         + ": it is incomplete or does not belong to a node. Restore it from a backup, or give the"
                         + " node a directory of its own",
                 cause);
-    }
-
-    private static void write(Path file, int version) throws IOException {
-        AtomicFile.write(file, version + "\n");
     }
 }
