@@ -18,7 +18,7 @@ class HouseRulesTest extends PackageRules {
                         "terminal",
                         Set.of(),
                         "session",
-                        Set.of("terminal", "local"),
+                        Set.of("rest", "terminal", "local"),
                         "member",
                         Set.of("terminal", "session", "local"),
                         "command",

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.transport.NoAnswerException;
 import dev.rensa.transport.NodeAnswer;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,25 +24,32 @@ public final class JsonClient {
     /** Longest that an answer may take: mining blocks by hand is the slowest request. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(60);
 
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            // A service may know more than this client does.
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    /** Loaded on first use, so that a command without typed answers does not wait for Jackson to start. */
+    private static final class Jackson {
+        static final ObjectMapper MAPPER = JsonMapper.builder()
+                // A service may know more than this client does.
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .build();
+    }
 
     private static final Map<String, String> HEADERS =
             Map.of("Prefer", "handling=strict", "Accept", "application/json, " + Problem.MEDIA_TYPE);
 
-    private final URI base;
     private final NodeConnection connection;
 
     public JsonClient(URI base) {
-        this.base = base;
-        this.connection =
-                new NodeConnection(base.toString(), RouteVariables.of(System.getenv()), ANSWER_LIMIT, HEADERS);
+        this(base.toString(), RouteVariables.of(System.getenv()), ANSWER_LIMIT, Map.of());
+    }
+
+    /** Throws {@link IllegalArgumentException} if the text is no URL of a service. */
+    public JsonClient(String url, RouteVariables variables, Duration answerLimit, Map<String, String> extraHeaders) {
+        Map<String, String> headers = new HashMap<>(HEADERS);
+        headers.putAll(extraHeaders);
+        this.connection = new NodeConnection(url, variables, answerLimit, headers);
     }
 
     URI base() {
-        return base;
+        return connection.url();
     }
 
     public <T> T get(String path, Class<T> type) {
@@ -66,31 +75,34 @@ public final class JsonClient {
 
     /** The bytes that stand at a path in this form. */
     public byte[] getBytes(String path, String mediaType) {
-        return send("GET", path, Map.of("Accept", mediaType), new byte[0]);
+        return send("GET", path, Map.of("Accept", mediaType), new byte[0]).body();
+    }
+
+    JsonObject send(HttpCall call) {
+        return send(call.method(), call.target(), call.headers(), call.content())
+                .json();
     }
 
     /**
      * @throws UnansweredException if nobody answers in time
      * @throws RefusedException if the answer is an error
      */
-    private byte[] send(String method, String path, Map<String, String> headers, byte[] body) {
+    private NodeAnswer send(String method, String path, Map<String, String> headers, byte[] body) {
         String what = method + " " + connection.url() + path;
         try {
             NodeAnswer answer = connection.send(method, path, headers, body);
             if (!answer.isSuccess()) {
-                RefusalException refusal = answer.refusal();
-                throw new RefusedException(
-                        what + " was refused: " + refusal.getMessage(), answer.status(), refusal.code());
+                throw new RefusedException(what, answer.refusal());
             }
-            return answer.body();
+            return answer;
         } catch (NoAnswerException e) {
             throw new UnansweredException(what + " is not answered", e);
         }
     }
 
-    private <T> T read(String path, byte[] body, Class<T> type) {
+    private <T> T read(String path, NodeAnswer answer, Class<T> type) {
         try {
-            return JSON.readValue(body, type);
+            return Jackson.MAPPER.readValue(answer.body(), type);
         } catch (IOException e) {
             throw new UncheckedIOException(connection.url() + path + " answered what is no " + type.getSimpleName(), e);
         }
@@ -98,7 +110,7 @@ public final class JsonClient {
 
     private static byte[] write(Object body) {
         try {
-            return JSON.writeValueAsBytes(body);
+            return Jackson.MAPPER.writeValueAsBytes(body);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

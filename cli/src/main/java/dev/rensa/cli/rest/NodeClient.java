@@ -1,5 +1,7 @@
 package dev.rensa.cli.rest;
 
+import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.BlockView;
@@ -24,7 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** One node, asked over HTTP. It has the calls that commands need; tests add theirs in a subclass. */
+/** The client through which all commands call a node's API. Tests add their own calls in a subclass. */
 public class NodeClient {
     private static final int NOT_FOUND = 404;
 
@@ -36,8 +38,12 @@ public class NodeClient {
      * @param base where it listens
      */
     public NodeClient(String name, URI base) {
+        this(name, new JsonClient(base));
+    }
+
+    public NodeClient(String name, JsonClient http) {
         this.name = name;
-        this.http = new JsonClient(base);
+        this.http = http;
     }
 
     public String name() {
@@ -46,6 +52,11 @@ public class NodeClient {
 
     public URI base() {
         return http.base();
+    }
+
+    /** Returns the answer with all its fields, because {@code --json} also prints those of a newer node. */
+    public JsonObject send(HttpCall call) {
+        return http.send(call);
     }
 
     public StatusView status() {

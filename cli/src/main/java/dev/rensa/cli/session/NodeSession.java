@@ -1,18 +1,18 @@
 package dev.rensa.cli.session;
 
+import dev.rensa.cli.rest.JsonClient;
+import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.cli.rest.RefusedException;
+import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
-import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.transport.NoAnswerException;
-import dev.rensa.transport.NodeAnswer;
-import dev.rensa.transport.NodeConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,10 +43,10 @@ public final class NodeSession {
     }
 
     /** A node with the status that it had at first. */
-    public record Reached(NodeConnection http, JsonObject status) {
+    public record Reached(NodeClient client, JsonObject status) {
 
         public String name() {
-            return status.findText("name").orElse(http.url().toString());
+            return status.findText("name").orElse(client.base().toString());
         }
 
         public String key() {
@@ -60,24 +60,21 @@ public final class NodeSession {
         /** Sends a call, and names this node in a failure. */
         public JsonObject ask(HttpCall call) {
             try {
-                NodeAnswer answer = http.send(call.method(), call.target(), call.headers(), call.content());
-                if (answer.isSuccess()) {
-                    return answer.json();
-                }
-                RefusalException refusal = answer.refusal();
+                return client.send(call);
+            } catch (RefusedException refusal) {
                 throw isTemporary(refusal) ? unanswered(call) : refused(refusal);
-            } catch (NoAnswerException | IllegalArgumentException e) {
+            } catch (UnansweredException | IllegalArgumentException e) {
                 throw unanswered(call);
             }
         }
 
-        private static boolean isTemporary(RefusalException refusal) {
+        private static boolean isTemporary(RefusedException refusal) {
             return refusal.status() >= 500
                     || refusal.status() == 408
                     || (refusal.status() == 429 && refusal.code().isEmpty());
         }
 
-        private CommandFailure refused(RefusalException refusal) {
+        private CommandFailure refused(RefusedException refusal) {
             String hint = switch (refusal.code()) {
                 case "admin-key-required" -> " Put its admin key into RENSA_ADMIN_KEY.";
                 case "unsafe-change" -> " To insist with this command, add --force.";
@@ -108,14 +105,14 @@ public final class NodeSession {
     public List<Reached> answering() {
         List<Reached> nodes = new ArrayList<>();
         for (String url : addresses()) {
-            NodeConnection http = connect(url);
+            NodeClient client = connect(url);
             try {
-                JsonObject status = http.get("/status").json();
-                // Neither a problem document nor another service's status has this field.
-                nodes.add(new Reached(http, status.with("nodeKey", status.text("nodeKey"))));
-            } catch (NoAnswerException | IllegalArgumentException e) {
+                JsonObject status = client.send(HttpCall.of("GET", "status"));
+                // The status of another service lacks this field.
+                nodes.add(new Reached(client, status.with("nodeKey", status.text("nodeKey"))));
+            } catch (UnansweredException | RefusedException | IllegalArgumentException e) {
                 terminal.note("No node answers at " + url + ".");
-                if (e instanceof NoAnswerException lost) {
+                if (e.getCause() instanceof NoAnswerException lost) {
                     lost.advice().ifPresent(terminal::note);
                 }
             }
@@ -196,12 +193,12 @@ public final class NodeSession {
                 .toList();
     }
 
-    private NodeConnection connect(String url) {
-        Map<String, String> headers = new HashMap<>(
-                Map.of("Accept", "application/json, application/problem+json", "Prefer", "handling=strict"));
-        terminal.variable("RENSA_ADMIN_KEY").ifPresent(key -> headers.put("X-Rensa-Admin-Key", key.strip()));
+    private NodeClient connect(String url) {
+        Map<String, String> headers = terminal.variable("RENSA_ADMIN_KEY")
+                .map(key -> Map.of("X-Rensa-Admin-Key", key.strip()))
+                .orElse(Map.of());
         try {
-            return new NodeConnection(url, terminal::variable, ANSWER_TIME, headers);
+            return new NodeClient(url, new JsonClient(url, terminal::variable, ANSWER_TIME, headers));
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(
                     "A node's URL must look like http://127.0.0.1:8081, without a password or parameters.");

@@ -1,6 +1,7 @@
 package dev.rensa.bench.books;
 
 import dev.rensa.bench.database.BenchPostgres;
+import dev.rensa.bench.load.SharedHttp;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.sales.SalesPlan;
@@ -14,7 +15,6 @@ import dev.rensa.protocol.genesis.Genesis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -42,8 +42,6 @@ public final class BooksBench {
 
     private final Report report;
     private final int wallets;
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Genesis genesis =
             TestGenesis.ofValidators("bench", 1, 1_000, Block.MAX_TRANSACTION_BYTES, List.of(new FundedAccount(0)));
 
@@ -169,7 +167,8 @@ public final class BooksBench {
 
     private String send(HttpRequest.Builder request) {
         try {
-            return http.send(request.timeout(BOUND).build(), HttpResponse.BodyHandlers.ofString())
+            return SharedHttp.CLIENT
+                    .send(request.timeout(BOUND).build(), HttpResponse.BodyHandlers.ofString())
                     .body();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

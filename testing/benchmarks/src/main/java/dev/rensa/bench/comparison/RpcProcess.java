@@ -3,12 +3,12 @@ package dev.rensa.bench.comparison;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.bench.load.PostRequests;
+import dev.rensa.bench.load.SharedHttp;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
@@ -33,8 +33,6 @@ final class RpcProcess implements AutoCloseable {
     private static final int OK = 200;
     private static final int ERROR_CHARS = 300;
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final URI url;
     private final Map<String, String> headers;
@@ -120,7 +118,8 @@ final class RpcProcess implements AutoCloseable {
                 return null;
             }
         };
-        JsonNode first = HTTP.newWebSocketBuilder()
+        JsonNode first = SharedHttp.CLIENT
+                .newWebSocketBuilder()
                 .buildAsync(URI.create("ws://" + url.getAuthority() + path), reader)
                 .thenCompose(socket -> socket.sendText(json(method, List.of(parameter)), true))
                 .thenCompose(_ -> answer)
@@ -138,7 +137,8 @@ final class RpcProcess implements AutoCloseable {
                 .POST(HttpRequest.BodyPublishers.ofString(body));
         headers.forEach(request::header);
         try {
-            HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response =
+                    SharedHttp.CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() != OK) {
                 throw new IllegalStateException(method + " failed: " + response.statusCode() + " " + response.body());
             }

@@ -3,13 +3,13 @@ package dev.rensa.bench.finality;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.bench.load.SharedHttp;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.io.UncheckedIOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -22,8 +22,6 @@ final class RensaChain implements FinalChain {
     private static final String DATA = "data:";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<LocalNode> nodes;
 
     /** Takes a network that runs. */
@@ -35,7 +33,8 @@ final class RensaChain implements FinalChain {
     public void listen(int validator, FinalBlocks listener) {
         HttpRequest request = HttpRequest.newBuilder(nodes.get(validator).url().resolve("/events?types=block"))
                 .build();
-        Stream<String> lines = http.sendAsync(request, HttpResponse.BodyHandlers.ofLines())
+        Stream<String> lines = SharedHttp.CLIENT
+                .sendAsync(request, HttpResponse.BodyHandlers.ofLines())
                 .join()
                 .body();
         Thread.ofPlatform().daemon().start(() -> {
@@ -87,7 +86,6 @@ final class RensaChain implements FinalChain {
 
     @Override
     public void close() {
-        http.shutdownNow();
         nodes.stream().filter(LocalNode::isRunning).forEach(LocalNode::kill);
     }
 }
