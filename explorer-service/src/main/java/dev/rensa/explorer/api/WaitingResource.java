@@ -44,14 +44,16 @@ public class WaitingResource {
     @Path("mempool/txids")
     @Operation(summary = "Ids of the first 1,000 waiting transactions, highest fee rate first")
     public List<String> listMempoolIds() {
-        return nodes.waiting("fee").stream().map(TransactionInfo::id).toList();
+        return nodes.pendingTransactions("fee").stream()
+                .map(TransactionInfo::id)
+                .toList();
     }
 
     @GET
     @Path("mempool/recent")
     @Operation(summary = "The 10 transactions that came last, newest first")
     public List<TransactionInfo> listRecentTransactions() {
-        List<TransactionInfo> waiting = nodes.waiting("arrival");
+        List<TransactionInfo> waiting = nodes.pendingTransactions("arrival");
         return waiting.subList(Math.max(0, waiting.size() - RECENT), waiting.size())
                 .reversed();
     }
@@ -63,7 +65,7 @@ public class WaitingResource {
                     "Waiting transactions of an account: its own by nonce, then incoming ones among the 1,000 with the highest fees")
     public List<TransactionInfo> listWaitingTransactions(
             @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
-        return nodes.waitingOf(chain.requireAddress(address));
+        return nodes.pendingTransactionsOf(chain.requireAddress(address));
     }
 
     @GET

@@ -19,9 +19,9 @@ public record IndexWindow(@Nullable Duration length) {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     /** Blocks and transactions that a step deletes beyond twice its new ones. A backlog must not delay the index. */
-    private static final int EXTRA_ROWS = 1_000;
+    private static final int EXTRA_ROWS_PER_WRITE = 1_000;
 
-    private record Kept(long height, long timeMillis, int transactions) {}
+    private record StoredBlock(long height, long timeMillis, int transactions) {}
 
     /**
      * Keeps the last block before the window, because the window's opening balances are those after it.
@@ -32,36 +32,36 @@ public record IndexWindow(@Nullable Duration length) {
         if (length == null) {
             return;
         }
-        long begin = Math.floorDiv(tipMillis - length.toMillis(), DAY_MILLIS) * DAY_MILLIS;
-        if (oldest(sql, 2).getLast().timeMillis() >= begin) {
+        long windowStartMillis = Math.floorDiv(tipMillis - length.toMillis(), DAY_MILLIS) * DAY_MILLIS;
+        if (oldestBlocks(sql, 2).getLast().timeMillis() >= windowStartMillis) {
             return;
         }
-        int budget = 2 * addedRows + EXTRA_ROWS;
+        int rowBudget = 2 * addedRows + EXTRA_ROWS_PER_WRITE;
         // The tip is within the window, so a list that ends earlier is longer than the budget.
-        List<Kept> blocks = oldest(sql, budget + 2);
+        List<StoredBlock> blocks = oldestBlocks(sql, rowBudget + 2);
         AssetIndexWriter assets = new AssetIndexWriter(sql);
-        int first = 0;
-        for (; budget > 0 && blocks.get(first + 1).timeMillis() < begin; first++) {
-            Kept block = blocks.get(first);
-            budget -= 1 + block.transactions();
+        int firstKept = 0;
+        for (; rowBudget > 0 && blocks.get(firstKept + 1).timeMillis() < windowStartMillis; firstKept++) {
+            StoredBlock block = blocks.get(firstKept);
+            rowBudget -= 1 + block.transactions();
             if (block.transactions() > 0) {
                 assets.forget(block.height());
             }
         }
-        Kept oldest = blocks.get(first);
-        sql.updateWithFreshPlan("DELETE FROM transfer WHERE place < ?", Place.of(oldest.height(), 0));
-        sql.updateWithFreshPlan("DELETE FROM block WHERE height < ?", oldest.height());
-        if (blocks.get(first + 1).timeMillis() >= begin) {
+        StoredBlock oldestKept = blocks.get(firstKept);
+        sql.updateWithFreshPlan("DELETE FROM transfer WHERE place < ?", Place.of(oldestKept.height(), 0));
+        sql.updateWithFreshPlan("DELETE FROM block WHERE height < ?", oldestKept.height());
+        if (blocks.get(firstKept + 1).timeMillis() >= windowStartMillis) {
             // These have no index by age, and are deleted once a day.
-            sql.update("DELETE FROM balance_mark WHERE height < ?", oldest.height());
-            new LotWriter(sql).forgetExpired(oldest.timeMillis());
+            sql.update("DELETE FROM balance_mark WHERE height < ?", oldestKept.height());
+            new LotWriter(sql).forgetExpired(oldestKept.timeMillis());
         }
     }
 
-    private static List<Kept> oldest(Sql sql, int limit) throws SQLException {
+    private static List<StoredBlock> oldestBlocks(Sql sql, int limit) throws SQLException {
         return sql.query(
                 "SELECT height, timestamp_millis, transaction_count FROM block ORDER BY height LIMIT ?",
-                row -> new Kept(row.getLong(1), row.getLong(2), row.getInt(3)),
+                row -> new StoredBlock(row.getLong(1), row.getLong(2), row.getInt(3)),
                 limit);
     }
 }

@@ -33,7 +33,7 @@ class RecorderTest {
     private static final int MAX_ROWS = 1_000;
 
     /** Events and stamps that one write takes at most. */
-    private static final int A_SECOND = 5_000;
+    private static final int ROWS_PER_SECOND = 5_000;
 
     private static final int SECONDS = 3;
 
@@ -130,7 +130,7 @@ class RecorderTest {
     void shouldForgetAsFastAsItWrites() {
         for (int second = 0; second < SECONDS; second++) {
             clock.addAndGet(1_000);
-            tellAndStamp(second, A_SECOND);
+            tellAndStamp(second, ROWS_PER_SECOND);
             recorder.write();
 
             assertThat(database.count("told")).isEqualTo(MAX_ROWS);
@@ -144,11 +144,11 @@ class RecorderTest {
         recorder = recorder(store, new Recorder.Limits(1_500, Long.MAX_VALUE));
         for (int second = 0; second < SECONDS; second++) {
             clock.addAndGet(1_000);
-            tellAndStamp(second, A_SECOND);
+            tellAndStamp(second, ROWS_PER_SECOND);
             recorder.write();
 
-            assertThat(database.count("told")).isLessThanOrEqualTo(2 * A_SECOND);
-            assertThat(database.count("passport_page")).isLessThanOrEqualTo(2 * A_SECOND);
+            assertThat(database.count("told")).isLessThanOrEqualTo(2 * ROWS_PER_SECOND);
+            assertThat(database.count("passport_page")).isLessThanOrEqualTo(2 * ROWS_PER_SECOND);
         }
     }
 
@@ -157,10 +157,10 @@ class RecorderTest {
     void shouldForgetWhatIsThereAtOnce() {
         Recorder generous = recorder(store, new Recorder.Limits(HOUR, Long.MAX_VALUE));
         for (int second = 0; second < SECONDS; second++) {
-            tellAndStamp(generous, second, A_SECOND);
+            tellAndStamp(generous, second, ROWS_PER_SECOND);
             generous.write();
         }
-        assertThat(database.count("told")).isEqualTo(SECONDS * A_SECOND);
+        assertThat(database.count("told")).isEqualTo(SECONDS * ROWS_PER_SECOND);
 
         recorder.forget();
         assertThat(database.count("told")).isEqualTo(MAX_ROWS);
@@ -175,12 +175,12 @@ class RecorderTest {
     @Test
     void shouldKeepAllThatWaitsWhenItStops() {
         Recorder generous = recorder(store, new Recorder.Limits(HOUR, Long.MAX_VALUE));
-        tellAndStamp(generous, 1, 3 * A_SECOND);
+        tellAndStamp(generous, 1, 3 * ROWS_PER_SECOND);
 
         generous.writeAll();
 
-        assertThat(database.count("told")).isEqualTo(3 * A_SECOND);
-        assertThat(database.count("passport_page")).isEqualTo(3 * A_SECOND);
+        assertThat(database.count("told")).isEqualTo(3 * ROWS_PER_SECOND);
+        assertThat(database.count("passport_page")).isEqualTo(3 * ROWS_PER_SECOND);
         assertThat(passports.unwritten(1)).isEmpty();
     }
 

@@ -87,13 +87,13 @@ public final class MemberFile {
     private void apply(Reading reading) {
         long revision = ListRevision.of(reading.text());
         Optional<String> found = reading.fault()
-                .or(() -> history.objection(reading.list(), reading.text()).filter(_ -> staysRemoved))
+                .or(() -> history.rollbackReason(reading.list(), reading.text()).filter(_ -> staysRemoved))
                 .map(fault -> describe(fault) + " The last good list stays in force.");
         if (!found.equals(problem)) {
             found.ifPresentOrElse(LOG::warn, () -> LOG.infof("The list of members %s can be used again", file));
         }
         if (found.isEmpty()) {
-            history = history.after(list, reading.list(), revision);
+            history = history.afterReplacement(list, reading.list(), revision);
             save(reading.list());
             list = reading.list();
             LOG.infof(
@@ -107,7 +107,7 @@ public final class MemberFile {
     /** A full disk must not keep a removed member connected, so the list counts without its copy. */
     private void save(MemberList good) {
         try {
-            AtomicFile.write(copy, history.addTo(good.toText()));
+            AtomicFile.write(copy, history.appendTo(good.toText()));
             isSaved = true;
         } catch (IOException e) {
             if (isSaved) {

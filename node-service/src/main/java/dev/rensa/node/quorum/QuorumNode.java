@@ -53,29 +53,29 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final Chain chain;
     private final VotingConsensus consensus;
     private final Mempool mempool;
-    private final TimeRules times;
-    private final ProposalRules blocks;
-    private final PeerEvents node;
+    private final TimeRules timeRules;
+    private final ProposalRules proposalRules;
+    private final PeerEvents nodeEvents;
     private final TransactionRelay relay;
     private final Detours detours;
-    private final Consumer<Block> finalBlocks;
+    private final Consumer<Block> onFinalBlock;
     private final Self self;
     private final LongSupplier monotonicMillis;
     private final Timers timers;
     private final Pacemaker pacemaker;
     private final Proposals proposals;
-    private final OwnVotes own;
+    private final OwnVotes ownVotes;
     private final Validator validator;
 
     private final QuorumPeers peers;
     private final ConsensusInbox inbox;
     private final Ballot ballot;
     private final Evidence evidence;
-    private final OperatorQuestions questions;
-    private final StallDetector stalls;
-    private final RestoreWatch restores;
+    private final OperatorQuestions operatorQuestions;
+    private final StallDetector stallDetector;
+    private final RestoreWatch restoreWatch;
     private final QuorumRouter router;
-    private final RulesSwitch rules;
+    private final RulesSwitch rulesSwitch;
     private final Optional<LabClock> labClock;
     private volatile ConsensusRole role;
     private volatile List<PublicKey> heardThroughOthers = List.of();
@@ -102,8 +102,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
      * Creates the consensus of one node.
      *
      * @param storage where this validator's votes are kept
-     * @param node the rest of the node, which is notified of connections and messages
-     * @param finalBlocks takes a final block and makes it the head
+     * @param nodeEvents the rest of the node, which is notified of connections and messages
+     * @param onFinalBlock takes a final block and makes it the head
      */
     public QuorumNode(
             Chain chain,
@@ -111,53 +111,55 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             ChainStorage storage,
             Mempool mempool,
             SignatureChecks checks,
-            PeerEvents node,
+            PeerEvents nodeEvents,
             TransactionRelay relay,
-            Consumer<Block> finalBlocks,
+            Consumer<Block> onFinalBlock,
             Self self,
-            Clocks time,
+            Clocks clocks,
             RandomGenerator random,
             ValidatorEvents events) {
         this.chain = chain;
         this.consensus = consensus;
         this.mempool = mempool;
         this.peers = new QuorumPeers(chain, consensus);
-        SwitchHost host = new SwitchHost(self, consensus, peers, time.monotonicMillis());
-        this.rules = new RulesSwitch(chain, time.clock(), new ArmingOrder(storage, self.armedRules()), host);
+        SwitchHost host = new SwitchHost(self, consensus, peers, clocks.monotonicMillis());
+        this.rulesSwitch = new RulesSwitch(chain, clocks.clock(), new ArmingOrder(storage, self.armedRules()), host);
         this.labClock =
-                self.hasLab() ? Optional.of(new LabClock(chain, storage, time.clock(), peers)) : Optional.empty();
-        this.times = new TimeRules(chain, storage, time);
-        this.blocks = new ProposalRules(chain, consensus, mempool, checks, time, rules, times);
-        this.node = node;
+                self.hasLab() ? Optional.of(new LabClock(chain, storage, clocks.clock(), peers)) : Optional.empty();
+        this.timeRules = new TimeRules(chain, storage, clocks);
+        this.proposalRules = new ProposalRules(chain, consensus, mempool, checks, clocks, rulesSwitch, timeRules);
+        this.nodeEvents = nodeEvents;
         this.relay = relay;
         this.detours = new Detours(self.key(), peers, relay);
         relay.pushAmong(() -> consensus.state().validators().keys(), self.key());
-        this.finalBlocks = finalBlocks;
+        this.onFinalBlock = onFinalBlock;
         this.self = self;
 
-        this.monotonicMillis = time.monotonicMillis();
-        this.timers = time.timers();
+        this.monotonicMillis = clocks.monotonicMillis();
+        this.timers = clocks.timers();
         this.ballot = new Ballot(storage);
         this.evidence = new Evidence(storage);
-        this.own = new OwnVotes(storage, self.key());
+        this.ownVotes = new OwnVotes(storage, self.key());
         this.validator = new Validator(
                 chain.networkHash(),
                 chain.genesis(),
                 self.key(),
                 self.signer(),
-                own,
+                ownVotes,
                 consensus.state(),
                 this,
                 new EvidenceKeeper(evidence, this::broadcast, events));
         this.pacemaker = new Pacemaker(timers, validator::millisUntilNewBlock, this::hasWork, this::step);
         this.proposals =
                 new Proposals(relay::visitWaiting, relay.rebuilds(), random, this::rebuilt, pacemaker::blockArrived);
-        this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, rules, labClock, random, detours);
-        this.questions = new OperatorQuestions(self.key(), validator, chain, consensus, peers, times, nowMillis());
-        this.stalls = new StallDetector(self.key(), validator, chain, times, time.clock(), questions);
-        this.restores = new RestoreWatch(chain, consensus);
-        this.router =
-                new QuorumRouter(chain, consensus, peers, validator.candidates(), proposals, inbox, restores, node);
+        this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, rulesSwitch, labClock, random, detours);
+        this.operatorQuestions =
+                new OperatorQuestions(self.key(), validator, chain, consensus, peers, timeRules, nowMillis());
+        this.stallDetector =
+                new StallDetector(self.key(), validator, chain, timeRules, clocks.clock(), operatorQuestions);
+        this.restoreWatch = new RestoreWatch(chain, consensus);
+        this.router = new QuorumRouter(
+                chain, consensus, peers, validator.candidates(), proposals, inbox, restoreWatch, nodeEvents);
         this.role = new ConsensusRole(false, false, false, 0, Optional.empty());
     }
 
@@ -166,8 +168,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
      * before {@link #start}. It has no effect on a storage with a history.
      */
     public void markFirstStart() {
-        if (!own.isKnown()) {
-            own.permitFrom(0, List.of());
+        if (!ownVotes.isKnown()) {
+            ownVotes.permitFrom(0, List.of());
         }
     }
 
@@ -189,7 +191,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     private void tick() {
         timers.after(TICK_MILLIS, this::tick);
-        rules.tick();
+        rulesSwitch.tick();
         labClock.ifPresent(lab -> lab.tick(
                 nowMillis(),
                 ClockComparison.of(peers.validators(), consensus.state().validators())
@@ -206,22 +208,22 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         detours.update(validators, others);
         heardThroughOthers = detours.behindOthers().filter(validator::hears).toList();
         Optional<StandstillView> stall =
-                stalls.look(nowMillis(), hasWork(), validators, others, heardThroughOthers.size());
+                stallDetector.look(nowMillis(), hasWork(), validators, others, heardThroughOthers.size());
         role = new ConsensusRole(
                 validator.isActive(),
-                validator.isVoting() && !restores.isAbandoned() && !chain.needsNewerRules(),
-                restores.isAbandoned(),
+                validator.isVoting() && !restoreWatch.isAbandoned() && !chain.needsNewerRules(),
+                restoreWatch.isAbandoned(),
                 validator.slots().current(),
-                RulesStatus.outdated(chain).or(restores::problem).or(() -> stall));
+                RulesStatus.outdated(chain).or(restoreWatch::problem).or(() -> stall));
     }
 
     private void step() {
         if (!isCaughtUp()) {
             proposals.suspend();
-            validator.candidates().blocks().stream().filter(this::lacksBody).forEach(finalBlocks);
+            validator.candidates().blocks().stream().filter(this::lacksBody).forEach(onFinalBlock);
         }
         followChain();
-        if (isCaughtUp() && !restores.isAbandoned()) {
+        if (isCaughtUp() && !restoreWatch.isAbandoned()) {
             pacemaker.around(validator::step);
         }
     }
@@ -269,7 +271,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     /** The switch to the next rules. */
     public RulesSwitch rules() {
-        return rules;
+        return rulesSwitch;
     }
 
     /** Empty without a lab. */
@@ -286,7 +288,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     public Optional<Rejection> confirm(String situation) {
         updateRole();
         Optional<StandstillView> present = role.standstill();
-        if (present.isEmpty() || !questions.confirm(present.get(), situation)) {
+        if (present.isEmpty() || !operatorQuestions.confirm(present.get(), situation)) {
             return Optional.of(new Rejection(
                     RejectionReason.SITUATION_CHANGED,
                     "this validator is not in the situation that was confirmed: read its standstill again"));
@@ -322,7 +324,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public void connected(PeerLink link) {
-        node.connected(peers.add(link).certified());
+        nodeEvents.connected(peers.add(link).certified());
         if (peers.isValidator(link)) {
             inbox.sendPosition(link, false);
         }
@@ -333,7 +335,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     public void disconnected(PeerLink link, Rejection rejection) {
         proposals.disconnected(link);
         detours.disconnected(link);
-        peers.remove(link).ifPresent(peer -> node.disconnected(peer.certified(), rejection));
+        peers.remove(link).ifPresent(peer -> nodeEvents.disconnected(peer.certified(), rejection));
         if (!peers.isConnected(link.key().key())) {
             validator.lost(link.key().key());
         }
@@ -371,7 +373,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public boolean isHeadFresh() {
-        return times.isHeadFresh();
+        return timeRules.isHeadFresh();
     }
 
     @Override
@@ -383,8 +385,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     public boolean hasWork() {
         return mempool.view().pending() > 0
                 || isBallotOpen()
-                || questions.wantsBlock()
-                || rules.isDue()
+                || operatorQuestions.wantsBlock()
+                || rulesSwitch.isDue()
                 || labClock.filter(LabClock::isBlockDue).isPresent();
     }
 
@@ -397,21 +399,21 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public Optional<Block> draft(long slot) {
-        return isBallotOpen() && ballot.passes(slot, blocks.lacksBallot())
+        return isBallotOpen() && ballot.passes(slot, proposalRules.lacksBallot())
                 ? Optional.empty()
-                : blocks.draft(
+                : proposalRules.draft(
                         slot, self.rewards(), ballot.against(consensus.state().validators()));
     }
 
     @Override
     public void judge(Block block, Consumer<Optional<Rejection>> whenDone) {
         // The next step must not run inside the present one.
-        blocks.judge(block, whenDone.andThen(_ -> timers.after(0, this::step)));
+        proposalRules.judge(block, whenDone.andThen(_ -> timers.after(0, this::step)));
     }
 
     @Override
     public boolean isInTime(BlockHeader header) {
-        return blocks.isInTime(header);
+        return proposalRules.isInTime(header);
     }
 
     @Override
@@ -473,11 +475,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     @Override
     public void finalized(Block block, Certificate certificate) {
         long slot = certificate.statement().slot();
-        if (own.has(slot, VoteKind.FINALIZE)) {
+        if (ownVotes.has(slot, VoteKind.FINALIZE)) {
             peers.postponeTip(block.hash(), validator.slots().at(slot));
         }
         consensus.offerCounted(certificate);
-        finalBlocks.accept(block);
+        onFinalBlock.accept(block);
         followChain();
     }
 }

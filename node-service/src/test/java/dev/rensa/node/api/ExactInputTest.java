@@ -116,7 +116,7 @@ class ExactInputTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"forSeconds=", "forSeconds=ten", "forseconds=10", "seconds=10", "forSeconds=5&forSeconds=6"})
-    void shouldNotStopTheMinerForEverByASlip(String query) {
+    void shouldRefuseAMalformedRequestToPauseMining(String query) {
         expectProblem(given().post("/mining/stop?" + query).then(), 400, "malformed-request")
                 .body("detail", containsString("`forSeconds`"));
     }
@@ -139,7 +139,7 @@ class ExactInputTest {
                 "/mine | {'Blocks':2}",
                 "/mine | {'blocks':1} {'blocks':2}"
             })
-    void shouldNotMineByASlip(String path, String body) {
+    void shouldRefuseAMalformedMiningRequestAndMineNothing(String path, String body) {
         int height = given().get("/status").path("height");
 
         expectProblem(post("application/json", body.replace('\'', '"'), path), 400, "malformed-request");
@@ -160,7 +160,7 @@ class ExactInputTest {
                 "{'lossPercent':0.5}",
                 "{'lossPercent':5,'seed':''}"
             })
-    void shouldNotDisturbALinkByASlip(String body) {
+    void shouldRefuseAMalformedLinkFault(String body) {
         expectProblem(
                 given().contentType(ContentType.JSON)
                         .body(body.replace('\'', '"'))

@@ -12,38 +12,38 @@ import java.util.function.LongSupplier;
 final class ShownTransactions {
 
     /** Transactions sampled per second. */
-    static final int A_SECOND = 10;
+    static final int SAMPLES_PER_SECOND = 10;
 
     /** Chosen ones that are remembered: those of the last minute. */
-    private static final int MAX_REMEMBERED = 60 * A_SECOND;
+    private static final int MAX_SAMPLED_IDS = 60 * SAMPLES_PER_SECOND;
 
     private final LongSupplier nanoClock;
-    private final Map<String, Boolean> chosen = new LinkedHashMap<>();
-    private long windowNanos;
-    private int inWindow;
+    private final Map<String, Boolean> sampledIds = new LinkedHashMap<>();
+    private long windowStartNanos;
+    private int samplesInWindow;
 
     ShownTransactions(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        this.windowNanos = nanoClock.getAsLong();
+        this.windowStartNanos = nanoClock.getAsLong();
     }
 
     /** Whether this transaction is sampled. A sampled transaction stays sampled. */
     synchronized boolean isShown(String id) {
-        if (chosen.containsKey(id)) {
+        if (sampledIds.containsKey(id)) {
             return true;
         }
         long now = nanoClock.getAsLong();
-        if (now - windowNanos >= TimeUnit.SECONDS.toNanos(1)) {
-            windowNanos = now;
-            inWindow = 0;
+        if (now - windowStartNanos >= TimeUnit.SECONDS.toNanos(1)) {
+            windowStartNanos = now;
+            samplesInWindow = 0;
         }
-        if (inWindow >= A_SECOND) {
+        if (samplesInWindow >= SAMPLES_PER_SECOND) {
             return false;
         }
-        inWindow++;
-        chosen.put(id, true);
-        if (chosen.size() > MAX_REMEMBERED) {
-            chosen.remove(chosen.keySet().iterator().next());
+        samplesInWindow++;
+        sampledIds.put(id, true);
+        if (sampledIds.size() > MAX_SAMPLED_IDS) {
+            sampledIds.remove(sampledIds.keySet().iterator().next());
         }
         return true;
     }

@@ -115,7 +115,7 @@ public class AccountReader {
     public List<TransactionInfo> pending(String address) {
         String checked = chain.requireAddress(address);
         try {
-            return nodes.waitingWithOperationsOf(checked).reversed().stream()
+            return nodes.pendingTransactionsInvolving(checked).reversed().stream()
                     .limit(PAGE)
                     .toList();
         } catch (ProblemException e) {

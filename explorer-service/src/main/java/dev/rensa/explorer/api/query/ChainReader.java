@@ -209,7 +209,7 @@ public class ChainReader {
         ChainViews views = new ChainViews(cursor(), queries);
         return queries.transaction(id)
                 .map(views::transaction)
-                .or(() -> nodes.transaction(id).map(nodes::told))
+                .or(() -> nodes.transaction(id).map(nodes::toTransactionInfo))
                 .orElseThrow(() -> unknownTransaction(id));
     }
 

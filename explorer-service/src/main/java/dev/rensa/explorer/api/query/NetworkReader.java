@@ -151,7 +151,7 @@ public class NetworkReader {
                                 report.status().mempoolTransactions(),
                                 report.status().mempoolBytes()))
                         .toList(),
-                page.transactions().stream().map(questions::told).toList());
+                page.transactions().stream().map(questions::toTransactionInfo).toList());
     }
 
     /** Returns fee estimates. */

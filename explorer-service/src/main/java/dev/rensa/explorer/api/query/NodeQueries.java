@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public class NodeQueries {
 
     /** Maximum number of nodes that one request asks: a caller must not make the explorer ask a whole network. */
-    private static final int MAX_ASKED = 4;
+    private static final int MAX_NODES_ASKED = 4;
 
     /** Transactions of a mempool that are shown. */
     private static final int MEMPOOL_PAGE = 100;
@@ -66,9 +66,9 @@ public class NodeQueries {
     Optional<FinalityView> finality(BlockHash hash) {
         List<FinalityView> withoutVotes = new ArrayList<>();
         return firstAnswer(client -> {
-                    Optional<FinalityView> told = client.finality(hash);
-                    told.filter(view -> view.voters().isEmpty()).ifPresent(withoutVotes::add);
-                    return told.filter(view -> !view.voters().isEmpty());
+                    Optional<FinalityView> finality = client.finality(hash);
+                    finality.filter(view -> view.voters().isEmpty()).ifPresent(withoutVotes::add);
+                    return finality.filter(view -> !view.voters().isEmpty());
                 })
                 .map(Answer::value)
                 .or(() -> withoutVotes.stream().findFirst());
@@ -84,48 +84,49 @@ public class NodeQueries {
     }
 
     /** The first 1,000 that wait at the best node. */
-    public List<TransactionInfo> waiting(String order) {
+    public List<TransactionInfo> pendingTransactions(String order) {
         return transactions(require(client -> client.mempool(order, LONG_MEMPOOL_PAGE)));
     }
 
     /** The 1,000 waiting transactions with the highest fees; none if no node answers. */
-    List<TransactionInfo> waitingIfKnown() {
+    List<TransactionInfo> pendingTransactionsOrEmpty() {
         return firstAnswer(client -> Optional.of(client.mempool("fee", LONG_MEMPOOL_PAGE))).stream()
                 .flatMap(answer -> answer.value().transactions().stream())
-                .map(this::told)
+                .map(this::toTransactionInfo)
                 .toList();
     }
 
     /** The waiting transactions of an account at the best node: those that it sent, by nonce, then incoming ones. */
-    public List<TransactionInfo> waitingOf(String address) {
-        return waitingOf(address, waiting -> address.equals(waiting.recipient()));
+    public List<TransactionInfo> pendingTransactionsOf(String address) {
+        return pendingTransactionsOf(address, transaction -> address.equals(transaction.recipient()));
     }
 
     /** The same, also with the operations of others that name the account. */
-    List<TransactionInfo> waitingWithOperationsOf(String address) {
-        return waitingOf(
+    List<TransactionInfo> pendingTransactionsInvolving(String address) {
+        return pendingTransactionsOf(
                 address,
-                waiting -> address.equals(waiting.recipient())
-                        || Stream.ofNullable(waiting.operations())
+                transaction -> address.equals(transaction.recipient())
+                        || Stream.ofNullable(transaction.operations())
                                 .flatMap(List::stream)
-                                .anyMatch(it -> it.names(address)));
+                                .anyMatch(operation -> operation.names(address)));
     }
 
-    private List<TransactionInfo> waitingOf(String address, Predicate<TransactionInfo> incoming) {
+    private List<TransactionInfo> pendingTransactionsOf(String address, Predicate<TransactionInfo> incoming) {
         List<TransactionInfo> sent = transactions(require(client -> client.mempoolOf(address)));
         return Stream.concat(
                         sent.stream(),
-                        waitingIfKnown().stream()
-                                .filter(waiting -> incoming.test(waiting) && !address.equals(waiting.sender())))
+                        pendingTransactionsOrEmpty().stream()
+                                .filter(transaction ->
+                                        incoming.test(transaction) && !address.equals(transaction.sender())))
                 .toList();
     }
 
-    TransactionInfo told(TransactionView view) {
-        return ChainViews.told(view, queries);
+    TransactionInfo toTransactionInfo(TransactionView view) {
+        return ChainViews.fromNodeView(view, queries);
     }
 
     private List<TransactionInfo> transactions(MempoolPage page) {
-        return page.transactions().stream().map(this::told).toList();
+        return page.transactions().stream().map(this::toTransactionInfo).toList();
     }
 
     public FeesView fees() {
@@ -144,15 +145,15 @@ public class NodeQueries {
     }
 
     /** A request that a node may refuse. */
-    interface Refusable<T> {
-        T to(ObservedNode node) throws NodeRefusalException;
+    interface NodeRequest<T> {
+        T sendTo(ObservedNode node) throws NodeRefusalException;
     }
 
     /** Passes on the answer of the first node that gives one, or its refusal. */
-    <T> T ask(Refusable<T> request) {
+    <T> T ask(NodeRequest<T> request) {
         return require(client -> {
             try {
-                return request.to(client);
+                return request.sendTo(client);
             } catch (NodeRefusalException e) {
                 throw new ProblemException(e.problem());
             }
@@ -160,10 +161,10 @@ public class NodeQueries {
     }
 
     /** The answer of {@link #ask}, then those of the further nodes. These are asked only when the stream needs them. */
-    <T> Stream<T> askInTurn(Refusable<T> request) {
-        Stream<Answer<T>> further = answers(asked().stream().skip(1), client -> {
+    <T> Stream<T> askInTurn(NodeRequest<T> request) {
+        Stream<Answer<T>> further = answers(nodesToAsk().stream().skip(1), client -> {
             try {
-                return Optional.of(request.to(client));
+                return Optional.of(request.sendTo(client));
             } catch (NodeRefusalException e) {
                 return Optional.empty();
             }
@@ -184,18 +185,18 @@ public class NodeQueries {
     }
 
     /** The best few nodes, and the one with the oldest blocks. */
-    private List<NodeView> asked() {
+    private List<NodeView> nodesToAsk() {
         List<NodeView> all = directory.ownFirst();
         Optional<NodeView> oldest = all.stream()
                 .min(Comparator.comparingLong(
                         node -> node.report().orElseThrow().baseHeight()));
-        return Stream.concat(all.stream().limit(MAX_ASKED), oldest.stream())
+        return Stream.concat(all.stream().limit(MAX_NODES_ASKED), oldest.stream())
                 .distinct()
                 .toList();
     }
 
     private <T> Stream<Answer<T>> answers(Function<ObservedNode, Optional<T>> request) {
-        return answers(asked().stream(), request);
+        return answers(nodesToAsk().stream(), request);
     }
 
     /** Calls each node only when the stream needs its answer. */

@@ -156,7 +156,7 @@ public class Search {
                     .filter(term::matches)
                     .toList();
             return known.isEmpty() && !term.tail().isEmpty()
-                    ? nodes.waitingIfKnown().stream()
+                    ? nodes.pendingTransactionsOrEmpty().stream()
                             .map(TransactionInfo::recipient)
                             .filter(term::matches)
                     : known.stream();

@@ -127,7 +127,7 @@ public final class ChainViews {
     }
 
     /** A transaction as a node tells of it. */
-    public static TransactionInfo told(TransactionView view, ChainQueries queries) {
+    public static TransactionInfo fromNodeView(TransactionView view, ChainQueries queries) {
         return info(
                 view,
                 new TransactionInfo.TransactionStatus(

@@ -13,7 +13,7 @@ class ShownTransactionsTest {
 
     @Test
     void shouldChooseSomeASecondAndTellTheWholeWayOfThese() {
-        for (int i = 0; i < ShownTransactions.A_SECOND; i++) {
+        for (int i = 0; i < ShownTransactions.SAMPLES_PER_SECOND; i++) {
             assertThat(shown.isShown("transaction " + i)).isTrue();
         }
 

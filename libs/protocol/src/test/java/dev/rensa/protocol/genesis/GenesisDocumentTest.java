@@ -133,10 +133,10 @@ class GenesisDocumentTest {
                 "\"amount\": 5 | \"amount\": 5, \"memo\": 6 | line 18: `memo` is not a field",
                 "rns1p5az | rns1p5aq | line 17: `allocations[0].address`"
             })
-    void shouldRefuseASlipWithItsLine(String right, String slip, String message) {
+    void shouldRefuseATypoAndNameItsLine(String right, String typo, String message) {
         assertThat(BY_HAND).contains(right);
 
-        assertThatThrownBy(() -> GenesisDocument.parse(BY_HAND.replace(right, slip)))
+        assertThatThrownBy(() -> GenesisDocument.parse(BY_HAND.replace(right, typo)))
                 .isInstanceOf(InvalidGenesisException.class)
                 .hasMessageContaining(message);
     }

@@ -21,34 +21,35 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public final class CrossOrigins {
-    private static final String SETTING = "quarkus.http.cors.";
-    private static final int BEFORE_THE_GUARDS = -3_000;
+    private static final String SETTING_PREFIX = "quarkus.http.cors.";
+    private static final int ROUTE_ORDER_BEFORE_GUARDS = -3_000;
 
     private final boolean enabled;
-    private final List<String> origins;
-    private final boolean permitsAll;
-    private final List<Pattern> patterns;
-    private final boolean credentials;
+    private final List<String> allowedOrigins;
+    private final boolean allowsAnyOrigin;
+    private final List<Pattern> allowedPatterns;
+    private final boolean allowsCredentials;
     private final Optional<String> exposedHeaders;
 
     CrossOrigins(Config config) {
-        enabled = config.getOptionalValue(SETTING + "enabled", Boolean.class).orElse(false);
-        origins = config.getOptionalValues(SETTING + "origins", String.class)
+        enabled = config.getOptionalValue(SETTING_PREFIX + "enabled", Boolean.class)
+                .orElse(false);
+        allowedOrigins = config.getOptionalValues(SETTING_PREFIX + "origins", String.class)
                 .filter(_ -> enabled)
                 .orElse(List.of());
-        permitsAll = origins.equals(List.of("*")) || origins.equals(List.of("/.*/"));
-        patterns = origins.stream()
+        allowsAnyOrigin = allowedOrigins.equals(List.of("*")) || allowedOrigins.equals(List.of("/.*/"));
+        allowedPatterns = allowedOrigins.stream()
                 .filter(origin -> origin.matches("/.*/"))
                 .map(origin -> Pattern.compile(origin.substring(1, origin.length() - 1)))
                 .toList();
-        credentials = config.getOptionalValue(SETTING + "access-control-allow-credentials", Boolean.class)
-                .orElse(!permitsAll);
-        exposedHeaders = config.getOptionalValue(SETTING + "exposed-headers", String.class);
+        allowsCredentials = config.getOptionalValue(SETTING_PREFIX + "access-control-allow-credentials", Boolean.class)
+                .orElse(!allowsAnyOrigin);
+        exposedHeaders = config.getOptionalValue(SETTING_PREFIX + "exposed-headers", String.class);
     }
 
     /** A request of a permitted page counts as that of a program. */
     public RequestOrigin admit(RequestOrigin origin) {
-        return origin.page().filter(this::permits).isPresent()
+        return origin.page().filter(this::isAllowed).isPresent()
                 ? new RequestOrigin(origin.address(), origin.host(), Optional.empty(), origin.forwarded())
                 : origin;
     }
@@ -57,40 +58,44 @@ public final class CrossOrigins {
     public boolean isByWildcard(RequestOrigin origin) {
         return origin.isOfForeignPage()
                 && origin.page()
-                        .filter(page -> permits(page) && (page.equals("null") || !origins.contains(page)))
+                        .filter(originHeader -> isAllowed(originHeader)
+                                && (originHeader.equals("null") || !allowedOrigins.contains(originHeader)))
                         .isPresent();
     }
 
     void register(@Observes Router router) {
         if (enabled) {
-            router.route().order(BEFORE_THE_GUARDS).handler(this::prepare);
+            router.route().order(ROUTE_ORDER_BEFORE_GUARDS).handler(this::handleRequest);
         }
     }
 
-    private boolean permits(String page) {
-        return permitsAll
-                || origins.contains(page)
-                || patterns.stream().anyMatch(pattern -> pattern.matcher(page).matches());
+    private boolean isAllowed(String originHeader) {
+        return allowsAnyOrigin
+                || allowedOrigins.contains(originHeader)
+                || allowedPatterns.stream()
+                        .anyMatch(pattern -> pattern.matcher(originHeader).matches());
     }
 
-    private void prepare(RoutingContext context) {
+    private void handleRequest(RoutingContext context) {
         HttpServerRequest request = context.request();
-        String page = request.getHeader(HttpHeaders.ORIGIN);
-        if (page != null
+        String originHeader = request.getHeader(HttpHeaders.ORIGIN);
+        if (originHeader != null
                 && request.method().equals(HttpMethod.OPTIONS)
                 && request.headers().contains(HttpHeaders.ACCESS_CONTROL_REQUEST_METHOD)) {
             MethodGuard.markPreflight(context);
         }
-        context.addHeadersEndHandler(_ -> complete(context.response().headers(), page));
+        context.addHeadersEndHandler(_ -> addCorsHeaders(context.response().headers(), originHeader));
         context.next();
     }
 
     /** A permitted page may also read the refusal of a guard, such as 429. Caches must keep the origins apart. */
-    private void complete(MultiMap headers, @Nullable String page) {
+    private void addCorsHeaders(MultiMap headers, @Nullable String originHeader) {
         headers.add(HttpHeaders.VARY, HttpHeaders.ORIGIN);
-        if (page != null && permits(page) && !headers.contains(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN)) {
-            headers.set(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, page);
-            headers.set(HttpHeaders.ACCESS_CONTROL_ALLOW_CREDENTIALS, Boolean.toString(credentials));
+        if (originHeader != null
+                && isAllowed(originHeader)
+                && !headers.contains(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN)) {
+            headers.set(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, originHeader);
+            headers.set(HttpHeaders.ACCESS_CONTROL_ALLOW_CREDENTIALS, Boolean.toString(allowsCredentials));
             exposedHeaders.ifPresent(names -> headers.set(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, names));
         }
     }

@@ -19,8 +19,8 @@ class BuildLockTest {
     @ValueSource(strings = {"build_maven package", "build_prepare; maven_run"})
     void shouldExcludeOtherBuildsUntilTheHolderEnds(String holder) throws IOException {
         assertThat(run("""
-                (maven_run() { pause; }; %s) &
-                await began
+                (maven_run() { block_until_finish; }; %s) &
+                await_file began
                 (build_maven second) || true
                 touch finish; wait
                 build_maven third
@@ -30,8 +30,8 @@ class BuildLockTest {
     @Test
     void shouldStayLockedWhileMavenOutlivesItsCommand() throws IOException {
         assertThat(run("""
-                (maven_run() { pause; }; build_prepare; build_maven test; true) &
-                await began
+                (maven_run() { block_until_finish; }; build_prepare; build_maven test; true) &
+                await_file began
                 kill -KILL $!; wait
                 (build_maven second) || true
                 touch finish
@@ -52,8 +52,8 @@ class BuildLockTest {
     @Test
     void shouldNotDelayTheCommandLineDuringTests() throws IOException {
         assertThat(run("""
-                (build_prepare; build_alone pause; true) &
-                await began
+                (build_prepare; build_alone block_until_finish; true) &
+                await_file began
                 (build_wait; echo balance) || true
                 (build_is_stale() { false; }; build_if_needed; echo up) || true
                 touch finish; wait
@@ -61,28 +61,28 @@ class BuildLockTest {
     }
 
     @Test
-    void shouldAdmitOneOfTwoThatHaveSeenTheSameDeadHolder() throws IOException {
+    void shouldGiveAStaleLockToOnlyOneOfTwoRacingBuilds() throws IOException {
         assertThat(run("""
                 (build_hold)
                 # This one is about to remove the dead holder's file when the other one takes the lock.
-                (rm() { touch seen; await began; command rm "$@"; }; build_maven slow) &
+                (rm() { touch seen; await_file began; command rm "$@"; }; build_maven slow) &
                 slow=$!
-                await seen
-                build_alone pause &
+                await_file seen
+                build_alone block_until_finish &
                 wait "$slow" || true
                 touch finish; wait
                 """)).isEqualTo("waits");
     }
 
     @Test
-    void shouldTellAServiceFromAnotherProgramWithItsNumber() throws IOException {
+    void shouldNotMistakeAReusedPidForARunningService() throws IOException {
         assertThat(run("""
                 mkdir run
                 echo $$ >run/node-1.pid
                 build_network_runs || echo stopped
                 sh -c 'touch began; until [ -e finish ]; do sleep 0.05; done' -Drensa.wallet.data-dir=data &
                 echo $! >run/wallet.pid
-                await began
+                await_file began
                 ! build_network_runs || echo runs
                 touch finish; wait
                 build_network_runs || echo stopped
@@ -90,13 +90,13 @@ class BuildLockTest {
     }
 
     @Test
-    void shouldKnowTheNetworkOfAnotherFolderThatRunsOnItsJars() throws IOException {
+    void shouldDetectANetworkOfAnotherHomeThatUsesTheCheckoutsJars() throws IOException {
         assertThat(run("""
                 mkdir -p second/run
                 (home=$root/second; build_note_network)
                 sh -c 'touch began; until [ -e finish ]; do sleep 0.05; done' -Drensa.data-dir=data "$root/node.jar" &
                 echo $! >second/run/node-1.pid
-                await began
+                await_file began
                 ! build_network_runs || echo "$build_stop_command"
                 touch finish; wait
                 build_network_runs || echo stopped
@@ -110,8 +110,8 @@ class BuildLockTest {
                 exec 2>errors
                 maven_run() { echo "maven $*"; }
                 sleep() { echo waits; exit 1; }
-                await() { until [ -e "$1" ] || [ ! -e script ]; do command sleep 0.05; done; }
-                pause() { touch began; await finish; }
+                await_file() { until [ -e "$1" ] || [ ! -e script ]; do command sleep 0.05; done; }
+                block_until_finish() { touch began; await_file finish; }
                 """ + lines)
                 .output()
                 .strip();

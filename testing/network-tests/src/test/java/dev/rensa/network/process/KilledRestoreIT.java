@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class KilledRestoreIT {
 
-    private final int offset = LocalPorts.freeOffset();
+    private final int portOffset = LocalPorts.freeOffset();
 
     @TempDir
     Path home;
@@ -31,25 +31,25 @@ class KilledRestoreIT {
     private RensaScript rensa;
 
     @AfterEach
-    void leaveNothingBehind() {
+    void deleteNetwork() {
         rensa.run("reset", "--yes");
     }
 
     @Test
-    void shouldKeepTheLedgerWhereverItIsKilledAndSucceedWhenItIsRepeated() throws Exception {
+    void shouldKeepTheLedgerAndAllowARetryAfterAKillAtEachStep() throws Exception {
         rensa = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
                 .with("RENSA_HOME", home);
         String backup = work.resolve("backup").toString();
-        assertThat(done("up", "--no-build", "--quorum=1", "--nodes=2", "--port-offset=" + offset))
+        assertThat(runSuccessfully("up", "--no-build", "--quorum=1", "--nodes=2", "--port-offset=" + portOffset))
                 .contains("1 voting and 1 following");
-        done("wallet", "create", "before", "--coins", "5");
-        done("backup", backup);
-        done("wallet", "create", "after", "--coins", "7");
+        runSuccessfully("wallet", "create", "before", "--coins", "5");
+        runSuccessfully("backup", backup);
+        runSuccessfully("wallet", "create", "after", "--coins", "7");
         String tip = node(1).status().tip();
-        refuseADamagedBackupWhileTheNetworkRuns();
-        done("down");
+        assertDamagedBackupIsRefusedWithoutDowntime();
+        runSuccessfully("down");
         // A node that starts alone would wait for the peer that it remembers.
         shell("rm -f \"$1\"/node-*/peers");
         shell("cp -R \"$1\" home-before && cp -R backup backup-before");
@@ -57,62 +57,62 @@ class KilledRestoreIT {
         int step = 1;
         for (; KilledCommand.runUntil(step, rensa, "restore", backup, "--yes"); step++) {
             // The operator either repeats the command, or starts the nodes.
-            String repeated = done("restore", backup, "--yes");
+            String repeated = runSuccessfully("restore", backup, "--yes");
             assertThat(repeated).as("repeated after step " + step).contains("The chain is restored.");
             assertThat(home.resolve("node-2/chain")).doesNotExist();
-            requireBlock(tip, step);
+            assertValidatorHasBlock(tip, step);
 
-            goBack();
+            resetToStateBeforeRestore();
             KilledCommand.runUntil(step, rensa, "restore", backup, "--yes");
-            requireBlock(tip, step);
+            assertValidatorHasBlock(tip, step);
             assertThat(Files.exists(home.resolve("network/trusted-block")))
                     .as("all nodes are restored after step %d, or none", step)
                     .isEqualTo(!Files.exists(home.resolve("node-2/chain")));
-            goBack();
+            resetToStateBeforeRestore();
         }
 
         assertThat(step - 1).as("the steps at which it was killed").isEqualTo(12);
-        done("start", "node-1");
+        runSuccessfully("start", "node-1");
         // With a running network, the stop lies between these two steps.
         KilledCommand.runUntil(3, rensa, "restore", backup, "--yes");
-        assertThat(done("status")).containsPattern("node-1 .* is healthy");
+        assertThat(runSuccessfully("status")).containsPattern("node-1 .* is healthy");
         KilledCommand.runUntil(4, rensa, "restore", backup, "--yes");
-        assertThat(done("status")).doesNotContain("is healthy");
-        assertThat(done("restore", backup, "--yes"))
+        assertThat(runSuccessfully("status")).doesNotContain("is healthy");
+        assertThat(runSuccessfully("restore", backup, "--yes"))
                 .contains("wallet     is healthy")
                 .doesNotContain("./rensa demo");
-        done("pay", "6", "--from", "after", "--to", "before");
+        runSuccessfully("pay", "6", "--from", "after", "--to", "before");
         Await.until(
                 "the follower has the ledger",
                 Duration.ofMinutes(2),
-                () -> done("status"),
+                () -> runSuccessfully("status"),
                 () -> node(2).block(tip).isPresent());
     }
 
-    private void refuseADamagedBackupWhileTheNetworkRuns() {
+    private void assertDamagedBackupIsRefusedWithoutDowntime() {
         shell("cp -R backup damaged && for file in damaged/*.rensa; do echo damaged >\"$file\"; done");
 
         var outcome = rensa.run("restore", work.resolve("damaged").toString(), "--yes");
 
         assertThat(outcome.output()).contains("Nothing was restored");
         assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(done("status")).doesNotContain("is down");
+        assertThat(runSuccessfully("status")).doesNotContain("is down");
     }
 
-    private void goBack() {
+    private void resetToStateBeforeRestore() {
         shell("rm -r \"$1\" backup && cp -R home-before \"$1\" && cp -R backup-before backup");
     }
 
-    private void requireBlock(String hash, int step) {
-        done("start", "node-1");
+    private void assertValidatorHasBlock(String hash, int step) {
+        runSuccessfully("start", "node-1");
         assertThat(node(1).block(hash).map(BlockView::canonical))
                 .as("the last payment after step " + step)
                 .contains(true);
-        done("kill", "node-1");
+        runSuccessfully("kill", "node-1");
     }
 
     private NodeClient node(int number) {
-        return new NodeClient("node-" + number, URI.create("http://127.0.0.1:" + (8080 + number + offset)));
+        return new NodeClient("node-" + number, URI.create("http://127.0.0.1:" + (8080 + number + portOffset)));
     }
 
     /** Runs a line in the working folder. Its first argument is the network's folder. */
@@ -122,7 +122,7 @@ class KilledRestoreIT {
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
     }
 
-    private String done(String... arguments) {
+    private String runSuccessfully(String... arguments) {
         var outcome = rensa.run(arguments);
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
         return outcome.output();
