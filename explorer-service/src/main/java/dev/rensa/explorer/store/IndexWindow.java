@@ -7,10 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the index's old blocks. Accounts and holdings are sums, and past balances count back from them, so both stay
- * right. The window begins at a midnight in UTC, so that it stands still while a statement is read page by page.
+ * The retention period of the index: older blocks and their transactions are pruned. Balances stay correct, because the
+ * index stores current totals and computes past balances backwards from these totals. The window starts at midnight
+ * UTC, so that its start does not move while a client pages through a statement.
  *
- * @param length how long blocks are kept at least; null for always
+ * @param length the minimum time for which blocks are kept; null keeps all blocks
  */
 public record IndexWindow(@Nullable Duration length) {
 
@@ -18,15 +19,19 @@ public record IndexWindow(@Nullable Duration length) {
 
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
-    /** Blocks and transactions that a step deletes beyond twice its new ones. A backlog must not delay the index. */
+    /**
+     * A write prunes about twice as many rows as it adds, plus this number. The limit keeps a backlog of old blocks
+     * from delaying the indexing.
+     */
     private static final int EXTRA_ROWS_PER_WRITE = 1_000;
 
     private record StoredBlock(long height, long timeMillis, int transactions) {}
 
     /**
-     * Keeps the last block before the window, because the window's opening balances are those after it.
+     * Deletes one batch of old blocks. The last block before the window stays, because the balances after that block
+     * are the window's opening balances.
      *
-     * @param addedRows the blocks and transactions that this write has added
+     * @param addedRows the number of blocks and transactions that this write has added
      */
     void prune(Sql sql, long tipMillis, int addedRows) throws SQLException {
         if (length == null) {
@@ -37,7 +42,7 @@ public record IndexWindow(@Nullable Duration length) {
             return;
         }
         int rowBudget = 2 * addedRows + EXTRA_ROWS_PER_WRITE;
-        // The tip is within the window, so a list that ends earlier is longer than the budget.
+        // The loop stays within this list: it reaches the tip, which is inside the window, or uses up the budget.
         List<StoredBlock> blocks = oldestBlocks(sql, rowBudget + 2);
         AssetIndexWriter assets = new AssetIndexWriter(sql);
         int firstKept = 0;
@@ -52,7 +57,7 @@ public record IndexWindow(@Nullable Duration length) {
         sql.updateWithFreshPlan("DELETE FROM transfer WHERE place < ?", Place.of(oldestKept.height(), 0));
         sql.updateWithFreshPlan("DELETE FROM block WHERE height < ?", oldestKept.height());
         if (blocks.get(firstKept + 1).timeMillis() >= windowStartMillis) {
-            // These have no index by age, and are deleted once a day.
+            // Balance marks and lots have no index by age, so only the last batch of a day deletes them.
             sql.update("DELETE FROM balance_mark WHERE height < ?", oldestKept.height());
             new LotWriter(sql).forgetExpired(oldestKept.timeMillis());
         }

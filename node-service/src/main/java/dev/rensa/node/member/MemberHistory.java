@@ -10,9 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Recognises a list of members that is older than the one in force, or was made from such a list.
+ * Detects a rollback of the member list, which would admit removed members again. A list is outdated if its revision is
+ * lower than the current one, or if it still names a removed member. The history is stored as comments in the node's
+ * copy of the list.
  *
- * @param removalRevisions for each removed key in hexadecimal, the first revision in force without it
+ * @param revision the revision of the current list
+ * @param removalRevisions for each removed member's key in hexadecimal, the first revision without that member
  */
 record MemberHistory(long revision, Map<String, Long> removalRevisions) {
 
@@ -36,7 +39,11 @@ record MemberHistory(long revision, Map<String, Long> removalRevisions) {
         return ListRevision.set(list + comments, revision);
     }
 
-    /** Why a list with this text is an earlier one, and what to do. */
+    /**
+     * Tells the operator why a new list is outdated, and what to do; empty if the list is acceptable.
+     *
+     * @param text the list's file, whose comments have the revisions
+     */
     Optional<String> rollbackReason(MemberList list, String text) {
         String advice = ", as after a rollback. Install the present list. If this list is right, ";
         if (ListRevision.of(text) < revision) {
@@ -50,12 +57,13 @@ record MemberHistory(long revision, Map<String, Long> removalRevisions) {
                         + "add that member again with `rensa members add`.");
     }
 
+    /** A removed member may return only with an entry that was added after the removal. */
     private boolean isStillRemoved(PublicKey key, String text) {
         Long removalRevision = removalRevisions.get(key.toHex());
         return removalRevision != null && ListRevision.addedIn(text, key) <= removalRevision;
     }
 
-    /** The history after one list has replaced another. */
+    /** Records the members that the next list removes, and clears the removals of those that it adds again. */
     MemberHistory afterReplacement(MemberList former, MemberList next, long nextRevision) {
         Map<String, Long> removals = new TreeMap<>(removalRevisions);
         former.members().forEach(member -> removals.put(member.key().toHex(), nextRevision));

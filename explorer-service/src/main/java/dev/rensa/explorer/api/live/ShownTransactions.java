@@ -11,10 +11,9 @@ import java.util.function.LongSupplier;
  */
 final class ShownTransactions {
 
-    /** Transactions sampled per second. */
     static final int SAMPLES_PER_SECOND = 10;
 
-    /** Chosen ones that are remembered: those of the last minute. */
+    /** Enough for the samples of the last minute. */
     private static final int MAX_SAMPLED_IDS = 60 * SAMPLES_PER_SECOND;
 
     private final LongSupplier nanoClock;

@@ -30,14 +30,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Requests that only a node can answer. They go to a few nodes, the own or best one first, until one knows. */
+/**
+ * Queries that the explorer's index cannot answer, such as those for pending transactions. Each query tries a few nodes
+ * in turn until one has the answer. The preferred node is the operator's own, or else the one with the best chain.
+ */
 @ApplicationScoped
 public class NodeQueries {
 
     /** Maximum number of nodes that one request asks: a caller must not make the explorer ask a whole network. */
     private static final int MAX_NODES_ASKED = 4;
 
-    /** Transactions of a mempool that are shown. */
+    /** The number of pending transactions in the overview of a mempool. */
     private static final int MEMPOOL_PAGE = 100;
 
     /** The maximum page size of a node. */
@@ -78,17 +81,17 @@ public class NodeQueries {
         return firstAnswer(client -> client.receipt(id)).map(Answer::value);
     }
 
-    /** The head of the best node's mempool. */
+    /** The pending transactions with the highest fees in the preferred node's mempool. */
     Optional<Answer<MempoolPage>> mempool() {
         return firstAnswer(client -> Optional.of(client.mempool("fee", MEMPOOL_PAGE)));
     }
 
-    /** The first 1,000 that wait at the best node. */
+    /** The first 1,000 pending transactions of the preferred node, ordered by {@code fee} or {@code arrival}. */
     public List<TransactionInfo> pendingTransactions(String order) {
         return transactions(require(client -> client.mempool(order, LONG_MEMPOOL_PAGE)));
     }
 
-    /** The 1,000 waiting transactions with the highest fees; none if no node answers. */
+    /** The 1,000 pending transactions with the highest fees; none if no node answers. */
     List<TransactionInfo> pendingTransactionsOrEmpty() {
         return firstAnswer(client -> Optional.of(client.mempool("fee", LONG_MEMPOOL_PAGE))).stream()
                 .flatMap(answer -> answer.value().transactions().stream())
@@ -96,12 +99,12 @@ public class NodeQueries {
                 .toList();
     }
 
-    /** The waiting transactions of an account at the best node: those that it sent, by nonce, then incoming ones. */
+    /** An account's pending transactions: the outgoing ones by nonce, then the incoming ones. */
     public List<TransactionInfo> pendingTransactionsOf(String address) {
         return pendingTransactionsOf(address, transaction -> address.equals(transaction.recipient()));
     }
 
-    /** The same, also with the operations of others that name the account. */
+    /** An account's pending transactions, including other senders' asset operations that name the account. */
     List<TransactionInfo> pendingTransactionsInvolving(String address) {
         return pendingTransactionsOf(
                 address,
@@ -133,7 +136,7 @@ public class NodeQueries {
         return require(ObservedNode::fees);
     }
 
-    /** What some nodes say of a transaction; those that do not answer are left out. */
+    /** Each asked node's explanation of a transaction's state. Unavailable nodes are left out. */
     List<Answer<ExplanationView>> explanations(TransactionId id) {
         return answers(client -> Optional.of(client.explain(id))).toList();
     }
@@ -149,7 +152,7 @@ public class NodeQueries {
         T sendTo(ObservedNode node) throws NodeRefusalException;
     }
 
-    /** Passes on the answer of the first node that gives one, or its refusal. */
+    /** Returns the first available node's answer. A refusal becomes a {@link ProblemException}. */
     <T> T ask(NodeRequest<T> request) {
         return require(client -> {
             try {
@@ -160,7 +163,7 @@ public class NodeQueries {
         });
     }
 
-    /** The answer of {@link #ask}, then those of the further nodes. These are asked only when the stream needs them. */
+    /** The answer of {@link #ask}, then the answers of the other nodes, which are fetched lazily. */
     <T> Stream<T> askInTurn(NodeRequest<T> request) {
         Stream<Answer<T>> further = answers(nodesToAsk().stream().skip(1), client -> {
             try {
@@ -184,7 +187,7 @@ public class NodeQueries {
         return answers(request).findFirst();
     }
 
-    /** The best few nodes, and the one with the oldest blocks. */
+    /** The first few nodes by preference, and the node with the longest history. */
     private List<NodeView> nodesToAsk() {
         List<NodeView> all = directory.ownFirst();
         Optional<NodeView> oldest = all.stream()
@@ -211,6 +214,6 @@ public class NodeQueries {
         });
     }
 
-    /** An answer and who gave it. */
+    /** An answer and the node that gave it. */
     record Answer<T>(NodeView node, T value) {}
 }

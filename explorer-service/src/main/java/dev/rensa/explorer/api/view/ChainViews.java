@@ -126,7 +126,7 @@ public final class ChainViews {
                 queries);
     }
 
-    /** A transaction as a node tells of it. */
+    /** Converts a transaction from a node's API. */
     public static TransactionInfo fromNodeView(TransactionView view, ChainQueries queries) {
         return info(
                 view,

@@ -16,8 +16,9 @@ import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The origins that {@code quarkus.http.cors.*} permits. Quarkus' own filter answers preflights and checks methods. It
- * runs after the guards, so they ask this class.
+ * The CORS origins that {@code quarkus.http.cors.*} allows. Quarkus' CORS filter answers preflight requests and checks
+ * methods. Our request guards, such as the check against cross-site requests, run before that filter. They therefore
+ * ask this class whether an origin is allowed.
  */
 @Singleton
 public final class CrossOrigins {
@@ -47,14 +48,17 @@ public final class CrossOrigins {
         exposedHeaders = config.getOptionalValue(SETTING_PREFIX + "exposed-headers", String.class);
     }
 
-    /** A request of a permitted page counts as that of a program. */
+    /** Drops an allowed CORS origin, so that the guards treat the request like one from a non-browser client. */
     public RequestOrigin admit(RequestOrigin origin) {
         return origin.page().filter(this::isAllowed).isPresent()
                 ? new RequestOrigin(origin.address(), origin.host(), Optional.empty(), origin.forwarded())
                 : origin;
     }
 
-    /** Whether a foreign page is permitted without being named. Any page can give itself the origin {@code null}. */
+    /**
+     * Whether a cross-origin request is allowed only by a wildcard or a pattern. The origin {@code null} counts as a
+     * wildcard even if it is listed, because any web page can send it.
+     */
     public boolean isByWildcard(RequestOrigin origin) {
         return origin.isOfForeignPage()
                 && origin.page()
@@ -88,7 +92,10 @@ public final class CrossOrigins {
         context.next();
     }
 
-    /** A permitted page may also read the refusal of a guard, such as 429. Caches must keep the origins apart. */
+    /**
+     * Adds the CORS headers if a guard has answered before Quarkus' filter, so that the browser can read a refusal such
+     * as 429. {@code Vary} keeps HTTP caches from serving one origin's response to another.
+     */
     private void addCorsHeaders(MultiMap headers, @Nullable String originHeader) {
         headers.add(HttpHeaders.VARY, HttpHeaders.ORIGIN);
         if (originHeader != null

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who may build in a checkout. A shell that would wait ends instead, and says so. */
+/**
+ * The lock in {@code scripts/build.sh} that permits one build per checkout, and the detection of running services whose
+ * jars a build would replace.
+ */
 class BuildLockTest {
 
     @TempDir
@@ -64,7 +67,7 @@ class BuildLockTest {
     void shouldGiveAStaleLockToOnlyOneOfTwoRacingBuilds() throws IOException {
         assertThat(run("""
                 (build_hold)
-                # This one is about to remove the dead holder's file when the other one takes the lock.
+                # The slow build is about to remove the stale lock file when the other build takes the lock.
                 (rm() { touch seen; await_file began; command rm "$@"; }; build_maven slow) &
                 slow=$!
                 await_file seen
@@ -103,6 +106,11 @@ class BuildLockTest {
                 """)).endsWith("/second ./rensa down\nstopped");
     }
 
+    /**
+     * Runs a script with stubs. Maven only prints its arguments. A command that would wait for the lock prints {@code
+     * waits} and exits. {@code block_until_finish} stands for a long build: it creates the file {@code began}, and ends
+     * when the file {@code finish} exists.
+     */
     private String run(String lines) throws IOException {
         return ScriptParts.run(checkout, "console maven build", """
                 root=$home

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ./rensa restore} with a validator and a follower, when the backup is damaged or the command is killed. */
+/**
+ * Crash safety of {@code ./rensa restore}, with a validator (node-1) and a follower (node-2). The command is killed at
+ * each of its steps. The ledger must keep a payment that is newer than the backup, and a retry must succeed.
+ */
 @Tag("long")
 class KilledRestoreIT {
 
@@ -56,12 +59,13 @@ class KilledRestoreIT {
 
         int step = 1;
         for (; KilledCommand.runUntil(step, rensa, "restore", backup, "--yes"); step++) {
-            // The operator either repeats the command, or starts the nodes.
+            // First case: after the kill, the operator repeats the restore.
             String repeated = runSuccessfully("restore", backup, "--yes");
             assertThat(repeated).as("repeated after step " + step).contains("The chain is restored.");
             assertThat(home.resolve("node-2/chain")).doesNotExist();
             assertValidatorHasBlock(tip, step);
 
+            // Second case: after the same kill, the operator starts the validator.
             resetToStateBeforeRestore();
             KilledCommand.runUntil(step, rensa, "restore", backup, "--yes");
             assertValidatorHasBlock(tip, step);
@@ -71,9 +75,9 @@ class KilledRestoreIT {
             resetToStateBeforeRestore();
         }
 
-        assertThat(step - 1).as("the steps at which it was killed").isEqualTo(12);
+        assertThat(step - 1).as("the steps at which the restore was killed").isEqualTo(12);
         runSuccessfully("start", "node-1");
-        // With a running network, the stop lies between these two steps.
+        // The restore stops a running network between steps 3 and 4.
         KilledCommand.runUntil(3, rensa, "restore", backup, "--yes");
         assertThat(runSuccessfully("status")).containsPattern("node-1 .* is healthy");
         KilledCommand.runUntil(4, rensa, "restore", backup, "--yes");
@@ -115,7 +119,7 @@ class KilledRestoreIT {
         return new NodeClient("node-" + number, URI.create("http://127.0.0.1:" + (8080 + number + portOffset)));
     }
 
-    /** Runs a line in the working folder. Its first argument is the network's folder. */
+    /** Runs a shell command in the working folder. {@code $1} is the network's folder. */
     private void shell(String line) {
         var outcome =
                 RensaScript.at(Path.of("/bin/sh")).run("-c", "cd \"$0\" && " + line, work.toString(), home.toString());
