@@ -72,8 +72,9 @@ class MixedReplicasIT {
                     ReleasedShop shop = new ReleasedShop(data, first);
                     BalancedTills tills =
                             new BalancedTills(data.expected().path("tillKey").asText())) {
-                moveData(checkout, network, first);
                 network.start(network.nodes().size());
+                migrateData(checkout, network);
+                moveData(checkout, network, first);
                 for (LocalWallet replica : List.of(first, second)) {
                     replica.startFrom(checkout);
                     tills.add(replica);
@@ -122,6 +123,14 @@ class MixedReplicasIT {
                 "rensa.wallet.master-secret-file",
                 home.resolve("wallet/master.secret").toString());
         return shared;
+    }
+
+    /** The data is older than the last release, which backs up only a database that it has migrated. */
+    private static void migrateData(Path checkout, LocalNetwork network) {
+        try (LocalWallet wallet = new LocalWallet(network, "wallet", Map.of())) {
+            wallet.startFrom(checkout);
+            wallet.awaitReady();
+        }
     }
 
     /** The release itself moves its data to PostgreSQL, so that the tables are its own. */
