@@ -8,8 +8,4 @@ final class StoryFailedException extends Exception {
     StoryFailedException(String message) {
         super(message);
     }
-
-    StoryFailedException(String message, Throwable cause) {
-        super(message, cause);
-    }
 }

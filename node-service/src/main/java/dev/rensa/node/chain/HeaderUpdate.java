@@ -63,10 +63,6 @@ final class HeaderUpdate {
         lostTips.add(hash);
     }
 
-    boolean isEmpty() {
-        return staged.isEmpty();
-    }
-
     /** The batch for data that must be stored together with the headers. */
     StorageBatch batch() {
         return batch;

@@ -21,8 +21,4 @@ final class HeldBytes {
     synchronized void release(long bytes) {
         used -= bytes;
     }
-
-    synchronized long used() {
-        return used;
-    }
 }

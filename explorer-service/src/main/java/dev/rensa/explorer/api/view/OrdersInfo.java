@@ -6,10 +6,6 @@ import java.util.List;
 /** The result of a command. */
 public record OrdersInfo(boolean done, List<OrderReport> orders, List<String> bridges) {
 
-    static OrdersInfo of(List<OrderReport> orders) {
-        return of(orders, List.of());
-    }
-
     public static OrdersInfo of(List<OrderReport> orders, List<String> bridges) {
         return new OrdersInfo(orders.stream().allMatch(OrderReport::done), orders, bridges);
     }

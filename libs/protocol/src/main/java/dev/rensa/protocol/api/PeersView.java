@@ -78,6 +78,37 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
                     foundBy,
                     null);
         }
+
+        /** A peer as releases before 0.4 describe it. */
+        public PeerView(
+                String nodeKey,
+                String name,
+                String address,
+                String direction,
+                long connectedSinceMillis,
+                long height,
+                String tip,
+                String work,
+                @Nullable Double latencyMillis,
+                long bytesIn,
+                long bytesOut,
+                int score) {
+            this(
+                    nodeKey,
+                    name,
+                    address,
+                    direction,
+                    connectedSinceMillis,
+                    height,
+                    tip,
+                    work,
+                    latencyMillis,
+                    bytesIn,
+                    bytesOut,
+                    score,
+                    null,
+                    null);
+        }
     }
 
     /**

@@ -34,10 +34,6 @@ final class BodyMemory {
         return new MinimumPace(MIN_BYTES_PER_SECOND, GRACE_MILLIS, nowMillis);
     }
 
-    long capacity() {
-        return capacity;
-    }
-
     /**
      * Whether enough memory is free. A refusal is recorded.
      *

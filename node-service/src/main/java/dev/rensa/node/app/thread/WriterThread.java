@@ -68,7 +68,6 @@ public final class WriterThread implements Executor, Timers {
     private volatile long taskBeganNanos;
 
     private volatile boolean stopped;
-    private volatile @Nullable Throwable failure;
 
     private record Deadline(long nanos, long number) implements Comparable<Deadline> {
         @Override
@@ -200,12 +199,6 @@ public final class WriterThread implements Executor, Timers {
         return !thread.isAlive();
     }
 
-    /** Why it stopped, if it failed. */
-    @Nullable
-    Throwable failure() {
-        return failure;
-    }
-
     /**
      * Stops after the current task. One last task runs, and queued tasks are dropped as in a crash. A stop therefore
      * takes two tasks, regardless of the queue's length. After a failure the last task does not run.
@@ -289,7 +282,6 @@ public final class WriterThread implements Executor, Timers {
     }
 
     private void fail(Throwable cause) {
-        failure = cause;
         stopped = true;
         own.clear();
         onFailure.accept(cause);

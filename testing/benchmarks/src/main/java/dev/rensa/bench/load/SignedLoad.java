@@ -63,10 +63,6 @@ public final class SignedLoad {
         return batchSize;
     }
 
-    public int total() {
-        return batches.length * batchSize;
-    }
-
     /** The packed transfers of a batch; not to be modified. */
     public byte[] batch(int index) {
         return batches[index];
