@@ -32,7 +32,7 @@ public record WebhookEndpoint(JsonObject json) {
         return json.texts("types");
     }
 
-    /** The secret with which requests are signed. Only the answer to its creation has it. */
+    /** The secret with which requests are signed. Only the answers to its creation and replacement have it. */
     public Optional<String> secret() {
         return json.findText("secret");
     }

@@ -41,6 +41,8 @@ class LateNodeIT {
 
             wallet.awaitReady();
             explorer.awaitReady();
+            wallet.awaitAllWorkDone();
+            explorer.awaitAllWorkDone();
         }
     }
 

@@ -74,6 +74,7 @@ class PoorLinesIT {
                             .sorted()
                             .toList()
                             .equals(List.of("absent", "active", "connected", "connected")));
+            late.awaitAllWorkDone();
         }
     }
 

@@ -242,13 +242,13 @@ class LibraryIT {
         EventSelection selection = EventSelection.receivedFinal().wallet(hanako.id());
         BlockingQueue<RensaEvent> delivered = new LinkedBlockingQueue<>();
         HttpServer shop = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        WebhookEndpoint hook = rensa.webhooks()
-                .create(
-                        "shop",
-                        URI.create("http://127.0.0.1:" + shop.getAddress().getPort() + "/"),
-                        selection);
-        WebhookVerifier webhooks = WebhookVerifier.of(hook.secret().orElseThrow());
-        shop.createContext("/", request -> {
+        URI site = URI.create("http://127.0.0.1:" + shop.getAddress().getPort());
+        WebhookEndpoint hook = rensa.webhooks().create("shop", site.resolve("/mistyped"), selection);
+        rensa.webhooks().changeUrl(hook.id(), site.resolve("/events"));
+        String secret = rensa.webhooks().replaceSecret(hook.id()).secret().orElseThrow();
+        assertThat(secret).isNotEqualTo(hook.secret().orElseThrow());
+        WebhookVerifier webhooks = WebhookVerifier.of(secret);
+        shop.createContext("/events", request -> {
             delivered.add(webhooks.verify(
                     request.getRequestHeaders()::getFirst,
                     request.getRequestBody().readAllBytes()));

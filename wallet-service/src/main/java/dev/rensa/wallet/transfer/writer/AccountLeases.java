@@ -5,7 +5,6 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -28,9 +27,8 @@ public final class AccountLeases {
         this.replica = replica;
     }
 
-    /** Joins the other processes and takes every free account that has open transfers. */
-    static AccountLeases join(BlockHash network, LeaseStore leaseStore, ReplicaId replica, Duration lease) {
-        leaseStore.join(replica, lease);
+    /** Takes every free account that has open transfers, for a replica that has joined. */
+    static AccountLeases take(BlockHash network, LeaseStore leaseStore, ReplicaId replica) {
         AccountLeases leases = new AccountLeases(network, leaseStore, replica);
         leases.adopt();
         return leases;

@@ -377,10 +377,12 @@ public final class TransferWriter implements AutoCloseable {
             if (current != null) {
                 phase.begin();
             }
-            leave();
             ReplicaId fresh = ReplicaId.fresh();
+            // The former id is kept while the database is down. Otherwise its accounts would wait for its lease.
+            leaseStore.join(fresh, lease);
+            leave();
             replica = fresh;
-            AccountLeases leases = AccountLeases.join(network, leaseStore, fresh, lease);
+            AccountLeases leases = AccountLeases.take(network, leaseStore, fresh);
             current = WriterState.load(
                     new TransferJournal(network, store, fresh, ids, clock, listeners),
                     leases,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.Suspension;
@@ -190,6 +191,30 @@ class ReplicasTest {
             for (long nonce = 0; nonce < 22; nonce++) {
                 assertThat(chain.submittedFor(faucet.key(), nonce)).hasSize(1);
             }
+        }
+    }
+
+    @Test
+    void shouldNotWaitForItsOwnLeaseAfterAnOutageOfTheDatabase() {
+        Suspension outage = new Suspension();
+        try (WalletBench bench = bench(outage.before(database))) {
+            Account faucet = bench.faucet();
+            bench.round();
+            bench.pay(faucet, RECIPIENT, 1, "before").join();
+            bench.database().update("UPDATE replica SET lease_millis = 3600000, expires_at = expires_at + 3600000");
+
+            outage.setRefusing(true);
+            // The first failure discards the writer's state, and the second one is the attempt to load it again.
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThatThrownBy(
+                                () -> bench.pay(faucet, RECIPIENT, 1, "during").join())
+                        .hasCauseInstanceOf(DatabaseException.class);
+            }
+            outage.setRefusing(false);
+
+            Transfer after = bench.pay(faucet, RECIPIENT, 1, "after").join().transfer();
+            bench.runUntil(() -> bench.isIn(after, TransferState.FINAL));
+            assertThat(chain.balance(RECIPIENT)).isEqualTo(2);
         }
     }
 
