@@ -9,7 +9,7 @@ import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.shop.recovery.Recoveries;
+import dev.rensa.wallet.shop.lostkey.LostKeyRecoveries;
 import dev.rensa.wallet.shop.sale.SaleProgress;
 import dev.rensa.wallet.shop.sale.TillRefunds;
 import dev.rensa.wallet.shop.sale.restore.ReturningSales;
@@ -44,7 +44,7 @@ class ScheduledJobs {
     private final Dispatcher dispatcher;
     private final SaleProgress saleProgress;
     private final TillRefunds refunds;
-    private final Recoveries recoveries;
+    private final LostKeyRecoveries recoveries;
     private final ReturningSales returningSales;
     private final TillJournal journal;
     private final ShopBacklog backlog;
@@ -70,7 +70,7 @@ class ScheduledJobs {
             SaleProgress saleProgress,
             TillRefunds refunds,
             ReturningSales returningSales,
-            Recoveries recoveries,
+            LostKeyRecoveries recoveries,
             ShopBacklog backlog,
             DueTimes dueTimes,
             Progress progress,

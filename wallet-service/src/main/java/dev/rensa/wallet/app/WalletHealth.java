@@ -120,7 +120,7 @@ final class WalletHealth {
         @Override
         public HealthCheckResponse call() {
             RecoveryPhase.State state = phase.state();
-            boolean isReading = state.load() == 0
+            boolean isReading = state.generation() == 0
                     && state.waits().contains(RecoveryWait.BLOCKS)
                     && !nodes.usable().isEmpty()
                     && progress.nowMillis() - firstProbeMillis < MAX_WAIT_MILLIS;

@@ -84,7 +84,7 @@ public final class Approvals {
         }
         Acceptance acceptance = transfers.accept(reader.apply(approval));
         if (acceptance.replayed()) {
-            store.became(id, acceptance.transfer().id().value());
+            store.linkTransfer(id, acceptance.transfer().id().value());
         }
         return get(id);
     }

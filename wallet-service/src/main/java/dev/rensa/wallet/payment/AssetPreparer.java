@@ -78,7 +78,7 @@ public final class AssetPreparer {
     }
 
     /** The same with a function that gives the refunds their lots. */
-    PreparedTransfer transfer(
+    public PreparedTransfer transfer(
             Account from, AssetDraft draft, @Nullable String key, String actor, UnaryOperator<OperationList> withLots) {
         draft.operations().forEach(each -> requireRules(each.kind()));
         Network network = nodes.requireNetwork();
@@ -147,7 +147,8 @@ public final class AssetPreparer {
     }
 
     /** Prepares one transfer whose lines succeed separately, as those of a payout do. They must fit into it. */
-    PreparedTransfer lines(Account from, AssetDefinition asset, List<AssetOperation> lines, String key, String actor) {
+    public PreparedTransfer lines(
+            Account from, AssetDefinition asset, List<AssetOperation> lines, String key, String actor) {
         PreparedPayout prepared = payout(from, asset, lines, key, actor);
         PayoutRequest all = prepared.request();
         if (all.orders().size() != 1) {

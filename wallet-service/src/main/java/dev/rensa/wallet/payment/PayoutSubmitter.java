@@ -9,7 +9,7 @@ import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
-import dev.rensa.wallet.transfer.writer.ForgottenRequests;
+import dev.rensa.wallet.transfer.writer.PaidRequests;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import jakarta.inject.Singleton;
@@ -23,13 +23,13 @@ import java.util.function.Predicate;
 @Singleton
 public final class PayoutSubmitter {
 
-    private final ForgottenRequests forgotten;
+    private final PaidRequests paidRequests;
     private final Wallets wallets;
     private final Payouts payouts;
     private final SpendingRules rules;
 
-    PayoutSubmitter(Wallets wallets, Payouts payouts, SpendingRules rules, ForgottenRequests forgotten) {
-        this.forgotten = forgotten;
+    PayoutSubmitter(Wallets wallets, Payouts payouts, SpendingRules rules, PaidRequests paidRequests) {
+        this.paidRequests = paidRequests;
         this.wallets = wallets;
         this.payouts = payouts;
         this.rules = rules;
@@ -80,7 +80,7 @@ public final class PayoutSubmitter {
         try {
             limits.accept(allowedLines(payout.request(), _ -> true));
         } catch (ProblemException _) {
-            Set<Integer> unpaid = forgotten.unpaid(payout.request(), payout.sender());
+            Set<Integer> unpaid = paidRequests.unpaid(payout.request(), payout.sender());
             if (!unpaid.isEmpty()) {
                 limits.accept(allowedLines(payout.request(), unpaid::contains));
             }

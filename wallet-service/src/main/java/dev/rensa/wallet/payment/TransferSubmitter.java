@@ -11,7 +11,7 @@ import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
-import dev.rensa.wallet.transfer.writer.ForgottenRequests;
+import dev.rensa.wallet.transfer.writer.PaidRequests;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class TransferSubmitter {
 
-    private final ForgottenRequests forgotten;
+    private final PaidRequests paidRequests;
     private final Wallets wallets;
     private final TransferWriter writer;
     private final TransferStore transfers;
@@ -37,8 +37,8 @@ public final class TransferSubmitter {
             TransferStore transfers,
             SpendingRules rules,
             ApprovalRequests approvals,
-            ForgottenRequests forgotten) {
-        this.forgotten = forgotten;
+            PaidRequests paidRequests) {
+        this.paidRequests = paidRequests;
         this.wallets = wallets;
         this.writer = writer;
         this.transfers = transfers;
@@ -89,6 +89,11 @@ public final class TransferSubmitter {
         return accept(needsCeilings ? ReclaimCeilings.apply(transfer) : transfer, policy);
     }
 
+    /** Accepts a transfer that pays nothing new, so that no policy applies. */
+    public Acceptance acceptWithoutPolicy(PreparedTransfer transfer) {
+        return accept(transfer, Optional.empty());
+    }
+
     /** Whether this idempotency key was accepted before. A repeated request skips the policy. */
     boolean isRepeated(BlockHash network, WalletId wallet, @Nullable String idempotencyKey) {
         return idempotencyKey != null
@@ -105,7 +110,7 @@ public final class TransferSubmitter {
         return rules.policy(request.from().wallet().value());
     }
 
-    Acceptance accept(PreparedTransfer transfer, Optional<Policy> policy) {
+    private Acceptance accept(PreparedTransfer transfer, Optional<Policy> policy) {
         wallets.requireUnlocked();
         TransferRequest request = transfer.request();
         wallets.prepareKey(request.from());
@@ -130,7 +135,7 @@ public final class TransferSubmitter {
 
     /** A paid request has passed the policy before the database lost it. The writer only recognises it. */
     private void throwUnlessPaid(ProblemException refusal, PreparedTransfer transfer) {
-        if (!forgotten.isPaid(transfer.request(), transfer.sender())) {
+        if (!paidRequests.isPaid(transfer.request(), transfer.sender())) {
             throw refusal;
         }
     }

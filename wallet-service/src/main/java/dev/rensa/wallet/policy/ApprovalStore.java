@@ -26,7 +26,7 @@ public interface ApprovalStore {
     boolean refuse(String id, String by, long atMillis);
 
     /** Records the transfer of an approval, unless one is already recorded. */
-    void became(String id, String transferId);
+    void linkTransfer(String id, String transferId);
 
     /**
      * Returns a page of approvals that are waiting, or approved without a transfer, newest first.

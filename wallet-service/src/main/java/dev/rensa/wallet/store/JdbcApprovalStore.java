@@ -109,7 +109,7 @@ public final class JdbcApprovalStore implements ApprovalStore {
      *
      * @return false if it is not approved, or became one before
      */
-    static boolean became(Sql sql, String id, String transferId) throws SQLException {
+    static boolean linkTransfer(Sql sql, String id, String transferId) throws SQLException {
         return sql.update("UPDATE approval SET transfer_id = ?" + PAYABLE, transferId, id, Approval.APPROVED) == 1;
     }
 
@@ -118,8 +118,8 @@ public final class JdbcApprovalStore implements ApprovalStore {
     }
 
     @Override
-    public void became(String id, String transferId) {
-        database.write(sql -> became(sql, id, transferId));
+    public void linkTransfer(String id, String transferId) {
+        database.write(sql -> linkTransfer(sql, id, transferId));
     }
 
     @Override

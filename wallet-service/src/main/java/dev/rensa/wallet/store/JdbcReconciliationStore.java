@@ -13,10 +13,10 @@ import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.store.listener.StoreListener;
 import dev.rensa.wallet.store.refund.RefundRows;
+import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
-import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReconciliationStore;
@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Unknown transactions and divergences, and what the other tables say about nonces and blocks. */
+/** Forgotten transactions and divergences, and what the other tables say about nonces and blocks. */
 @Singleton
 public final class JdbcReconciliationStore implements ReconciliationStore {
 
@@ -58,18 +58,18 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     /** Runs in the transaction that writes the blocks above a fork. */
-    static void write(Sql sql, StoreListener listener, BlockHash network, long forkHeight, Findings findings)
+    static void write(Sql sql, StoreListener listener, BlockHash network, long forkHeight, BlockEffects effects)
             throws SQLException {
-        if (findings.equals(Findings.NONE)) {
+        if (effects.equals(BlockEffects.NONE)) {
             return;
         }
-        if (findings.divergences().stream().anyMatch(each -> each.type() == NoticeType.CHAIN_BEHIND)) {
+        if (effects.divergences().stream().anyMatch(each -> each.type() == NoticeType.CHAIN_BEHIND)) {
             RefundRows.forgetAbove(sql, listener, network, forkHeight);
         }
         sql.batch(
                 Sql.insert("unknown_transaction", "id, network, sender, recipient, raw, due_at")
                         + " ON CONFLICT (id) DO NOTHING",
-                findings.unknown(),
+                effects.forgotten(),
                 transaction -> Sql.values(
                         transaction.id().toHex(),
                         network.toHex(),
@@ -81,7 +81,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
         JdbcTransferFeed.append(
                 sql,
                 Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
-                findings.divergences(),
+                effects.divergences(),
                 (divergence, sequence) -> Sql.values(
                         sequence,
                         network.toHex(),
@@ -90,8 +90,8 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
                         divergence.block().height(),
                         divergence.block().hash().toHex(),
                         divergence.detail()));
-        RefundRows.write(sql, network, findings);
-        listener.blocksRead(sql, network, findings);
+        RefundRows.write(sql, network, effects);
+        listener.blocksRead(sql, network, effects);
     }
 
     /** Runs in the transaction that writes the steps. */
@@ -221,7 +221,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
 
     private List<Transaction> notYetNoted(BlockHash network, List<Transaction> transactions) {
         Set<String> noted = Set.copyOf(database.textsAmong(
-                "SELECT id" + JdbcUnknownTransactions.AMONG,
+                "SELECT id" + JdbcForgottenTransactions.AMONG,
                 List.of(network.toHex()),
                 transactions.stream().map(each -> each.id().toHex()).toList()));
         return transactions.stream()
@@ -230,7 +230,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
-    public List<Account> sendersOfUnknown(BlockHash network) {
+    public List<Account> sendersOfForgotten(BlockHash network) {
         return database.query(
                 JdbcWalletStore.SELECT_ACCOUNT
                         + " WHERE public_key IN (SELECT sender FROM unknown_transaction WHERE network = ?)",
@@ -239,7 +239,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
-    public List<TransactionId> unknownIds(BlockHash network, PublicKey sender, int limit) {
+    public List<TransactionId> forgottenIds(BlockHash network, PublicKey sender, int limit) {
         return database.query(
                 "SELECT id FROM unknown_transaction WHERE network = ? AND sender = ? LIMIT ?",
                 row -> TransactionId.fromHex(row.getString(1)),
@@ -262,8 +262,8 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
-    public List<Transaction> unknownById(BlockHash network, Collection<TransactionId> ids) {
-        return JdbcUnknownTransactions.read(
+    public List<Transaction> forgottenById(BlockHash network, Collection<TransactionId> ids) {
+        return JdbcForgottenTransactions.read(
                 database, network, ids.stream().map(TransactionId::toHex).toList());
     }
 
@@ -303,7 +303,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
-    public List<Transaction> unknown(BlockHash network, PublicKey sender, Set<PublicKey> recipients) {
+    public List<Transaction> forgotten(BlockHash network, PublicKey sender, Set<PublicKey> recipients) {
         return database
                 .textsAmong(
                         "SELECT raw FROM unknown_transaction WHERE network = ? AND sender = ? AND recipient IN ",
@@ -315,7 +315,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
-    public Map<Long, List<TransactionId>> unknownNonces(BlockHash network, PublicKey sender) {
+    public Map<Long, List<TransactionId>> forgottenNonces(BlockHash network, PublicKey sender) {
         List<Map.Entry<Long, TransactionId>> pairs = database.query(
                 "SELECT raw, id FROM unknown_transaction WHERE network = ? AND sender = ?",
                 row -> Map.entry(
@@ -328,10 +328,10 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
-    public void addUnknown(List<Transaction> transactions, Divergence divergence) {
+    public void addForgotten(List<Transaction> transactions, Divergence divergence) {
         long height = divergence.block().height();
-        Findings findings = Findings.of(List.of(), transactions, List.of(divergence));
-        database.write(sql -> write(sql, database.listener(), divergence.network(), height, findings));
+        BlockEffects effects = BlockEffects.of(List.of(), transactions, List.of(divergence));
+        database.write(sql -> write(sql, database.listener(), divergence.network(), height, effects));
     }
 
     @Override

@@ -8,8 +8,8 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.store.search.LostRows;
+import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.Companion;
-import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -99,7 +99,7 @@ public final class JdbcTransferStore implements TransferStore {
             List<FollowedBlock> connected,
             BigInteger bestWork,
             Income income,
-            Findings findings,
+            BlockEffects effects,
             List<Transition> transitions) {
         // After a deep restore, the new tip is a block that only a payment names.
         Optional<FollowedBlock> paidTip = connected.isEmpty() && forkHeight > 0
@@ -119,7 +119,7 @@ public final class JdbcTransferStore implements TransferStore {
                 FormerChain.leave(sql, database, network);
             }
             FormerChain.rejoin(sql, database, network, connected);
-            JdbcReconciliationStore.write(sql, database.listener(), network, forkHeight, findings);
+            JdbcReconciliationStore.write(sql, database.listener(), network, forkHeight, effects);
         });
         statistics.added(income.payments().size());
     }

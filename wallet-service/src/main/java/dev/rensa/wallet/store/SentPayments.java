@@ -319,13 +319,13 @@ final class SentPayments {
                     .filter(id -> !recorded.contains(id))
                     .toList();
             BY_IDS.forEach(query -> recorded.addAll(database.textsAmong(query, List.of(network.toHex()), others)));
-            List<Transaction> unknown = new ArrayList<>();
+            List<Transaction> forgotten = new ArrayList<>();
             for (Transaction each : transactions) {
                 if (!recorded.contains(each.id().toHex()) && !packed(sql).has(network.toHex(), each)) {
-                    unknown.add(each);
+                    forgotten.add(each);
                 }
             }
-            return unknown;
+            return forgotten;
         });
     }
 

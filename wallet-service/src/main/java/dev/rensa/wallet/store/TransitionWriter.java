@@ -37,7 +37,7 @@ final class TransitionWriter {
         for (Transition transition : transitions) {
             String approval = transition.approval();
             if (approval != null
-                    && !JdbcApprovalStore.became(
+                    && !JdbcApprovalStore.linkTransfer(
                             sql, approval, transition.after().id().value())) {
                 throw new RequestTakenException();
             }

@@ -53,24 +53,24 @@ public interface ReconciliationStore {
     /** The nonce after the highest one of a sender's open transfers; 0 without one. */
     long nonceAfterOpen(BlockHash network, PublicKey sender);
 
-    /** Those of the transactions that a paying account sent, and that are stored neither with a transfer nor as unknown. */
+    /** Those of the transactions that a paying account sent, and that are stored neither with a transfer nor as forgotten. */
     List<Transaction> unrecorded(BlockHash network, List<Transaction> transactions);
 
-    /** The senders of unknown transactions. */
-    List<Account> sendersOfUnknown(BlockHash network);
+    /** The senders of forgotten transactions. */
+    List<Account> sendersOfForgotten(BlockHash network);
 
-    /** Adds unknown transactions of older blocks. */
-    void addUnknown(List<Transaction> transactions, Divergence divergence);
+    /** Adds forgotten transactions of older blocks. */
+    void addForgotten(List<Transaction> transactions, Divergence divergence);
 
-    List<TransactionId> unknownIds(BlockHash network, PublicKey sender, int limit);
+    List<TransactionId> forgottenIds(BlockHash network, PublicKey sender, int limit);
 
-    /** The unknown transactions of a sender by their nonces. It decodes all of them. */
-    Map<Long, List<TransactionId>> unknownNonces(BlockHash network, PublicKey sender);
+    /** The forgotten transactions of a sender by their nonces. It decodes all of them. */
+    Map<Long, List<TransactionId>> forgottenNonces(BlockHash network, PublicKey sender);
 
-    /** For each sender, the recipients of more than a number of its unknown transactions. */
+    /** For each sender, the recipients of more than a number of its forgotten transactions. */
     Map<PublicKey, Set<PublicKey>> frequentRecipients(BlockHash network, int above);
 
-    List<Transaction> unknownById(BlockHash network, Collection<TransactionId> ids);
+    List<Transaction> forgottenById(BlockHash network, Collection<TransactionId> ids);
 
     /** A sender's transfers from a nonce on that were signed, and have ended unpaid. */
     List<Transfer> endedFrom(BlockHash network, PublicKey sender, long nonce);
@@ -84,16 +84,16 @@ public interface ReconciliationStore {
     /** The number of unsigned transfers of all replicas that wait for a reason. */
     int waitingFor(BlockHash network, String reasonCode);
 
-    /** The unknown transactions from a sender to any of the recipients. */
-    List<Transaction> unknown(BlockHash network, PublicKey sender, Set<PublicKey> recipients);
+    /** The forgotten transactions from a sender to any of the recipients. */
+    List<Transaction> forgotten(BlockHash network, PublicKey sender, Set<PublicKey> recipients);
 
-    /** The latest disagreement. It changes whenever unknown transactions are added. */
+    /** The latest disagreement. It changes whenever forgotten transactions are added. */
     Optional<DivergenceNotice> lastDivergence(BlockHash network);
 
-    /** The highest stored block at or below a height. The unknown transactions up to it are stored. */
+    /** The highest stored block at or below a height. The forgotten transactions up to it are stored. */
     Optional<FollowedBlock> followedUpTo(BlockHash network, long height);
 
-    /** Whether the unknown transactions up to the block of a view are stored. */
+    /** Whether the forgotten transactions up to the block of a view are stored. */
     default boolean covers(BlockHash network, AccountView view) {
         return followedUpTo(network, view.height())
                 .filter(block -> block.hash().toHex().equals(view.block()))

@@ -28,12 +28,12 @@ public final class RecoveryPhase {
     /**
      * The phase at one moment.
      *
-     * @param load counts how often the database may have gone back
+     * @param generation counts how often the database may have gone back
      * @param sinceMillis when the phase began
      * @param waits empty if it is over
      * @param debtors accounts from which a lost transfer has yet to take something. They wait also after the phase
      */
-    public record State(long load, long sinceMillis, Set<RecoveryWait> waits, Set<PublicKey> debtors) {
+    public record State(long generation, long sinceMillis, Set<RecoveryWait> waits, Set<PublicKey> debtors) {
 
         public boolean waitsOnlyForNewBlock() {
             return waits.size() == 1 && waits.contains(RecoveryWait.NEW_BLOCK);
@@ -58,14 +58,14 @@ public final class RecoveryPhase {
 
     /** Begins again, because the database may have gone back. */
     public synchronized void begin() {
-        change(new State(state.load() + 1, clock.millis(), Set.of(RecoveryWait.BLOCKS), state.debtors()));
+        change(new State(state.generation() + 1, clock.millis(), Set.of(RecoveryWait.BLOCKS), state.debtors()));
     }
 
     /** Takes the result of a round, unless the phase has begun again during that round. */
     public synchronized void update(State before, Set<RecoveryWait> waits, Set<PublicKey> debtors) {
-        if (before.load() == state.load()) {
+        if (before.generation() == state.generation()) {
             long since = state.waits().isEmpty() ? clock.millis() : state.sinceMillis();
-            change(new State(state.load(), since, Set.copyOf(waits), Set.copyOf(debtors)));
+            change(new State(state.generation(), since, Set.copyOf(waits), Set.copyOf(debtors)));
         }
     }
 

@@ -17,10 +17,10 @@ public interface RequestMatcher {
      * Those of these transfers whose operations a forgotten transaction has carried out under another key. It runs on the
      * writer thread, and throws like {@code Signer} if it needs a key that is unavailable.
      *
-     * @param hasUnknown false if the database is known to have no unknown transaction
+     * @param hasForgotten false if the database is known to have no forgotten transaction
      */
-    Set<TransferId> repeating(List<Transfer> unsigned, boolean hasUnknown);
+    Set<TransferId> repeating(List<Transfer> unsigned, boolean hasForgotten);
 
-    /** The number of unknown transactions that the application still has to examine. */
+    /** The number of forgotten transactions that the application still has to examine. */
     long unexamined(BlockHash network);
 }

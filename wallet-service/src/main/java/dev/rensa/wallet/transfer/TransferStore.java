@@ -67,7 +67,7 @@ public interface TransferStore {
             List<FollowedBlock> connected,
             BigInteger bestWork,
             Income income,
-            Findings findings,
+            BlockEffects effects,
             List<Transition> transitions);
 
     /**

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param superseded the transaction that this step replaces; it may still be mined
  * @param approval id of the approval that becomes the transfer with this step, if one does
  * @param keepsTransaction whether nonce and transaction are known to be the same as before the step
- * @param recognises whether the transaction was stored as unknown until this step
+ * @param recognises whether the transaction was stored as forgotten until this step
  * @param companion what the request stores together with this step
  */
 public record Transition(

@@ -27,7 +27,8 @@
 /// **The chain is the truth, because the database can go back.** A signature's auxiliary randomness is the mark of
 /// its request (`Marks`). Signing a transaction's body again therefore shows whether it was signed for that request.
 /// Nobody can test this without the key. BIP-340 is safe with any auxiliary value; fresh values would only add
-/// protection against side channels. Mined transactions of paying accounts that no transfer has are stored as unknown,
+/// protection against side channels. Mined transactions of paying accounts that no transfer has are stored as
+/// forgotten,
 /// together with their blocks. A transfer is compared with them before it gets a nonce and before it ends unpaid
 /// (`Recognition`). The transaction that uses up the nonce of an ended request has its mark too.
 ///
@@ -39,13 +40,13 @@
 ///
 /// **The writer tries few signatures itself** (`ForgottenSignatures`). Longer searches run in the background. A stored
 /// transfer waits for the result without a nonce. A new request is refused with that obstacle, and the API repeats the
-/// request. A result counts only while no unknown transaction was added, and the database has not gone back.
+/// request. A result counts only while no forgotten transaction was added, and the database has not gone back.
 ///
 /// **An account gets no nonce while a used nonce is unexplained** (`NonceMismatch`). It waits until these transactions
 /// are in stored blocks. The mempool is not searched instead, because its content differs between nodes and is not
 /// final. A transfer that has expired, or that no node has confirmed, explains no nonce: lost commits may have passed
 /// it on. Older transactions are searched backwards (`AccountHistory`), so a node cannot invent used nonces. Without
-/// unknown transactions all this costs one hash per transfer and one query per account.
+/// forgotten transactions all this costs one hash per transfer and one query per account.
 ///
 /// **A shorter chain frees no nonce.** If the chain has lost a final transfer, its bytes are submitted again. Neither
 /// a later transfer nor a gap filler takes its nonce meanwhile. After its deadline it is signed again with that nonce
@@ -67,7 +68,7 @@
 ///
 /// **The writer keeps the refunds of a sale within its amount** (`RefundLimit`), because the ledger has no entry per
 /// sale. A node lists the refunds that were mined before the request. Later ones are stored with the transfers and the
-/// unknown transactions that contain them. The check before a nonce therefore also holds with several replicas, and
+/// forgotten transactions that contain them. The check before a nonce therefore also holds with several replicas, and
 /// after the database has gone back.
 ///
 /// **Several replicas share the accounts on PostgreSQL.** A replica is alive as long as its row in `replica`

@@ -43,7 +43,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferState;
-import dev.rensa.wallet.transfer.tracking.Restoration;
+import dev.rensa.wallet.transfer.tracking.BackupRestore;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import dev.rensa.wallet.webhook.HostRule;
 import dev.rensa.wallet.webhook.Webhooks;
@@ -253,7 +253,7 @@ class BackupStoryTest {
         assertThat(next.current(unsigned).isHeld()).isTrue();
         assertThat(next.pay(payer, order(11, 0), "unsigned").join().transfer().id())
                 .isEqualTo(unsigned.id());
-        assertThat(release()).isEqualTo(new Restoration.Released(1, 0));
+        assertThat(release()).isEqualTo(new BackupRestore.Released(1, 0));
         next.runUntil(() -> next.isIn(unsigned, TransferState.FINAL));
         assertThat(chain.balance(RECIPIENT)).isEqualTo(5 + 100 + 11);
     }
@@ -268,7 +268,7 @@ class BackupStoryTest {
 
         burial.after(1);
 
-        assertThat(release()).isEqualTo(new Restoration.Released(1, 0));
+        assertThat(release()).isEqualTo(new BackupRestore.Released(1, 0));
         next.runUntil(() -> burial.isDone() && next.isIn(unsigned, TransferState.FINAL));
         assertThat(chain.balance(RECIPIENT)).isEqualTo(11);
     }
@@ -283,7 +283,7 @@ class BackupStoryTest {
         next.restore(file, PASSPHRASE);
         next.round();
 
-        assertThat(release()).isEqualTo(new Restoration.Released(0, 1));
+        assertThat(release()).isEqualTo(new BackupRestore.Released(0, 1));
         next.runUntil(() -> next.isIn(unsigned, TransferState.FINAL));
         assertThat(chain.balance(RECIPIENT)).isEqualTo(11);
     }
@@ -297,7 +297,7 @@ class BackupStoryTest {
 
         next.restore(file, PASSPHRASE);
 
-        assertThat(release()).isEqualTo(new Restoration.Released(0, 1));
+        assertThat(release()).isEqualTo(new BackupRestore.Released(0, 1));
         next.runUntil(() -> next.isIn(unsigned, TransferState.FINAL));
         assertThat(chain.balance(RECIPIENT)).isEqualTo(11);
     }
@@ -355,10 +355,10 @@ class BackupStoryTest {
         return next.database().query(query, row -> row.getString(1));
     }
 
-    private Restoration.Released release() {
-        Restoration restoration = next.engine().restoration();
-        List<PublicKey> senders = WriterReplies.await(restoration.senders(chain.network()));
-        return WriterReplies.await(restoration.release(
+    private BackupRestore.Released release() {
+        BackupRestore backupRestore = next.engine().backupRestore();
+        List<PublicKey> senders = WriterReplies.await(backupRestore.senders(chain.network()));
+        return WriterReplies.await(backupRestore.release(
                 chain.network(),
                 senders.stream().collect(Collectors.toMap(sender -> sender, next::account)),
                 "key:me"));

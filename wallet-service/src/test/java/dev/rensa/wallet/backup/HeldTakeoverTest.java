@@ -69,7 +69,7 @@ class HeldTakeoverTest {
         try (WalletBench survivor = new WalletBench(database, there, chain, nodes);
                 WalletBench victim = new WalletBench(suspension.before(database), there, chain, nodes)) {
             victim.restore(file, PASSPHRASE);
-            assertThat(WriterReplies.await(victim.engine().restoration().senders(chain.network())))
+            assertThat(WriterReplies.await(victim.engine().backupRestore().senders(chain.network())))
                     .containsExactly(held.sender());
             freeTheChain(source);
 

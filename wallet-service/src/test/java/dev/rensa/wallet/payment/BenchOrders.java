@@ -5,12 +5,13 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.store.WalletDatabase;
-import dev.rensa.wallet.transfer.writer.ForgottenRequests;
+import dev.rensa.wallet.transfer.writer.PaidRequests;
 import java.time.Clock;
 import java.time.Duration;
 
@@ -46,14 +47,14 @@ public final class BenchOrders {
                 wallet.store(),
                 rules,
                 new ApprovalRequests(rules, new JdbcApprovalStore(wallet.database()), wallet.clock()),
-                forgotten(wallet));
+                paidRequests(wallet));
     }
 
     static PayoutSubmitter payouts(WalletBench wallet, SpendingRules rules) {
-        return new PayoutSubmitter(wallet.wallets(), wallet.engine().payouts(), rules, forgotten(wallet));
+        return new PayoutSubmitter(wallet.wallets(), wallet.engine().payouts(), rules, paidRequests(wallet));
     }
 
-    private static ForgottenRequests forgotten(WalletBench wallet) {
-        return new ForgottenRequests(wallet.engine().writer(), wallet.engine().phase());
+    private static PaidRequests paidRequests(WalletBench wallet) {
+        return new PaidRequests(wallet.engine().writer(), wallet.engine().phase());
     }
 }

@@ -59,7 +59,7 @@ class JdbcApprovalStoreTest {
         assertThat(store.approve("refused", "key:b", 2)).isFalse();
         assertThat(open(null, 10)).containsExactly("waits", "approved");
 
-        store.became("approved", "t1");
+        store.linkTransfer("approved", "t1");
         assertThat(open(null, 10)).containsExactly("waits");
     }
 
@@ -70,7 +70,7 @@ class JdbcApprovalStoreTest {
 
         assertThat(store.refuse("stuck", "key:c", 3)).isTrue();
         assertThat(store.refuse("stuck", "key:c", 4)).isFalse();
-        store.became("stuck", "t1");
+        store.linkTransfer("stuck", "t1");
 
         assertThat(store.find("stuck")).hasValueSatisfying(now -> {
             assertThat(now.state()).isEqualTo(Approval.REFUSED);
@@ -82,7 +82,7 @@ class JdbcApprovalStoreTest {
     void shouldRefuseNothingThatBecameATransfer() {
         store.add(approval("paid", HERE, null, 1), 0);
         store.approve("paid", "key:b", 2);
-        store.became("paid", "t1");
+        store.linkTransfer("paid", "t1");
 
         assertThat(store.refuse("paid", "key:c", 3)).isFalse();
     }

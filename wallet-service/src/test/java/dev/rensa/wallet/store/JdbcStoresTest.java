@@ -181,7 +181,7 @@ class JdbcStoresTest {
             assertThat(atOnce(() -> first.approve(id, "key:a", 7), () -> second.approve(id, "key:b", 8)))
                     .containsExactlyInAnyOrder(true, false);
             List<Boolean> refused = atOnce(() -> second.refuse(id, "key:b", 9), () -> {
-                first.became(id, "transfer");
+                first.linkTransfer(id, "transfer");
                 return false;
             });
 

@@ -13,7 +13,7 @@ class JdbcUnknownTransactionsTest {
     @Test
     void shouldFindManyIdsByThePrimaryKey(@TempDir Path directory) {
         String query =
-                "EXPLAIN QUERY PLAN SELECT raw" + JdbcUnknownTransactions.AMONG + "(" + "'a', ".repeat(100) + "'b')";
+                "EXPLAIN QUERY PLAN SELECT raw" + JdbcForgottenTransactions.AMONG + "(" + "'a', ".repeat(100) + "'b')";
 
         List<String> plan =
                 TestDatabase.sqlite(directory).open().query(query, row -> row.getString("detail"), "network");

@@ -258,7 +258,7 @@ class PaidOnceTest {
         assertThat(wallet.current(waiting).reason()).contains("POST /restore/release");
 
         if (isReleased) {
-            WriterReplies.await(wallet.engine().restoration().release(chain.network(), Map.of(), "admin"));
+            WriterReplies.await(wallet.engine().backupRestore().release(chain.network(), Map.of(), "admin"));
             start(snapshot, first);
         } else {
             first.fetchOldBlocks();

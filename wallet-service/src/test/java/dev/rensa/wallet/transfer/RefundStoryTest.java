@@ -28,7 +28,7 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
-import dev.rensa.wallet.payment.AssetOrders;
+import dev.rensa.wallet.shop.order.AssetOrders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;

@@ -16,7 +16,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.transfer.tracking.Restoration;
+import dev.rensa.wallet.transfer.tracking.BackupRestore;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -55,7 +55,7 @@ public class BackupResource {
     private static final Logger LOG = Logger.getLogger(BackupResource.class);
 
     private final Backups backups;
-    private final Restoration restoration;
+    private final BackupRestore backupRestore;
     private final Nodes nodes;
     private final AccountViews accounts;
     private final Wallets wallets;
@@ -72,7 +72,7 @@ public class BackupResource {
     BackupResource(
             Nodes nodes,
             Backups backups,
-            Restoration restoration,
+            BackupRestore backupRestore,
             AccountViews accounts,
             Wallets wallets,
             Faucet faucet,
@@ -84,7 +84,7 @@ public class BackupResource {
         this.export = export;
         this.nodes = nodes;
         this.backups = backups;
-        this.restoration = restoration;
+        this.backupRestore = backupRestore;
         this.accounts = accounts;
         this.wallets = wallets;
         this.faucet = faucet;
@@ -159,7 +159,7 @@ public class BackupResource {
                 Backups.Opened backup = backups.open(content, passphrase)) {
             Archive.Restored restored;
             try {
-                restored = restoration.replace(() -> backup.restore(() -> {}));
+                restored = backupRestore.replace(() -> backup.restore(() -> {}));
             } finally {
                 policies.forget();
             }
@@ -187,13 +187,13 @@ public class BackupResource {
     @APIResponse(responseCode = "503", description = "no-node")
     public AdminViews.ReleasedView releaseTransfers() {
         BlockHash network = nodes.requireNetwork().hash();
-        List<PublicKey> senders = WriterReplies.await(restoration.senders(network));
+        List<PublicKey> senders = WriterReplies.await(backupRestore.senders(network));
         Map<PublicKey, AccountView> views = new HashMap<>();
         List<AccountView> seen = accounts.getAll(senders);
         for (int i = 0; i < senders.size(); i++) {
             views.put(senders.get(i), seen.get(i));
         }
-        Restoration.Released released = WriterReplies.await(restoration.release(network, views, caller.actor()));
+        BackupRestore.Released released = WriterReplies.await(backupRestore.release(network, views, caller.actor()));
         audit.add(caller.actor(), "held-released", released.released() + " transfers");
         return new AdminViews.ReleasedView(released.released(), released.held());
     }

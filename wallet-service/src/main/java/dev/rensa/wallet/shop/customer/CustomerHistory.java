@@ -21,7 +21,7 @@ import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.RecoveryPhase;
-import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class CustomerHistory {
     private final PaymentLists payments;
     private final ReceivedStore received;
     private final ReconciliationStore reconciliation;
-    private final UnknownTransactions unknown;
+    private final ForgottenTransactions forgotten;
     private final Clock clock;
 
     public CustomerHistory(
@@ -50,7 +50,7 @@ public final class CustomerHistory {
             PaymentLists payments,
             ReceivedStore received,
             ReconciliationStore reconciliation,
-            UnknownTransactions unknown,
+            ForgottenTransactions forgotten,
             Clock clock,
             RecoveryPhase phase) {
         this.phase = phase;
@@ -58,7 +58,7 @@ public final class CustomerHistory {
         this.payments = payments;
         this.received = received;
         this.reconciliation = reconciliation;
-        this.unknown = unknown;
+        this.forgotten = forgotten;
         this.clock = clock;
     }
 
@@ -88,7 +88,7 @@ public final class CustomerHistory {
             return Optional.of(read(network.hash(), account, chain));
         }
         boolean hasReceived = view.pendingBalance() > 0
-                || !unknown.with(network.hash(), account).isEmpty()
+                || !forgotten.with(network.hash(), account).isEmpty()
                 || (chain.hasAssets() && chain.hasLots(address));
         return hasReceived ? Optional.of(new Past(network.hash(), account, List.of(), null)) : Optional.empty();
     }
@@ -97,10 +97,10 @@ public final class CustomerHistory {
     void record(Past past) {
         Block first = past.first();
         if (first != null) {
-            reconciliation.addUnknown(
+            reconciliation.addForgotten(
                     past.sent(), Divergence.ahead(past.network(), List.of(first), past.sent(), clock.millis()));
         }
-        unknown.examineAgain(past.account());
+        forgotten.examineAgain(past.account());
         received.requestSearch(past.network());
     }
 

@@ -19,7 +19,8 @@ public interface EarningStore {
      *
      * @param transfer null until the transaction is recognised
      */
-    record Found(long units, ShopMark mark, @Nullable TransferId transfer) {}
+    record ForgottenLine(
+            long units, ShopMark mark, @Nullable TransferId transfer) {}
 
     /** Whether sharing is switched on. */
     boolean mayShare();
@@ -34,14 +35,14 @@ public interface EarningStore {
     Companion naming(List<String> saleIds);
 
     /** The line with the order number, the holder and the asset of a sale. */
-    Optional<Found> found(Sale.Terms sale);
+    Optional<ForgottenLine> forgottenLine(Sale.Terms sale);
 
     /** Gives a sale the transfer of its found line, and lets its refunds be read again. */
     void link(String saleId, TransferId transfer);
 
-    /** Deletes the lines of an unknown transaction that was not signed as shared or forwarded earnings. */
-    void dismiss(BlockHash network, Transaction unknown);
+    /** Deletes the lines of a forgotten transaction that was not signed as shared or forwarded earnings. */
+    void dismiss(BlockHash network, Transaction forgotten);
 
-    /** Those of these earnings that would pay a found line again. */
-    Set<TransferId> withFoundLines(List<Transfer> earnings);
+    /** Those of these earnings that would pay a forgotten line again. */
+    Set<TransferId> withForgottenLines(List<Transfer> earnings);
 }

@@ -11,14 +11,14 @@ import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.CurrentNetwork;
-import dev.rensa.wallet.payment.IssuerAccounts;
-import dev.rensa.wallet.payment.LaterOrders;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.shop.order.AssetOrders;
+import dev.rensa.wallet.shop.order.IssuerAccounts;
+import dev.rensa.wallet.shop.order.LaterOrders;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.RecoveryNeed;
@@ -206,9 +206,10 @@ public final class Earnings {
             return;
         }
         forgotten.requireUngiven(terms, () -> issuers.of(terms.asset()).key());
-        Optional<EarningStore.Found> found = earnings.found(terms).filter(line -> line.units() == terms.earned());
+        Optional<EarningStore.ForgottenLine> found =
+                earnings.forgottenLine(terms).filter(line -> line.units() == terms.earned());
         if (found.isPresent()) {
-            found.map(EarningStore.Found::transfer).ifPresent(transfer -> earnings.link(terms.id(), transfer));
+            found.map(EarningStore.ForgottenLine::transfer).ifPresent(transfer -> earnings.link(terms.id(), transfer));
         } else if (!ledger.isRefunded(sale, !isNew)) {
             giveOrForward(terms);
         } else if (LaterOrders.refusal("the points of sale " + terms.id(), () -> give(terms, orders::recognise))

@@ -10,7 +10,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.TransferRefusedException;
-import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,19 +23,19 @@ import java.util.stream.Stream;
 @Singleton
 public final class ForgottenSales {
 
-    private final UnknownTransactions unknown;
+    private final ForgottenTransactions forgotten;
     private final SaleStore sales;
     private final RecoveryPhase phase;
 
-    public ForgottenSales(UnknownTransactions unknown, SaleStore sales, RecoveryPhase phase) {
-        this.unknown = unknown;
+    public ForgottenSales(ForgottenTransactions forgotten, SaleStore sales, RecoveryPhase phase) {
+        this.forgotten = forgotten;
         this.sales = sales;
         this.phase = phase;
     }
 
     /** Whether no transaction of a card is left that could turn out to be a sale, its points or its refund. */
     boolean areExamined(BlockHash network, PublicKey holder) {
-        return !unknown.exist(network) || !unknown.hasUnexamined(network, holder);
+        return !forgotten.exist(network) || !forgotten.hasUnexamined(network, holder);
     }
 
     /** Refuses while a stored sale may lack points or refunds that the ledger has. */
@@ -47,7 +47,7 @@ public final class ForgottenSales {
     Optional<Sale> find(BlockHash network, PublicKey shop, String order) {
         String id = Sale.id(network, shop, order);
         return phase.find(() -> sales.find(id)).or(() -> {
-            phase.require(() -> unknown.listUnexamined(network).stream().noneMatch(each -> names(each, order)));
+            phase.require(() -> forgotten.listUnexamined(network).stream().noneMatch(each -> names(each, order)));
             return sales.find(id);
         });
     }
@@ -76,12 +76,14 @@ public final class ForgottenSales {
     }
 
     private Stream<AssetTransaction> issues(Sale.Terms sale) {
-        return unknown.exist(sale.network()) ? giving(unknown, sale.network(), Earnings.issue(sale)) : Stream.empty();
+        return forgotten.exist(sale.network())
+                ? giving(forgotten, sale.network(), Earnings.issue(sale))
+                : Stream.empty();
     }
 
-    /** The unknown transactions that begin with an issue to the same holder, and have given these points. */
-    static Stream<AssetTransaction> giving(UnknownTransactions unknown, BlockHash network, Issue promised) {
-        return unknown.with(network, promised.recipient()).stream()
+    /** The forgotten transactions that begin with an issue to the same holder, and have given these points. */
+    static Stream<AssetTransaction> giving(ForgottenTransactions forgotten, BlockHash network, Issue promised) {
+        return forgotten.with(network, promised.recipient()).stream()
                 .flatMap(each -> each instanceof AssetTransaction it ? Stream.of(it) : Stream.empty())
                 .filter(each -> each.operations().stream().anyMatch(line -> gives(line, promised)));
     }

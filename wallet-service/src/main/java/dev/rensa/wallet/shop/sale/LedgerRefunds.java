@@ -113,7 +113,7 @@ public final class LedgerRefunds {
                 throw new TransferRefusedException(WalletProblem.BUSY, "a transfer of this sale is open: try again");
             }
             Holding holding = Holding.of(terms);
-            FoundRefund found = read(sale, own, asset, missing);
+            ForgottenRefund found = read(sale, own, asset, missing);
             // What it has taken back can be read only with the lot of the earning, which has yet to return.
             phase.requireNow(!(known.owesPoints() && found.undoesEarning(sale)));
             if (found.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
@@ -139,7 +139,7 @@ public final class LedgerRefunds {
      */
     Optional<SaleRefund> unreadOf(Sale sale, String requestId) {
         return sale.refunds().stream()
-                .filter(each -> !each.step().isFailed() && FoundRefund.wasUnread(sale, each))
+                .filter(each -> !each.step().isFailed() && ForgottenRefund.wasUnread(sale, each))
                 .filter(each -> readAgain(sale, each).stream()
                         .flatMap(operation -> RefundMemo.in(operation, sale).stream())
                         .anyMatch(memo -> memo.id().equals(requestId)))
@@ -147,7 +147,7 @@ public final class LedgerRefunds {
     }
 
     private List<AssetOperation> readAgain(Sale sale, SaleRefund refund) {
-        return minedAs(sale, Objects.requireNonNull(refund.origin().foundIn()))
+        return minedAs(sale, Objects.requireNonNull(refund.origin().forgottenTransaction()))
                 .map(mined -> operationsIn(sale.terms().network(), block(mined.height()), mined))
                 .filter(operations -> !operations.isEmpty())
                 .orElseThrow(() -> new ProblemException(
@@ -199,7 +199,7 @@ public final class LedgerRefunds {
             TransferId transfer = refund.step().transfer();
             if (transfer != null) {
                 transfers.find(transfer).ifPresent(it -> it.transactions().forEach(each -> ordered.add(each.id())));
-            } else if (refund.origin().foundIn() == null) {
+            } else if (refund.origin().forgottenTransaction() == null) {
                 unnamed = new Rest(unnamed.spent() + refund.refunded(), unnamed.earned() + refund.takenBack());
             }
         }
@@ -211,10 +211,10 @@ public final class LedgerRefunds {
                 Rest more = new Rest(each.refunded(), each.revoked()).minus(unnamed.spent(), unnamed.earned());
                 unnamed = unnamed.minus(each.refunded(), each.revoked());
                 // After a restore, the spending and the earning of a sale return one after the other.
-                long refunded = hasFound(sale, id, SaleRefund::refunded) ? 0 : more.spent();
-                long revoked = hasFound(sale, id, SaleRefund::takenBack) ? 0 : more.earned();
+                long refunded = hasRestored(sale, id, SaleRefund::refunded) ? 0 : more.spent();
+                long revoked = hasRestored(sale, id, SaleRefund::takenBack) ? 0 : more.earned();
                 boolean isEmpty = each.refunded() == 0 && each.revoked() == 0;
-                if (refunded > 0 || revoked > 0 || (isEmpty && !hasFound(sale, id, SaleRefund::kept))) {
+                if (refunded > 0 || revoked > 0 || (isEmpty && !hasRestored(sale, id, SaleRefund::kept))) {
                     missing.add(new ReversalView(each.transaction(), each.height(), refunded, revoked));
                 }
             }
@@ -222,9 +222,9 @@ public final class LedgerRefunds {
         return missing;
     }
 
-    private static boolean hasFound(Sale sale, TransactionId id, ToLongFunction<SaleRefund> amount) {
+    private static boolean hasRestored(Sale sale, TransactionId id, ToLongFunction<SaleRefund> amount) {
         return sale.refunds().stream()
-                .anyMatch(each -> id.equals(each.origin().foundIn()) && amount.applyAsLong(each) > 0);
+                .anyMatch(each -> id.equals(each.origin().forgottenTransaction()) && amount.applyAsLong(each) > 0);
     }
 
     /**
@@ -256,7 +256,10 @@ public final class LedgerRefunds {
     /** A node may delete a block after the wallet has stored its forgotten transactions. */
     private List<AssetOperation> operationsIn(BlockHash network, Optional<Block> block, ReversalView sums) {
         TransactionId id = TransactionId.fromHex(sums.transaction());
-        return block.map(Block::transactions).orElseGet(() -> reconciliation.unknownById(network, List.of(id))).stream()
+        return block
+                .map(Block::transactions)
+                .orElseGet(() -> reconciliation.forgottenById(network, List.of(id)))
+                .stream()
                 .flatMap(each -> each instanceof AssetTransaction it && it.id().equals(id)
                         ? it.operations().stream()
                         : Stream.empty())
@@ -264,7 +267,7 @@ public final class LedgerRefunds {
     }
 
     /** Without its block, a transaction counts today, and may have only its sums. */
-    private FoundRefund read(Sale sale, SaleTransfers own, AssetDefinition asset, ReversalView sums) {
+    private ForgottenRefund read(Sale sale, SaleTransfers own, AssetDefinition asset, ReversalView sums) {
         TransactionId id = TransactionId.fromHex(sums.transaction());
         Optional<Block> block = block(sums.height());
         List<AssetOperation> operations = own.withoutOtherSales(
@@ -272,7 +275,7 @@ public final class LedgerRefunds {
         long millis = block.filter(_ -> !operations.isEmpty())
                 .map(it -> it.header().timestampMillis())
                 .orElseGet(() -> assets.lots(asset.creator(), asset.id()).timeMillis());
-        return new FoundRefund(id, asset.dayAt(millis), millis, sums.refunded(), sums.revoked(), operations);
+        return new ForgottenRefund(id, asset.dayAt(millis), millis, sums.refunded(), sums.revoked(), operations);
     }
 
     private Optional<Block> block(long height) {
@@ -344,7 +347,7 @@ public final class LedgerRefunds {
 
     /** The height of a refund's block. Empty if it names no transaction. */
     Optional<Long> heightOf(String saleId, SaleRefund refund) {
-        TransactionId found = refund.origin().foundIn();
+        TransactionId found = refund.origin().forgottenTransaction();
         if (found == null) {
             return Optional.ofNullable(refund.step().transfer())
                     .flatMap(transfers::find)

@@ -1,7 +1,7 @@
 package dev.rensa.wallet.shop.sale;
 
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.payment.LaterOrders;
+import dev.rensa.wallet.shop.order.LaterOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;

@@ -91,13 +91,13 @@ public record SaleRefund(
      *
      * @param partOf the id of the request that it continues; its own id if it settles a debt
      * @param rest what that request leaves to further transactions. If this one has failed, it includes its amounts
-     * @param foundIn its transaction, if it was found in the ledger
+     * @param forgottenTransaction its transaction, if it was found in the ledger
      * @param paidTo who got the refunded points, if the card did not
      */
     public record Origin(
             @Nullable String partOf,
             Rest rest,
-            @Nullable TransactionId foundIn,
+            @Nullable TransactionId forgottenTransaction,
             @Nullable PublicKey paidTo) {
 
         static Origin of(@Nullable String partOf, Rest rest) {
@@ -189,7 +189,7 @@ public record SaleRefund(
                 kept + next.kept,
                 step.isFinal() ? next.step : step,
                 effect.plus(next.effect),
-                new Origin(origin.partOf(), next.origin.rest(), origin.foundIn(), origin.paidTo()));
+                new Origin(origin.partOf(), next.origin.rest(), origin.forgottenTransaction(), origin.paidTo()));
     }
 
     /** The derivation must never change, because memos on the chain contain it. */
@@ -231,7 +231,7 @@ public record SaleRefund(
     /** Gives a blank one its amounts, and subtracts them from its rest. */
     SaleRefund moving(long returned, long taken, long notTaken, Effect result) {
         Rest rest = origin.rest().minus(returned, taken + notTaken);
-        Origin after = new Origin(origin.partOf(), rest, origin.foundIn(), origin.paidTo());
+        Origin after = new Origin(origin.partOf(), rest, origin.forgottenTransaction(), origin.paidTo());
         return new SaleRefund(id, day, atMillis, request, returned, taken, notTaken, step, result, after);
     }
 

@@ -6,11 +6,11 @@ import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.shop.customer.Admissions;
-import dev.rensa.wallet.shop.recovery.Recovery;
+import dev.rensa.wallet.shop.lostkey.LostKeyRecovery;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
 import dev.rensa.wallet.transfer.writer.Signer;
 import jakarta.inject.Singleton;
 import java.util.HashSet;
@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 public final class ShopMatcher implements RequestMatcher {
 
     private final EarningStore earnings;
-    private final UnknownTransactions unknown;
+    private final ForgottenTransactions forgotten;
     private final Signer signer;
 
-    public ShopMatcher(EarningStore earnings, UnknownTransactions unknown, Wallets wallets) {
+    public ShopMatcher(EarningStore earnings, ForgottenTransactions forgotten, Wallets wallets) {
         this.earnings = earnings;
-        this.unknown = unknown;
+        this.forgotten = forgotten;
         this.signer = new Signer(wallets);
     }
 
@@ -47,7 +47,7 @@ public final class ShopMatcher implements RequestMatcher {
     public boolean mayReuseKey(Transfer transfer) {
         String key = Objects.requireNonNullElse(transfer.request().idempotencyKey(), "");
         return SaleRefund.isOfTill(transfer)
-                || key.startsWith(Recovery.KEY)
+                || key.startsWith(LostKeyRecovery.KEY)
                 || key.startsWith(Admissions.KEY)
                 || EarningKeys.isShared(key)
                 || EarningKeys.isForwarded(key)
@@ -55,18 +55,18 @@ public final class ShopMatcher implements RequestMatcher {
     }
 
     @Override
-    public Set<TransferId> repeating(List<Transfer> unsigned, boolean hasUnknown) {
+    public Set<TransferId> repeating(List<Transfer> unsigned, boolean hasForgotten) {
         List<Transfer> all = unsigned.stream().filter(ShopMatcher::isEarning).toList();
-        Set<TransferId> repeating = new HashSet<>(all.isEmpty() ? Set.of() : earnings.withFoundLines(all));
-        if (hasUnknown) {
-            all.stream().filter(this::hasUnknownLine).map(Transfer::id).forEach(repeating::add);
+        Set<TransferId> repeating = new HashSet<>(all.isEmpty() ? Set.of() : earnings.withForgottenLines(all));
+        if (hasForgotten) {
+            all.stream().filter(this::hasForgottenLine).map(Transfer::id).forEach(repeating::add);
         }
         return repeating;
     }
 
     @Override
     public long unexamined(BlockHash network) {
-        return unknown.unexamined(network);
+        return forgotten.unexamined(network);
     }
 
     private static boolean isEarning(Transfer transfer) {
@@ -74,11 +74,11 @@ public final class ShopMatcher implements RequestMatcher {
                 || EarningKeys.isSingle(transfer.request().idempotencyKey());
     }
 
-    /** Searches the unknown transactions with one issue, which are stored under its recipient. */
-    private boolean hasUnknownLine(Transfer earning) {
+    /** Searches the forgotten transactions with one issue, which are stored under its recipient. */
+    private boolean hasForgottenLine(Transfer earning) {
         return earning.paidOperations().stream()
                 .flatMap(each -> each instanceof Issue line
-                        ? ForgottenSales.giving(unknown, earning.network(), line)
+                        ? ForgottenSales.giving(forgotten, earning.network(), line)
                         : Stream.empty())
                 .anyMatch(found -> EarningKeys.isShared(earning)
                         || !found.sender().equals(earning.sender())

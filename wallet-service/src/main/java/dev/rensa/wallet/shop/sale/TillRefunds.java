@@ -158,7 +158,8 @@ public final class TillRefunds {
                 .filter(SaleRefund::isFirst)
                 .findFirst()
                 .filter(last -> key != null && last.id().equals(SaleRefund.id(sale, key)))
-                .filter(last -> last.origin().foundIn() != null && last.step().isFinal())
+                .filter(last -> last.origin().forgottenTransaction() != null
+                        && last.step().isFinal())
                 .map(last -> after(last, sale, part))
                 .filter(rest -> !amounts(sale, rest).isEmpty());
     }
@@ -290,7 +291,9 @@ public final class TillRefunds {
     /** The issuer's policy sees all that tills undo of a sale as one payment. */
     private void requireNoApproval(RefundOrders.Turn turn, AssetDefinition asset, long units) {
         long before = turn.sale()
-                .undone(each -> each.origin().foundIn() == null ? each.refunded() + each.takenBack() + each.owed() : 0);
+                .undone(each -> each.origin().forgottenTransaction() == null
+                        ? each.refunded() + each.takenBack() + each.owed()
+                        : 0);
         Spending all = new Spending(List.of(), 0, List.of(new AssetSpending(asset, before + units, false)));
         String wallet = turn.issuer().wallet().value();
         rules.policy(wallet).ifPresent(policy -> rules.requireAllowedAtOnce(wallet, policy, all));

@@ -36,7 +36,7 @@ final class ChangedSales {
                     } else if (EarningKeys.isShared(key)) {
                         BlockHash network = BlockHash.fromHex(row.getString(3));
                         OperationList list = decoder.apply(row.getString(4));
-                        sales.addAll(FoundEarningRows.lines(network, list.requested())
+                        sales.addAll(ForgottenEarningRows.lines(network, list.requested())
                                 .keySet());
                     } else {
                         others.add(row.getString(1));

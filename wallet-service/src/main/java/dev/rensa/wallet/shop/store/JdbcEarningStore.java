@@ -95,11 +95,11 @@ public final class JdbcEarningStore implements EarningStore {
     }
 
     @Override
-    public Optional<Found> found(Sale.Terms sale) {
+    public Optional<ForgottenLine> forgottenLine(Sale.Terms sale) {
         return database.first(
                 "SELECT units, till_tag, transfer_id FROM found_earning WHERE sale_id = ? AND asset = ? AND holder = ?"
                         + " ORDER BY units = ? DESC",
-                row -> new Found(
+                row -> new ForgottenLine(
                         row.getLong(1),
                         new ShopMark(sale.shop(), row.getString(2)),
                         row.getString(3) == null ? null : new TransferId(row.getString(3))),
@@ -120,15 +120,15 @@ public final class JdbcEarningStore implements EarningStore {
     }
 
     @Override
-    public void dismiss(BlockHash network, Transaction unknown) {
-        Set<String> sales = FoundEarningRows.lines(network, unknown).keySet();
-        if (FoundEarningRows.needsRows(unknown, sales.size())) {
-            database.write(sql -> FoundEarningRows.delete(sql, unknown, sales));
+    public void dismiss(BlockHash network, Transaction forgotten) {
+        Set<String> sales = ForgottenEarningRows.lines(network, forgotten).keySet();
+        if (ForgottenEarningRows.needsRows(forgotten, sales.size())) {
+            database.write(sql -> ForgottenEarningRows.delete(sql, forgotten, sales));
         }
     }
 
     @Override
-    public Set<TransferId> withFoundLines(List<Transfer> earnings) {
-        return FoundEarningRows.repeating(database, earnings);
+    public Set<TransferId> withForgottenLines(List<Transfer> earnings) {
+        return ForgottenEarningRows.repeating(database, earnings);
     }
 }

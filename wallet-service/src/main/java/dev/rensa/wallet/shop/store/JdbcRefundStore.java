@@ -107,7 +107,9 @@ public final class JdbcRefundStore implements RefundStore {
                 origin.partOf(),
                 origin.rest().spent(),
                 origin.rest().earned(),
-                origin.foundIn() == null ? null : origin.foundIn().toHex(),
+                origin.forgottenTransaction() == null
+                        ? null
+                        : origin.forgottenTransaction().toHex(),
                 origin.paidTo() == null ? null : origin.paidTo().toHex(),
                 failure == null ? null : failure.code(),
                 failure == null ? null : failure.detail());

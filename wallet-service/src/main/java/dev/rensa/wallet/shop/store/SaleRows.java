@@ -108,7 +108,7 @@ final class SaleRows {
 
     static SaleRefund refund(ResultSet row) throws SQLException {
         String failure = row.getString("failure_code");
-        String foundIn = row.getString("found_in");
+        String forgottenTransaction = row.getString("found_in");
         String paidTo = row.getString("paid_to");
         SaleStep step = failure == null
                 ? step(row, "transfer_id", "r")
@@ -136,7 +136,7 @@ final class SaleRows {
                 new SaleRefund.Origin(
                         row.getString("part_of"),
                         rest,
-                        foundIn == null ? null : TransactionId.fromHex(foundIn),
+                        forgottenTransaction == null ? null : TransactionId.fromHex(forgottenTransaction),
                         paidTo == null ? null : PublicKey.fromHex(paidTo)));
     }
 

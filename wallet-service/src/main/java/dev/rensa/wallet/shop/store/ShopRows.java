@@ -9,7 +9,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.shop.sale.SaleRefund;
 import dev.rensa.wallet.store.listener.StoreListener;
-import dev.rensa.wallet.transfer.Findings;
+import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
@@ -26,7 +26,7 @@ public final class ShopRows implements StoreListener {
 
     @Override
     public void transferRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {
-        FoundEarningRows.ofRecognised(sql, transfer, found);
+        ForgottenEarningRows.ofRecognised(sql, transfer, found);
     }
 
     @Override
@@ -43,16 +43,16 @@ public final class ShopRows implements StoreListener {
 
     /** A credit makes the debts of its account due. An account that is in use again leaves its recoveries behind. */
     @Override
-    public void blocksRead(Sql sql, BlockHash network, Findings findings) throws SQLException {
-        FoundEarningRows.ofUnknown(sql, network, findings.unknown());
+    public void blocksRead(Sql sql, BlockHash network, BlockEffects effects) throws SQLException {
+        ForgottenEarningRows.ofForgotten(sql, network, effects.forgotten());
         for (List<String> keys :
-                Sql.chunks(findings.credited().stream().map(PublicKey::toHex).toList())) {
+                Sql.chunks(effects.credited().stream().map(PublicKey::toHex).toList())) {
             sql.update(
                     "UPDATE card_due SET due_at = 0, wakes = wakes + 1 WHERE account IN "
                             + Sql.placeholders(keys.size()),
                     keys);
         }
-        for (StandingKey unfrozen : findings.unfrozen()) {
+        for (StandingKey unfrozen : effects.unfrozen()) {
             sql.update(
                     "UPDATE recovery SET unfrozen = 1 WHERE network = ? AND asset = ? AND holder = ? AND due_at IS NULL",
                     network.toHex(),

@@ -5,7 +5,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.OperationList;
-import dev.rensa.wallet.transfer.Findings;
+import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.List;
@@ -19,7 +19,7 @@ public interface StoreListener {
     /** A transfer has taken one or more steps. */
     default void transferChanged(Sql sql, Transfer after) throws SQLException {}
 
-    /** A transfer has taken an unknown transaction. */
+    /** A transfer has taken a forgotten transaction. */
     default void transferRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {}
 
     /**
@@ -37,7 +37,7 @@ public interface StoreListener {
         return false;
     }
 
-    default void blocksRead(Sql sql, BlockHash network, Findings findings) throws SQLException {}
+    default void blocksRead(Sql sql, BlockHash network, BlockEffects effects) throws SQLException {}
 
     /** The chain has lost a transaction with reversals. */
     default void reversalLost(Sql sql, TransactionId transaction) throws SQLException {}

@@ -12,7 +12,7 @@ import dev.rensa.wallet.asset.MinedReversal;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.store.listener.StoreListener;
-import dev.rensa.wallet.transfer.Findings;
+import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReconciliationStore;
@@ -75,8 +75,8 @@ public final class RefundRows {
     }
 
     /** Stores the reversals of new blocks. */
-    public static void write(Sql sql, BlockHash network, Findings findings) throws SQLException {
-        for (MinedReversal reversal : findings.reversals()) {
+    public static void write(Sql sql, BlockHash network, BlockEffects effects) throws SQLException {
+        for (MinedReversal reversal : effects.reversals()) {
             insert(sql, network, reversal, reversal.sums().height(), true);
         }
     }

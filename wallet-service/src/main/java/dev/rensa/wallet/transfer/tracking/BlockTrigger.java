@@ -35,7 +35,7 @@ public final class BlockTrigger {
     /** One transaction per phase is enough, because it has no deadline. Written by the writer thread. */
     private volatile @Nullable Sent sent;
 
-    private record Sent(long load, TransferId filler) {}
+    private record Sent(long generation, TransferId filler) {}
 
     BlockTrigger(RecoveryPhase phase, TransferWriter writer, Outbox outbox, Nodes nodes) {
         this.phase = phase;
@@ -61,22 +61,24 @@ public final class BlockTrigger {
     public void ask(Supplier<Optional<Account>> sender) {
         RecoveryPhase.State now = phase.state();
         if (now.waitsOnlyForNewBlock()
-                && fillerOf(now.load()).isEmpty()
+                && fillerOf(now.generation()).isEmpty()
                 && nodes.requireNetwork().isQuorum()) {
-            sender.get().ifPresent(account -> trigger(account, now.load()));
+            sender.get().ifPresent(account -> trigger(account, now.generation()));
         }
     }
 
     /** The transfer that was sent since a load. Its block is new, whatever the clocks say. */
-    Optional<TransferId> fillerOf(long load) {
-        return Optional.ofNullable(sent).filter(it -> it.load() == load).map(Sent::filler);
+    Optional<TransferId> fillerOf(long generation) {
+        return Optional.ofNullable(sent)
+                .filter(it -> it.generation() == generation)
+                .map(Sent::filler);
     }
 
-    private void trigger(Account from, long load) {
+    private void trigger(Account from, long generation) {
         Network network = nodes.requireNetwork();
         AccountView view = nodes.ask(node -> node.account(new Address(network.addressPrefix(), from.key()).toString()));
         writer.run(network.hash(), state -> {
-            if (fillerOf(load).isPresent()
+            if (fillerOf(generation).isPresent()
                     || view.balance() < network.minimumFee().mon()) {
                 return;
             }
@@ -92,7 +94,7 @@ public final class BlockTrigger {
             outbox.add(state.sequencer()
                     .commitRequested(List.of(
                             new Transition(filler, Transition.WALLET, "makes an idle network produce a block", null))));
-            sent = new Sent(load, filler.id());
+            sent = new Sent(generation, filler.id());
         });
     }
 }

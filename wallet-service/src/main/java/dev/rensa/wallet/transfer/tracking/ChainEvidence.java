@@ -43,12 +43,12 @@ final class ChainEvidence {
     private final Set<TransferId> hidden = new HashSet<>();
 
     /** Of the account in work. Its transfers share one read. */
-    private final Map<PublicKey, Map<Long, List<TransactionId>>> unknownNonces = new HashMap<>();
+    private final Map<PublicKey, Map<Long, List<TransactionId>>> forgottenNonces = new HashMap<>();
 
     /** A signed or held transfer, and whether this process has compared every block with it. */
     record Unpaid(Transfer transfer, boolean hasSeenAllBlocks) {}
 
-    record Found(Transfer transfer, Finding finding) {}
+    record TransferFinding(Transfer transfer, Finding finding) {}
 
     ChainEvidence(Network network, Nodes nodes, NonceSearch search, ReconciliationStore store, ChainFollower follower) {
         this.network = network;
@@ -70,10 +70,10 @@ final class ChainEvidence {
     }
 
     /** Takes transfers of one account, and its view at a followed block. Those that can still be mined have no finding. */
-    List<Found> of(List<Unpaid> transfers, AccountView view, CanonicalChain chain) {
-        List<Found> found = new ArrayList<>();
+    List<TransferFinding> of(List<Unpaid> transfers, AccountView view, CanonicalChain chain) {
+        List<TransferFinding> found = new ArrayList<>();
         List<Unpaid> late = new ArrayList<>();
-        unknownNonces.clear();
+        forgottenNonces.clear();
         for (Unpaid each : transfers) {
             Transfer transfer = each.transfer();
             if (isUsed(transfer, view.nextNonce())) {
@@ -92,7 +92,7 @@ final class ChainEvidence {
         return found;
     }
 
-    private List<Found> ofLate(List<Unpaid> late, AccountView view, CanonicalChain chain) {
+    private List<TransferFinding> ofLate(List<Unpaid> late, AccountView view, CanonicalChain chain) {
         if (late.isEmpty()) {
             return List.of();
         }
@@ -100,14 +100,14 @@ final class ChainEvidence {
                 new Address(network.addressPrefix(), late.getFirst().transfer().sender()).toString();
         long unusedFrom =
                 nodes.secondOpinions().highestNonce(sender, view.height()).orElse(Long.MAX_VALUE);
-        List<Found> found = new ArrayList<>();
+        List<TransferFinding> found = new ArrayList<>();
         for (Unpaid each : late) {
             Transfer transfer = each.transfer();
             boolean isUnused = transfer.nonce() != null && !isUsed(transfer, unusedFrom);
-            Optional<Found> used =
+            Optional<TransferFinding> used =
                     isUnused || each.hasSeenAllBlocks() ? Optional.empty() : ofUsedNonce(transfer, chain);
-            found.add(used.orElseGet(() ->
-                    new Found(transfer, new Finding.DeadlinePassed(view.height(), each.hasSeenAllBlocks(), isUnused))));
+            found.add(used.orElseGet(() -> new TransferFinding(
+                    transfer, new Finding.DeadlinePassed(view.height(), each.hasSeenAllBlocks(), isUnused))));
         }
         return found;
     }
@@ -133,16 +133,16 @@ final class ChainEvidence {
     }
 
     /** A node's word is not enough, so it is empty until a block shows who has the nonce. */
-    private Optional<Found> ofUsedNonce(Transfer transfer, CanonicalChain chain) {
+    private Optional<TransferFinding> ofUsedNonce(Transfer transfer, CanonicalChain chain) {
         try {
             return MinedPosition.of(transfer, chain)
                     .or(() -> payment(transfer))
                     .<Finding>map(place -> new Finding.InBlock(place.transaction(), place.block()))
                     .or(() -> rivalOf(transfer, chain))
-                    .map(finding -> new Found(transfer, finding));
+                    .map(finding -> new TransferFinding(transfer, finding));
         } catch (UnknownHistoryException e) {
             hidden.add(transfer.id());
-            return Optional.of(new Found(transfer, new Finding.NonceHidden()));
+            return Optional.of(new TransferFinding(transfer, new Finding.NonceHidden()));
         }
     }
 
@@ -160,10 +160,10 @@ final class ChainEvidence {
         if (hasRival(transfer, nonce, transfer.transactions().stream())) {
             return Optional.of(new Finding.NonceUsed(true));
         }
-        List<TransactionId> stored = unknownNonces
-                .computeIfAbsent(transfer.sender(), sender -> store.unknownNonces(network.hash(), sender))
+        List<TransactionId> stored = forgottenNonces
+                .computeIfAbsent(transfer.sender(), sender -> store.forgottenNonces(network.hash(), sender))
                 .getOrDefault(nonce, List.of());
-        boolean isUsed = hasRival(transfer, nonce, store.unknownById(network.hash(), stored).stream())
+        boolean isUsed = hasRival(transfer, nonce, store.forgottenById(network.hash(), stored).stream())
                 || hasRival(transfer, nonce, search.find(transfer.sender(), nonce, chain, finalHeight()).stream());
         return isUsed ? Optional.of(new Finding.NonceUsed(false)) : Optional.empty();
     }

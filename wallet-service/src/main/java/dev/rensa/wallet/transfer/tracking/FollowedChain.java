@@ -7,8 +7,8 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.IncomeReader;
 import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.Divergence;
-import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -97,7 +97,7 @@ final class FollowedChain {
                     List.of(new FollowedBlock(0, network)),
                     work,
                     List.of(),
-                    Findings.NONE);
+                    BlockEffects.NONE);
             return true;
         });
         if (isApplied) {
@@ -142,10 +142,10 @@ final class FollowedChain {
         List<ReceivedPayment> payments = incomes.read(bodies);
         Optional<List<Transaction>> notOpenHere = notOpenHere(bodies);
         // A transfer is stored before its transaction is sent, so these answers stay true until the commit.
-        Optional<List<Transaction>> unknown = notOpenHere.map(each -> reconciliation.unrecorded(network, each));
+        Optional<List<Transaction>> forgotten = notOpenHere.map(each -> reconciliation.unrecorded(network, each));
         RequestIds income = new RequestIds(network, bodies, payments, notOpenHere.orElse(List.of()), reconciliation);
         boolean isApplied = writer.call(network, state -> {
-            if (takesOver(state) || (state.leases().holdsChain() && unknown.isEmpty())) {
+            if (takesOver(state) || (state.leases().holdsChain() && forgotten.isEmpty())) {
                 return false;
             }
             if (!followed.isEmpty() && fork.height() < followed.lastKey()) {
@@ -156,12 +156,12 @@ final class FollowedChain {
             if (!applied.isEmpty()) {
                 BlockApplier.settle(state.journal(), applied, confirmations);
             }
-            Findings findings = findings(
+            BlockEffects effects = effects(
                     fork.height(),
                     bodies,
-                    unknown.orElse(List.of()),
+                    forgotten.orElse(List.of()),
                     state.journal().now());
-            write(state, fork.height(), applied, work, received, findings);
+            write(state, fork.height(), applied, work, received, effects);
             return true;
         });
         if (isApplied) {
@@ -193,7 +193,7 @@ final class FollowedChain {
                                 .toList()));
     }
 
-    private Findings findings(long fork, List<Block> blocks, List<Transaction> unknown, long now) {
+    private BlockEffects effects(long fork, List<Block> blocks, List<Transaction> forgotten, long now) {
         List<Divergence> divergences = new ArrayList<>();
         NavigableMap<Long, BlockHash> lost = followed.tailMap(fork, false);
         if (!lost.isEmpty() && isDeep(fork, lost)) {
@@ -202,14 +202,14 @@ final class FollowedChain {
             divergences.add(Divergence.behind(network, fork, tip, now));
         }
         // All wallets of a test network pay from the faucet's account.
-        List<Transaction> unexpected = unknown.stream()
+        List<Transaction> unexpected = forgotten.stream()
                 .filter(each -> !each.sender().equals(DevelopmentGenesis.faucet()))
                 .toList();
         if (!unexpected.isEmpty()) {
 
             divergences.add(Divergence.ahead(network, blocks, unexpected, now));
         }
-        return Findings.of(blocks, unknown, divergences);
+        return BlockEffects.of(blocks, forgotten, divergences);
     }
 
     /** Whether final blocks are lost. Of the blocks that are not kept, only those with payments count. */
@@ -287,7 +287,7 @@ final class FollowedChain {
             List<FollowedBlock> applied,
             BigInteger work,
             List<ReceivedPayment> received,
-            Findings findings) {
+            BlockEffects effects) {
         if (state.leases().holdsChain()) {
             state.journal()
                     .commit(
@@ -295,9 +295,9 @@ final class FollowedChain {
                             applied,
                             work,
                             new Income(received, confirmations, state.journal().now()),
-                            findings);
-            findings.divergences().forEach(each -> LOG.warn(each.detail()));
-            if (!findings.unknown().isEmpty()) {
+                            effects);
+            effects.divergences().forEach(each -> LOG.warn(each.detail()));
+            if (!effects.forgotten().isEmpty()) {
                 state.recognition().reload();
             }
         } else {

@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
 
 /**
  * Reads the chain backwards to find the transaction that has used a nonce. The wallet needs that after an import of
- * keys, and after it has skipped blocks. The sender's unknown transactions on the way are stored.
+ * keys, and after it has skipped blocks. The sender's forgotten transactions on the way are stored.
  *
  * <p>The blocks are read in the background, so that new blocks do not wait. The tracker thread owns this object and
  * stores the results, so that no write can cross a restore.
@@ -136,11 +136,11 @@ final class NonceSearch {
         List<Sent> some = unstored.subList(Math.max(0, unstored.size() - (MAX_STORED - stored)), unstored.size());
         stored += some.size();
         List<Transaction> transactions = some.stream().map(Sent::transaction).toList();
-        List<Transaction> unknown = store.unrecorded(network, transactions);
-        if (!unknown.isEmpty()) {
+        List<Transaction> forgotten = store.unrecorded(network, transactions);
+        if (!forgotten.isEmpty()) {
             BlockHeader first =
-                    some.get(transactions.indexOf(unknown.getFirst())).block();
-            store.addUnknown(unknown, Divergence.ahead(network, first, unknown, clock.millis()));
+                    some.get(transactions.indexOf(forgotten.getFirst())).block();
+            store.addForgotten(forgotten, Divergence.ahead(network, first, forgotten, clock.millis()));
         }
         some.clear();
     }

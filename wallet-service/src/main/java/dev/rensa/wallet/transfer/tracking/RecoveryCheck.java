@@ -31,10 +31,10 @@ final class RecoveryCheck {
     private final RequestMatcher matcher;
     private final Backlog lost = new Backlog();
     private final Backlog unexamined = new Backlog();
-    private Load load = new Load(-1, 0);
+    private Generation generation = new Generation(-1, 0);
 
     /** What is known since the database may have gone back. */
-    private static final class Load {
+    private static final class Generation {
         final long number;
         final long atMillis;
 
@@ -48,7 +48,7 @@ final class RecoveryCheck {
         boolean isRead;
         boolean isExamined;
 
-        Load(long number, long atMillis) {
+        Generation(long number, long atMillis) {
             this.number = number;
             this.atMillis = atMillis;
         }
@@ -115,23 +115,23 @@ final class RecoveryCheck {
      * Updates the phase.
      *
      * @param before the phase before the round asked a node
-     * @param refresh lets the writer load the unknown transactions
+     * @param refresh lets the writer load the forgotten transactions
      */
     void update(RecoveryPhase.State before, Round round, Runnable refresh) {
-        if (before.load() != load.number) {
-            load = new Load(before.load(), before.sinceMillis());
+        if (before.generation() != generation.number) {
+            generation = new Generation(before.generation(), before.sinceMillis());
         }
         BlockHash network = round.network().hash();
-        boolean wasRead = load.isRead;
+        boolean wasRead = generation.isRead;
         Set<RecoveryWait> waits = blockWaits(round);
         long earlier = unexamined.size;
         unexamined.set(matcher.unexamined(network));
         // What arrives after all old blocks comes from another program with the same keys, and may never end.
         boolean hasNewer = wasRead && unexamined.size > earlier;
-        if (!load.isExamined && unexamined.isMoving() && !hasNewer) {
+        if (!generation.isExamined && unexamined.isMoving() && !hasNewer) {
             waits.add(RecoveryWait.SALES);
         } else {
-            load.isExamined = load.isRead;
+            generation.isExamined = generation.isRead;
         }
         ReplayOrder order = new ReplayOrder(transfers.lost(network));
         boolean mayHaveMore = !round.areAllReopened() && round.follower().hasLostTransfers();
@@ -148,23 +148,25 @@ final class RecoveryCheck {
             return EnumSet.of(RecoveryWait.OLD_BLOCKS);
         }
         if (!round.isOnChain()) {
-            return load.isRead ? EnumSet.of(RecoveryWait.NODE) : EnumSet.of(RecoveryWait.NODE, RecoveryWait.NEW_BLOCK);
+            return generation.isRead
+                    ? EnumSet.of(RecoveryWait.NODE)
+                    : EnumSet.of(RecoveryWait.NODE, RecoveryWait.NEW_BLOCK);
         }
-        if (!load.isRead) {
+        if (!generation.isRead) {
             round.follower().reachedTip().ifPresent(tip -> reach(round, tip));
         }
-        if (load.isRead) {
+        if (generation.isRead) {
             return EnumSet.noneOf(RecoveryWait.class);
         }
-        return EnumSet.of(load.hasReachedTip ? RecoveryWait.NEW_BLOCK : RecoveryWait.BLOCKS);
+        return EnumSet.of(generation.hasReachedTip ? RecoveryWait.NEW_BLOCK : RecoveryWait.BLOCKS);
     }
 
     /** The replica that stores the blocks may always be a little behind this one, so the first such height stays. */
     private void reach(Round round, StatusView tip) {
-        load.hasReachedTip = true;
-        load.lastHeight = Math.min(load.lastHeight, currentHeight(round, tip));
-        load.isRead =
-                tip.height() >= load.lastHeight && store.covers(round.network().hash(), load.lastHeight);
+        generation.hasReachedTip = true;
+        generation.lastHeight = Math.min(generation.lastHeight, currentHeight(round, tip));
+        generation.isRead = tip.height() >= generation.lastHeight
+                && store.covers(round.network().hash(), generation.lastHeight);
     }
 
     /** A node that went back with the database is ready too. A miner even makes new blocks alone, so those prove nothing. */
@@ -173,19 +175,19 @@ final class RecoveryCheck {
             return tip.height();
         }
         Optional<Long> triggered =
-                trigger.fillerOf(load.number).flatMap(transfers::find).map(Transfer::height);
+                trigger.fillerOf(generation.number).flatMap(transfers::find).map(Transfer::height);
         if (triggered.isPresent()) {
             return triggered.get();
         }
         if (!nodes.trusts(round.chain())) {
-            return tip.tipTimestampMillis() > load.atMillis ? tip.height() : UNKNOWN;
+            return tip.tipTimestampMillis() > generation.atMillis ? tip.height() : UNKNOWN;
         }
-        if (load.ledgerMillis == UNKNOWN) {
+        if (generation.ledgerMillis == UNKNOWN) {
             StatusView.LedgerView ledger = tip.ledger();
-            load.ledgerMillis =
-                    Math.max(tip.tipTimestampMillis() + 1, ledger == null ? load.atMillis : ledger.timeMillis());
+            generation.ledgerMillis =
+                    Math.max(tip.tipTimestampMillis() + 1, ledger == null ? generation.atMillis : ledger.timeMillis());
         }
-        return tip.tipTimestampMillis() >= load.ledgerMillis
+        return tip.tipTimestampMillis() >= generation.ledgerMillis
                 ? tip.height()
                 : round.chain().heightOfQuorum().orElse(UNKNOWN);
     }

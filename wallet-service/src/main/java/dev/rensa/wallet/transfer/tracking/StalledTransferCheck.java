@@ -149,7 +149,7 @@ final class StalledTransferCheck {
             Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender, AccountView view) {
         Questions questions = writer.call(network.hash(), state -> resume(state, sender, view, chain, follower));
         questions.unexplained().ifPresent(nonce -> history.search(sender, nonce, view, chain, follower.height()));
-        List<ChainEvidence.Found> found = evidence.of(questions.unpaid(), view, chain);
+        List<ChainEvidence.TransferFinding> found = evidence.of(questions.unpaid(), view, chain);
         writer.run(network.hash(), state -> {
             if (state.leases().holds(sender)) {
                 conclude(state, network, found);
@@ -223,9 +223,9 @@ final class StalledTransferCheck {
     }
 
     /** A transfer that has got another transaction since its evidence waits for the next check. On the writer thread. */
-    private void conclude(WriterState state, Network network, List<ChainEvidence.Found> found) {
+    private void conclude(WriterState state, Network network, List<ChainEvidence.TransferFinding> found) {
         List<Transfer> expired = new ArrayList<>();
-        for (ChainEvidence.Found each : found) {
+        for (ChainEvidence.TransferFinding each : found) {
             Transfer current = state.open().current(each.transfer().id());
             if (current != null
                     && current.minedIn() == null

@@ -41,7 +41,7 @@ public final class TransferEngine implements AutoCloseable {
     private final RecoveryPhase phase;
     private final TransferReplacements replacements;
     private final Payouts payouts;
-    private final Restoration restoration;
+    private final BackupRestore backupRestore;
 
     /** Starts the writer and broadcaster threads. The caller runs {@link Tracker#round()}. */
     public TransferEngine(
@@ -92,7 +92,7 @@ public final class TransferEngine implements AutoCloseable {
                 new RecoveryCheck(phase, nodes, store, reconciliation, matcher, trigger),
                 progress);
 
-        this.restoration = new Restoration(writer, tracker, followUps, reconciliation);
+        this.backupRestore = new BackupRestore(writer, tracker, followUps, reconciliation);
     }
 
     @Produces
@@ -121,8 +121,8 @@ public final class TransferEngine implements AutoCloseable {
 
     @Produces
     @Singleton
-    public Restoration restoration() {
-        return restoration;
+    public BackupRestore backupRestore() {
+        return backupRestore;
     }
 
     @Produces

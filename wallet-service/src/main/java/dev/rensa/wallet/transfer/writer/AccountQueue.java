@@ -161,7 +161,7 @@ public final class AccountQueue {
     }
 
     /**
-     * Ends the mismatch unless the current view has further unknown transactions.
+     * Ends the mismatch unless the current view has further forgotten transactions.
      *
      * @param covered a view whose mined transactions the wallet has seen
      * @return whether the mismatch ended
@@ -197,7 +197,7 @@ public final class AccountQueue {
                 .or(() -> waiting.values().stream().findFirst());
     }
 
-    /** The number of transfers that get no nonce because an unknown transaction may pay them. */
+    /** The number of transfers that get no nonce because a forgotten transaction may pay them. */
     int heldCount() {
         return mismatch != null
                 ? waiting.size()
@@ -286,7 +286,7 @@ public final class AccountQueue {
     }
 
     /**
-     * Nonces that no transfer of ours has, although later ones wait for them. Unknown transactions behind a gap count
+     * Nonces that no transfer of ours has, although later ones wait for them. Forgotten transactions behind a gap count
      * too, because the transfers that they hold up could wait forever.
      */
     public List<Long> gaps(AccountView view) {

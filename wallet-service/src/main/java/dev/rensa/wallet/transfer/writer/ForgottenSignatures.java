@@ -34,7 +34,7 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the unknown transactions of one wallet that were signed with a mark. A signature shows its mark only when it is
+ * Finds the forgotten transactions of one wallet that were signed with a mark. A signature shows its mark only when it is
  * tried, so the work grows with their number. The writer thread owns this object, and leaves all but short work to the
  * wallet's own background queues.
  */
@@ -169,7 +169,7 @@ final class ForgottenSignatures {
 
     private List<Transaction> read(Stream<Signed> found) {
         List<TransactionId> ids = found.map(Signed::id).toList();
-        return ids.isEmpty() ? List.of() : store.unknownById(network, ids);
+        return ids.isEmpty() ? List.of() : store.forgottenById(network, ids);
     }
 
     private List<Signed> answer(Question question) throws ComparisonPendingException {
@@ -228,7 +228,7 @@ final class ForgottenSignatures {
     private boolean hasMany() {
         int count = 0;
         for (int i = 0; i < accounts.size() && count <= MAX_AT_ONCE; i++) {
-            count += store.unknownIds(network, accounts.get(i).key(), MAX_AT_ONCE + 1)
+            count += store.forgottenIds(network, accounts.get(i).key(), MAX_AT_ONCE + 1)
                     .size();
         }
         return count > MAX_AT_ONCE;
@@ -241,13 +241,13 @@ final class ForgottenSignatures {
         for (Account sender : senders) {
             try (AuxiliaryCheck check = signer.checkFor(sender)) {
                 Set<TransactionId> missing =
-                        new LinkedHashSet<>(store.unknownIds(network, sender.key(), Integer.MAX_VALUE));
+                        new LinkedHashSet<>(store.forgottenIds(network, sender.key(), Integer.MAX_VALUE));
                 List<Signed> own = new ArrayList<>(earlier.all.getOrDefault(sender, List.of()));
                 own.removeIf(each -> !missing.contains(each.id()));
                 own.forEach(each -> missing.remove(each.id()));
                 missing.stream()
                         .gather(Gatherers.windowFixed(PAGE))
-                        .flatMap(page -> store.unknownById(network, page).stream())
+                        .flatMap(page -> store.forgottenById(network, page).stream())
                         .forEach(each -> own.add(new Signed(
                                 each.id(),
                                 Counterparties.first(each).hashCode(),

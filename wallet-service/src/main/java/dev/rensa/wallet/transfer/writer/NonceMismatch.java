@@ -53,7 +53,7 @@ public final class NonceMismatch {
     /** A search in older blocks has found the transactions of lower nonces. */
     private long foundBelow;
 
-    /** A read of the nonces of the account's unknown transactions. It serves one check. */
+    /** A read of the nonces of the account's forgotten transactions. It serves one check. */
     private @Nullable CompletableFuture<Set<Long>> reading;
 
     /** The result of the last check that did not wait for that read. */
@@ -125,7 +125,7 @@ public final class NonceMismatch {
     }
 
     /**
-     * Absent while the unknown transactions are being read. The account paid its last final transfer when all lower nonces
+     * Absent while the forgotten transactions are being read. The account paid its last final transfer when all lower nonces
      * were explained.
      */
     private Optional<LongStream> unexplained(
@@ -146,7 +146,7 @@ public final class NonceMismatch {
             return Optional.of(LongStream.empty());
         }
         CompletableFuture<Set<Long>> read =
-                reading == null ? state.recognition().unknownNonces(sender) : reading;
+                reading == null ? state.recognition().forgottenNonces(sender) : reading;
         if (!read.isDone()) {
             reading = read;
             return Optional.empty();

@@ -20,6 +20,7 @@ import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.fate.ForgottenMatch;
@@ -39,7 +40,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises requests in the unknown transactions of their accounts: in those that paid them, and in those that ended
+ * Recognises requests in the forgotten transactions of their accounts: in those that paid them, and in those that ended
  * them unpaid. It costs nothing for an account without such transactions. Owned by the writer thread.
  */
 public final class Recognition {
@@ -53,7 +54,7 @@ public final class Recognition {
     private final TransferStore transfers;
     private final RequestMatcher matcher;
     private final UsedKeys keys;
-    private final UnknownIndex index;
+    private final ForgottenIndex index;
 
     Recognition(
             BlockHash network,
@@ -61,7 +62,7 @@ public final class Recognition {
             TransferStore transfers,
             Signer signer,
             RequestMatcher matcher,
-            UnknownIndex index) {
+            ForgottenIndex index) {
         this.network = network;
         this.store = store;
         this.transfers = transfers;
@@ -72,7 +73,7 @@ public final class Recognition {
         refresh();
     }
 
-    /** Loads the unknown transactions that any replica has announced since the last call. */
+    /** Loads the forgotten transactions that any replica has announced since the last call. */
     public void refresh() {
         index.refresh(network);
     }
@@ -105,12 +106,12 @@ public final class Recognition {
         return store.isBehind(network, sender, view);
     }
 
-    /** The unknown transactions from a sender to a recipient. */
-    List<Transaction> unknown(PublicKey sender, PublicKey recipient) {
-        return index.senders().contains(sender) ? store.unknown(network, sender, Set.of(recipient)) : List.of();
+    /** The forgotten transactions from a sender to a recipient. */
+    List<Transaction> forgotten(PublicKey sender, PublicKey recipient) {
+        return index.senders().contains(sender) ? store.forgotten(network, sender, Set.of(recipient)) : List.of();
     }
 
-    CompletableFuture<Set<Long>> unknownNonces(PublicKey sender) {
+    CompletableFuture<Set<Long>> forgottenNonces(PublicKey sender) {
         return index.noncesOf(network, sender);
     }
 
@@ -141,7 +142,7 @@ public final class Recognition {
                 .equals(transfer.request().mark());
     }
 
-    /** Whether the unknown transactions up to the block of a view are stored. */
+    /** Whether the forgotten transactions up to the block of a view are stored. */
     public boolean covers(AccountView view) {
         return store.covers(network, view);
     }
@@ -200,20 +201,20 @@ public final class Recognition {
 
     private Matches searchPayments(List<Transfer> transfers) {
         Matches matches = new Matches(new HashMap<>(), new HashSet<>(), new HashMap<>());
-        bySenderOfUnknown(transfers)
+        bySenderOfForgotten(transfers)
                 .forEach((sender, own) -> match(sender, own, Counterparties::of, this::pays, matches));
         return matches;
     }
 
-    /** No divergence announces the faucet's unknown transactions, so they are always searched. */
-    private Map<PublicKey, List<Transfer>> bySenderOfUnknown(List<Transfer> transfers) {
+    /** No divergence announces the faucet's forgotten transactions, so they are always searched. */
+    private Map<PublicKey, List<Transfer>> bySenderOfForgotten(List<Transfer> transfers) {
         return transfers.stream()
                 .filter(transfer -> index.senders().contains(transfer.sender())
                         || transfer.sender().equals(DevelopmentGenesis.faucet()))
                 .collect(Collectors.groupingBy(Transfer::sender));
     }
 
-    /** Gives each transfer the first unknown transaction that fits it, among those with some counterparties. */
+    /** Gives each transfer the first forgotten transaction that fits it, among those with some counterparties. */
     private void match(
             PublicKey sender,
             List<Transfer> own,
@@ -228,7 +229,7 @@ public final class Recognition {
                 .flatMap(each -> parties.apply(each).stream().filter(party -> !isSearchedByMark(each, party)))
                 .collect(Collectors.toSet());
         Map<PublicKey, List<Transaction>> stored =
-                store.unknown(network, sender, rare).stream().collect(Collectors.groupingBy(Counterparties::first));
+                store.forgotten(network, sender, rare).stream().collect(Collectors.groupingBy(Counterparties::first));
         Set<TransactionId> taken =
                 matches.found().values().stream().map(Transaction::id).collect(Collectors.toCollection(HashSet::new));
         int ahead = 0;
@@ -320,10 +321,10 @@ public final class Recognition {
                         : transaction.nonce() == nonce);
     }
 
-    /** Compares accepted transfers with the unknown transactions. The result may leave out those without a match. */
+    /** Compares accepted transfers with the forgotten transactions. The result may leave out those without a match. */
     Map<TransferId, ForgottenMatch> compare(List<Transfer> accepted) {
         Matches matches = searchPayments(accepted);
-        bySenderOfUnknown(matches.unmatched(accepted))
+        bySenderOfForgotten(matches.unmatched(accepted))
                 .forEach((sender, unpaid) -> match(sender, unpaid, _ -> List.of(sender), this::ends, matches));
         matches.pending().forEach((sender, pending) -> index.resumeAfter(pending, network, sender));
         Map<TransferId, ForgottenMatch> result = new HashMap<>();

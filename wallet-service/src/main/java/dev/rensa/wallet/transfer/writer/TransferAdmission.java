@@ -130,7 +130,7 @@ final class TransferAdmission {
             phase.requireNow(!recognition.isBehind(sender, view));
             recognition.refresh();
         }
-        Map<Integer, Long> amounts = parts.paidBy(recognition.unknown(sender, whole.shop()));
+        Map<Integer, Long> amounts = parts.paidBy(recognition.forgotten(sender, whole.shop()));
         if (amounts.isEmpty() && planning.division() == PlanningInput.Division.ALLOWED) {
             amounts = parts.fromLots(list.definition(whole.asset()), reservedLots(queue, planning.state(), foreign));
         }

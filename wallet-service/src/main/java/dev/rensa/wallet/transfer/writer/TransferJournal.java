@@ -4,7 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.received.Income;
-import dev.rensa.wallet.transfer.Findings;
+import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
@@ -130,7 +130,7 @@ public final class TransferJournal {
         return after;
     }
 
-    /** Gives a transfer an unknown transaction that was signed for it, uncommitted. The next round finds its block. */
+    /** Gives a transfer a forgotten transaction that was signed for it, uncommitted. The next round finds its block. */
     Transfer adopt(Transfer transfer, Transaction found) {
         LOG.warnf(
                 "transfer %s is not paid again: it was signed as transaction %s, which the database did not know",
@@ -164,9 +164,9 @@ public final class TransferJournal {
 
     /** Makes all steps durable together with the blocks that caused them. */
     public void commit(
-            long forkHeight, List<FollowedBlock> connected, BigInteger bestWork, Income income, Findings findings) {
+            long forkHeight, List<FollowedBlock> connected, BigInteger bestWork, Income income, BlockEffects effects) {
         store.recordBlocks(
-                replica, network, forkHeight, connected, bestWork, income, findings, List.copyOf(uncommitted));
+                replica, network, forkHeight, connected, bestWork, income, effects, List.copyOf(uncommitted));
         committed();
     }
 

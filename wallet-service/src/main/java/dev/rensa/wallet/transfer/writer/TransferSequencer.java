@@ -57,7 +57,7 @@ public final class TransferSequencer {
     }
 
     /**
-     * Assigns nonces and signs in one commit, before anything is sent. Transfers wait while an unknown transaction may
+     * Assigns nonces and signs in one commit, before anything is sent. Transfers wait while a forgotten transaction may
      * pay them.
      */
     public List<Transfer> advance(List<Transfer> requested) {

@@ -78,7 +78,7 @@ public final class TransferWriter implements AutoCloseable {
     private final Clock clock;
     private final Outbox outbox;
     private final RequestMatcher matcher;
-    private final UnknownIndex unknown;
+    private final ForgottenIndex forgotten;
     private final RecoveryPhase phase;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
 
@@ -128,8 +128,8 @@ public final class TransferWriter implements AutoCloseable {
         this.leaseStore = leaseStore;
         this.lease = lease;
         this.signer = signer;
-        this.unknown =
-                new UnknownIndex(reconciliation, signer, phase, background, tasks.task("comparisons"), this::resume);
+        this.forgotten =
+                new ForgottenIndex(reconciliation, signer, phase, background, tasks.task("comparisons"), this::resume);
         this.ids = new TransferId.Source(random);
         this.clock = clock;
         this.outbox = outbox;
@@ -390,7 +390,7 @@ public final class TransferWriter implements AutoCloseable {
                     reconciliation,
                     signer,
                     matcher,
-                    unknown,
+                    forgotten,
                     phase);
             state = current;
             progress.renewed();

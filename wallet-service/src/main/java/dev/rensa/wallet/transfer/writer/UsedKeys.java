@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
- * Finds idempotency keys that forgotten transactions have used for other content. Each key is tried on all unknown
+ * Finds idempotency keys that forgotten transactions have used for other content. Each key is tried on all forgotten
  * transactions of its wallet. Owned by the writer thread.
  */
 final class UsedKeys {
@@ -18,15 +18,15 @@ final class UsedKeys {
     /** Lines are signed in their order, so a changed payout differs at one of the first that are not recognised. */
     static final int MAX_LINES = 8;
 
-    private final UnknownIndex index;
+    private final ForgottenIndex index;
     private final BiPredicate<Transfer, Transaction> hasContent;
 
-    UsedKeys(UnknownIndex index, BiPredicate<Transfer, Transaction> hasContent) {
+    UsedKeys(ForgottenIndex index, BiPredicate<Transfer, Transaction> hasContent) {
         this.index = index;
         this.hasContent = hasContent;
     }
 
-    /** Takes those transfers of one request that no unknown transaction pays, in their order. */
+    /** Takes those transfers of one request that no forgotten transaction pays, in their order. */
     ForgottenMatch.Other compare(List<Transfer> request) throws ComparisonPendingException {
         ComparisonPendingException pending = null;
         for (Transfer line : request.subList(0, Math.min(MAX_LINES, request.size()))) {

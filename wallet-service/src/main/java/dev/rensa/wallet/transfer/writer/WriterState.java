@@ -25,9 +25,9 @@ public record WriterState(
             ReconciliationStore reconciliation,
             Signer signer,
             RequestMatcher matcher,
-            UnknownIndex unknown,
+            ForgottenIndex forgotten,
             RecoveryPhase phase) {
-        Recognition recognition = new Recognition(journal.network(), reconciliation, store, signer, matcher, unknown);
+        Recognition recognition = new Recognition(journal.network(), reconciliation, store, signer, matcher, forgotten);
         Verdicts verdicts = new Verdicts(journal, recognition, phase, store);
         RenewedSales renewed = new RenewedSales(journal.network(), store);
         RefundLimit refunds = new RefundLimit(journal.network(), reconciliation);

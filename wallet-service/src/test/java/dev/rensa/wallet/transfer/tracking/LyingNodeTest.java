@@ -33,7 +33,7 @@ import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.NodeState;
-import dev.rensa.wallet.payment.AssetOrders;
+import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;

@@ -11,12 +11,12 @@ import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.payment.LaterOrders;
+import dev.rensa.wallet.shop.order.LaterOrders;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleStore;
 import dev.rensa.wallet.shop.sale.TillRefunds;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
-/** The periodic job that examines each unknown transaction, and reads the refunds of returned sales. Thread-safe. */
+/** The periodic job that examines each forgotten transaction, and reads the refunds of returned sales. Thread-safe. */
 @Singleton
 public final class ReturningSales {
 
@@ -38,7 +38,7 @@ public final class ReturningSales {
     /** Customers whose sales return at the same time, so that they share commits. */
     private static final int MAX_AT_ONCE = 32;
 
-    private final UnknownTransactions unknown;
+    private final ForgottenTransactions forgotten;
     private final SaleEvidence evidence;
     private final SaleRebuilder rebuilder;
     private final SaleStore sales;
@@ -50,7 +50,7 @@ public final class ReturningSales {
     private volatile int atOnce = MAX_AT_ONCE;
 
     public ReturningSales(
-            UnknownTransactions unknown,
+            ForgottenTransactions forgotten,
             SaleEvidence evidence,
             SaleRebuilder rebuilder,
             SaleStore sales,
@@ -59,7 +59,7 @@ public final class ReturningSales {
             ApiKeyStore keys,
             Nodes nodes,
             Clock clock) {
-        this.unknown = unknown;
+        this.forgotten = forgotten;
         this.evidence = evidence;
         this.rebuilder = rebuilder;
         this.sales = sales;
@@ -78,7 +78,7 @@ public final class ReturningSales {
     public void round() {
         nodes.network().map(Network::hash).ifPresent(network -> {
             long now = clock.millis();
-            List<Transaction> due = unknown.claimDue(network, now, now + RETRY_MILLIS);
+            List<Transaction> due = forgotten.claimDue(network, now, now + RETRY_MILLIS);
             Map<PublicKey, Set<String>> tills = due.isEmpty() ? Map.of() : tillsByShop();
             due.stream().collect(Collectors.groupingBy(SaleEvidence::holderIn)).values().stream()
                     .gather(Gatherers.mapConcurrent(
@@ -87,7 +87,7 @@ public final class ReturningSales {
                                     .filter(each -> examine(network, each, tills))
                                     .toList()))
                     .flatMap(List::stream)
-                    .forEach(examined -> unknown.markExamined(examined.id()));
+                    .forEach(examined -> forgotten.markExamined(examined.id()));
             returns.claimDue(now, now + RETRY_MILLIS).forEach(this::readRefunds);
         });
     }
@@ -140,7 +140,7 @@ public final class ReturningSales {
 
     private void readRefunds(String id) {
         Sale sale = sales.find(id).orElseThrow();
-        if (rebuilder.addFoundEarning(sale)) {
+        if (rebuilder.addForgottenEarning(sale)) {
             return;
         }
         if (!sale.spending().isPending()

@@ -20,7 +20,7 @@ import dev.rensa.wallet.shop.sale.ForwardedIssue;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
 import dev.rensa.wallet.transfer.writer.Signer;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the sales behind unknown transactions. Thread-safe. */
+/** Finds the sales behind forgotten transactions. Thread-safe. */
 @Singleton
 public final class SaleEvidence {
 
@@ -38,14 +38,14 @@ public final class SaleEvidence {
     private final WalletStore wallets;
     private final Signer signer;
     private final ReconciliationStore reconciliation;
-    private final UnknownTransactions unknown;
+    private final ForgottenTransactions forgotten;
 
     public SaleEvidence(
-            WalletStore wallets, Wallets keys, ReconciliationStore reconciliation, UnknownTransactions unknown) {
+            WalletStore wallets, Wallets keys, ReconciliationStore reconciliation, ForgottenTransactions forgotten) {
         this.wallets = wallets;
         this.signer = new Signer(keys);
         this.reconciliation = reconciliation;
-        this.unknown = unknown;
+        this.forgotten = forgotten;
     }
 
     /**
@@ -56,7 +56,7 @@ public final class SaleEvidence {
      */
     record Signed(PublicKey shop, AssetTransaction transaction, Account from, Movement request, String key) {}
 
-    /** The unknown transactions of one sale. It has at least one of them. */
+    /** The forgotten transactions of one sale. It has at least one of them. */
     record Trace(Account holder, String order, Optional<Signed> spending, Optional<Signed> earning) {
 
         Signed first() {
@@ -75,8 +75,8 @@ public final class SaleEvidence {
             String order = orderIn(found.request());
             Set<PublicKey> shop = Set.of(found.shop());
             List<Signed> all = Stream.concat(
-                            reconciliation.unknown(network, holder, shop).stream(),
-                            unknown.with(network, holder).stream())
+                            reconciliation.forgotten(network, holder, shop).stream(),
+                            forgotten.with(network, holder).stream())
                     .filter(each -> holderIn(each).equals(holder))
                     .filter(each -> first(each).map(SaleEvidence::orderIn).equals(Optional.of(order)))
                     .flatMap(each -> read(network, each, shop).stream())

@@ -14,9 +14,9 @@ import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
-import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.shop.sale.EarningKeys;
 import dev.rensa.wallet.shop.sale.EarningStore;
 import dev.rensa.wallet.shop.sale.LimitKind;
@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Stores a sale with the transfers of its unknown transactions. Each step can be repeated. Thread-safe. */
+/** Stores a sale with the transfers of its forgotten transactions. Each step can be repeated. Thread-safe. */
 @Singleton
 public final class SaleRebuilder {
 
@@ -79,8 +79,8 @@ public final class SaleRebuilder {
         if (store.find(id).isEmpty()) {
             blockMillis(network, first).ifPresent(millis -> {
                 PreparedTransfer paid = prepare(first, trace.order());
-                Optional<ShopMark> shared =
-                        earnings.found(terms(network, trace, "", millis)).map(EarningStore.Found::mark);
+                Optional<ShopMark> shared = earnings.forgottenLine(terms(network, trace, "", millis))
+                        .map(EarningStore.ForgottenLine::mark);
                 var _ = orders.recognise(
                         trace.spending().isPresent() ? paid.forSale(PlanningInput.Division.FOUND) : paid,
                         rowsOf(terms(network, trace, tillOf(trace, shared, tills), millis)));
@@ -184,10 +184,10 @@ public final class SaleRebuilder {
     }
 
     /** Gives a sale its line of shared or forwarded earnings. Returns whether the sale lacked such a line. */
-    boolean addFoundEarning(Sale sale) {
+    boolean addForgottenEarning(Sale sale) {
         Sale.Terms terms = sale.terms();
         TransferId named = sale.earning().transfer();
-        EarningStore.Found line = earnings.found(terms)
+        EarningStore.ForgottenLine line = earnings.forgottenLine(terms)
                 .filter(it -> named == null || !(sale.earning().isFinal() || named.equals(it.transfer())))
                 .filter(it -> mayHaveEarned(terms, it.units()))
                 .orElse(null);

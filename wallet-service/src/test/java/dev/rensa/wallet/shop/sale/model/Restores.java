@@ -92,7 +92,7 @@ record Restores(Town town, Cashiers cashiers, ShopDays days, Office office) {
                 .filter(purchase -> purchase.hasReturns)
                 .flatMap(purchase -> town.service.find(purchase).stream())
                 .flatMap(sale -> sale.refunds().stream())
-                .flatMap(refund -> Stream.ofNullable(refund.origin().foundIn()))
+                .flatMap(refund -> Stream.ofNullable(refund.origin().forgottenTransaction()))
                 .flatMap(id -> town.chain.blockOf(id).stream())
                 .mapToLong(Block::height)
                 .max()

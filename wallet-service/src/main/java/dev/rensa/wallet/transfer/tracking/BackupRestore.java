@@ -22,14 +22,14 @@ import java.util.concurrent.CompletionStage;
  * Handles the unsigned transfers of a restored backup. They are held, because the original wallet may have paid them
  * since. Thread-safe.
  */
-public final class Restoration {
+public final class BackupRestore {
 
     private final ReconciliationStore store;
     private final TransferWriter writer;
     private final Tracker tracker;
     private final FollowUpCommands followUps;
 
-    Restoration(TransferWriter writer, Tracker tracker, FollowUpCommands followUps, ReconciliationStore store) {
+    BackupRestore(TransferWriter writer, Tracker tracker, FollowUpCommands followUps, ReconciliationStore store) {
         this.store = store;
         this.followUps = followUps;
         this.writer = writer;
@@ -60,13 +60,13 @@ public final class Restoration {
      * The result of a release.
      *
      * @param released number of released transfers
-     * @param held transfers that stay held, because their account has unknown pending transactions or may appear in
+     * @param held transfers that stay held, because their account has forgotten pending transactions or may appear in
      *     unread blocks
      */
     public record Released(int released, int held) {}
 
     /**
-     * Releases held transfers once the original wallet is stopped. An account stays held while nodes have unknown
+     * Releases held transfers once the original wallet is stopped. An account stays held while nodes have forgotten
      * transactions from it, or until this wallet has read the chain up to the node's tip. Either could contain the
      * payment.
      *

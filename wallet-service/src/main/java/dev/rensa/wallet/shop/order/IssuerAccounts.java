@@ -1,4 +1,4 @@
-package dev.rensa.wallet.payment;
+package dev.rensa.wallet.shop.order;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.service.http.ProblemException;

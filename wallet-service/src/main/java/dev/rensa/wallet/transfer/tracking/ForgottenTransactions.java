@@ -7,8 +7,8 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.transfer.Counterparties;
 import java.util.List;
 
-/** The unknown transactions as a list of work: each is searched once for a sale. Safe for threads and replicas. */
-public interface UnknownTransactions {
+/** The forgotten transactions as a list of work: each is searched once for a sale. Safe for threads and replicas. */
+public interface ForgottenTransactions {
 
     /** Whether the database has any. Concurrent calls share a query. */
     boolean exist(BlockHash network);

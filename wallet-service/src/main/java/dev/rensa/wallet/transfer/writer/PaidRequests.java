@@ -16,12 +16,12 @@ import java.util.function.Function;
  * Thread-safe.
  */
 @Singleton
-public final class ForgottenRequests {
+public final class PaidRequests {
 
     private final TransferWriter writer;
     private final RecoveryPhase phase;
 
-    public ForgottenRequests(TransferWriter writer, RecoveryPhase phase) {
+    public PaidRequests(TransferWriter writer, RecoveryPhase phase) {
         this.writer = writer;
         this.phase = phase;
     }

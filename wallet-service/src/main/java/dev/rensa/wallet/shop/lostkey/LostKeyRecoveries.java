@@ -1,4 +1,4 @@
-package dev.rensa.wallet.shop.recovery;
+package dev.rensa.wallet.shop.lostkey;
 
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -15,11 +15,11 @@ import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.payment.AssetOrders;
 import dev.rensa.wallet.payment.CurrentNetwork;
-import dev.rensa.wallet.payment.IssuerAccounts;
-import dev.rensa.wallet.payment.LaterOrders;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.shop.order.AssetOrders;
+import dev.rensa.wallet.shop.order.IssuerAccounts;
+import dev.rensa.wallet.shop.order.LaterOrders;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 
 /** Starts recoveries and carries them out. Thread-safe. */
 @Singleton
-public final class Recoveries {
+public final class LostKeyRecoveries {
 
     /** Lots of one transaction. Each is an operation, and some room stays for clearing expired ones. */
     static final int LOTS_AT_ONCE = 50;
@@ -48,7 +48,7 @@ public final class Recoveries {
     /** Shorter than the time between two rounds, so that each round takes a step. */
     private static final long CLAIM_MILLIS = 900;
 
-    private final RecoveryStore store;
+    private final LostKeyStore store;
     private final TransferStore transfers;
     private final AssetOrders orders;
     private final IssuerAccounts issuers;
@@ -56,8 +56,8 @@ public final class Recoveries {
     private final Nodes nodes;
     private final Clock clock;
 
-    public Recoveries(
-            RecoveryStore store,
+    public LostKeyRecoveries(
+            LostKeyStore store,
             TransferStore transfers,
             AssetOrders orders,
             IssuerAccounts issuers,
@@ -74,7 +74,7 @@ public final class Recoveries {
     }
 
     /** A recovery with its transfers, the freeze first. */
-    public record Progress(Recovery recovery, List<Transfer> transfers) {
+    public record Progress(LostKeyRecovery recovery, List<Transfer> transfers) {
 
         public Optional<TransferId> awaited() {
             return transfers.stream()
@@ -102,7 +102,7 @@ public final class Recoveries {
     /** Orders the freeze. While a recovery of the account is open, a repetition returns that one. */
     public Progress start(AssetDefinition asset, PublicKey holder, PublicKey recipient, String actor) {
         BlockHash network = nodes.requireNetwork().hash();
-        Optional<Recovery> open = store.findOpen(network, asset.id(), holder);
+        Optional<LostKeyRecovery> open = store.findOpen(network, asset.id(), holder);
         if (open.isPresent()) {
             if (!open.get().recipient().equals(recipient)) {
                 throw new ProblemException(
@@ -114,8 +114,8 @@ public final class Recoveries {
         requireRecipient(asset, holder, recipient);
         Account issuer = issuers.of(asset.id());
         String id = UUID.randomUUID().toString().replace("-", "");
-        Recovery recovery =
-                new Recovery(id, network, issuer.wallet(), asset.id(), holder, recipient, actor, true, null);
+        LostKeyRecovery recovery =
+                new LostKeyRecovery(id, network, issuer.wallet(), asset.id(), holder, recipient, actor, true, null);
         Acceptance freeze = orders.order(
                 issuer,
                 List.of(new SetStanding(OperationKind.FREEZE, asset.id(), holder, "")),
@@ -126,7 +126,7 @@ public final class Recoveries {
         return new Progress(recovery, List.of(freeze.transfer()));
     }
 
-    private void add(Recovery recovery) {
+    private void add(LostKeyRecovery recovery) {
         if (!store.add(recovery, clock.millis() + CLAIM_MILLIS)) {
             throw new TransferRefusedException(
                     WalletProblem.RECOVERY_OPEN, "another recovery of this account has started at the same time");
@@ -150,7 +150,7 @@ public final class Recoveries {
         return store.find(id).map(this::progress);
     }
 
-    private Progress progress(Recovery recovery) {
+    private Progress progress(LostKeyRecovery recovery) {
         List<String> keys =
                 IntStream.range(0, MAX_STEPS).mapToObj(recovery::key).toList();
         return new Progress(
@@ -173,7 +173,7 @@ public final class Recoveries {
         return find(id).orElseThrow();
     }
 
-    private void step(Recovery recovery, List<Transfer> done) {
+    private void step(LostKeyRecovery recovery, List<Transfer> done) {
         CurrentNetwork.require(nodes, "the recovery", recovery.network());
         if (done.isEmpty() || done.getLast().state() != TransferState.FINAL) {
             Transfer.Reason reason =
@@ -200,7 +200,7 @@ public final class Recoveries {
         }
     }
 
-    private void reclaim(Recovery recovery, long units, int step) {
+    private void reclaim(LostKeyRecovery recovery, long units, int step) {
         Account issuer = issuers.of(recovery.asset());
         if (!issuer.wallet().equals(recovery.wallet())) {
             throw new ProblemException(RejectionReason.NOT_ISSUER, "the asset was handed over meanwhile");

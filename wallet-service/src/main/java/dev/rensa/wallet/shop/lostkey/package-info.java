@@ -8,6 +8,6 @@
 /// or
 /// why it failed. After a crash, or on another replica, the transfers show where to continue.
 @NullMarked
-package dev.rensa.wallet.shop.recovery;
+package dev.rensa.wallet.shop.lostkey;
 
 import org.jspecify.annotations.NullMarked;

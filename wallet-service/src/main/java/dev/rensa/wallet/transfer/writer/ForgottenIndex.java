@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the writer keeps in memory about unknown transactions. It outlasts a {@link WriterState}, because a refused commit
+ * What the writer keeps in memory about forgotten transactions. It outlasts a {@link WriterState}, because a refused commit
  * must not cost the time to build it again. Owned by the writer thread.
  */
-final class UnknownIndex {
+final class ForgottenIndex {
 
     /** So many transactions with one recipient are read and signed again for a request. More are searched by its mark. */
     private static final int MAX_READ = 4;
@@ -48,12 +48,12 @@ final class UnknownIndex {
     private Map<PublicKey, Set<PublicKey>> frequent = Map.of();
     private @Nullable Version version;
 
-    /** Unknown transactions appear with a divergence, or when the database goes back. */
+    /** Forgotten transactions appear with a divergence, or when the database goes back. */
     private record Version(
-            BlockHash network, long load, @Nullable DivergenceNotice divergence) {}
+            BlockHash network, long generation, @Nullable DivergenceNotice divergence) {}
 
     /** Takes an action that advances the waiting transfers of a sender. Any thread may call that action. */
-    UnknownIndex(
+    ForgottenIndex(
             ReconciliationStore store,
             Signer signer,
             RecoveryPhase phase,
@@ -78,12 +78,14 @@ final class UnknownIndex {
 
     private Version versionOf(BlockHash network) {
         return new Version(
-                network, phase.state().load(), store.lastDivergence(network).orElse(null));
+                network,
+                phase.state().generation(),
+                store.lastDivergence(network).orElse(null));
     }
 
     void reload(BlockHash network) {
         Version next = versionOf(network);
-        List<Account> accounts = store.sendersOfUnknown(network);
+        List<Account> accounts = store.sendersOfForgotten(network);
         frequent = accounts.isEmpty() ? Map.of() : store.frequentRecipients(network, MAX_READ);
         senders = accounts.stream().map(Account::key).collect(Collectors.toSet());
         Map<WalletId, List<Account>> byWallet = accounts.stream().collect(Collectors.groupingBy(Account::wallet));
@@ -106,23 +108,23 @@ final class UnknownIndex {
         return senders;
     }
 
-    /** Null for a wallet without unknown transactions. */
+    /** Null for a wallet without forgotten transactions. */
     @Nullable
     ForgottenSignatures signaturesOf(WalletId wallet) {
         return wallets.get(wallet);
     }
 
-    /** No divergence announces the faucet's unknown transactions, so they are always read from the database. */
+    /** No divergence announces the faucet's forgotten transactions, so they are always read from the database. */
     Set<PublicKey> frequentRecipients(PublicKey sender) {
         return sender.equals(DevelopmentGenesis.faucet()) ? Set.of() : frequent.getOrDefault(sender, Set.of());
     }
 
-    /** Reads the nonces of a sender's unknown transactions: at once if there are few, and otherwise in the background. */
+    /** Reads the nonces of a sender's forgotten transactions: at once if there are few, and otherwise in the background. */
     CompletableFuture<Set<Long>> noncesOf(BlockHash network, PublicKey sender) {
         int few = ForgottenSignatures.MAX_AT_ONCE;
         Supplier<Set<Long>> read =
-                () -> Set.copyOf(store.unknownNonces(network, sender).keySet());
-        return store.unknownIds(network, sender, few + 1).size() > few
+                () -> Set.copyOf(store.forgottenNonces(network, sender).keySet());
+        return store.forgottenIds(network, sender, few + 1).size() > few
                 ? nonceReads.add(read)
                 : CompletableFuture.completedFuture(read.get());
     }

@@ -22,19 +22,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the shared and forwarded earnings that the database had forgotten. Writes join the caller's transaction. */
-final class FoundEarningRows {
+final class ForgottenEarningRows {
 
-    private FoundEarningRows() {}
+    private ForgottenEarningRows() {}
 
-    /** An unknown transaction with one line needs no row if it is stored under the account of that line's sale. */
-    static boolean needsRows(Transaction unknown, int lines) {
+    /** A forgotten transaction with one line needs no row if it is stored under the account of that line's sale. */
+    static boolean needsRows(Transaction forgotten, int lines) {
         return lines > 1
-                || (unknown instanceof AssetTransaction it
+                || (forgotten instanceof AssetTransaction it
                         && ForwardedIssue.promisedIn(it.operations()).isPresent());
     }
 
-    static void ofUnknown(Sql sql, BlockHash network, List<Transaction> unknown) throws SQLException {
-        for (Transaction transaction : unknown) {
+    static void ofForgotten(Sql sql, BlockHash network, List<Transaction> forgotten) throws SQLException {
+        for (Transaction transaction : forgotten) {
             Map<String, Issue> lines = lines(network, transaction);
             if (needsRows(transaction, lines.size())) {
                 write(sql, transaction, lines, null);
@@ -42,7 +42,7 @@ final class FoundEarningRows {
         }
     }
 
-    /** Notes the transfer that has taken an unknown transaction. */
+    /** Notes the transfer that has taken a forgotten transaction. */
     static void ofRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {
         Map<String, Issue> lines = lines(transfer.network(), found);
         if (EarningKeys.isShared(transfer)

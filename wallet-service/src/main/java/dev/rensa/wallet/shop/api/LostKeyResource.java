@@ -9,8 +9,8 @@ import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.waiting.Waits;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.shop.recovery.Recoveries;
-import dev.rensa.wallet.shop.recovery.Recovery;
+import dev.rensa.wallet.shop.lostkey.LostKeyRecoveries;
+import dev.rensa.wallet.shop.lostkey.LostKeyRecovery;
 import dev.rensa.wallet.transfer.Transfer;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
@@ -35,15 +35,15 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Tag(name = "cards")
-public class RecoveryResource {
+public class LostKeyResource {
 
-    private final Recoveries recoveries;
+    private final LostKeyRecoveries recoveries;
     private final AssetLookup lookup;
     private final Presenter presenter;
     private final Waits waits;
     private final Caller caller;
 
-    RecoveryResource(Recoveries recoveries, AssetLookup lookup, Presenter presenter, Waits waits, Caller caller) {
+    LostKeyResource(LostKeyRecoveries recoveries, AssetLookup lookup, Presenter presenter, Waits waits, Caller caller) {
         this.recoveries = recoveries;
         this.lookup = lookup;
         this.presenter = presenter;
@@ -64,7 +64,7 @@ public class RecoveryResource {
             @NotNull TillBodies.NewRecovery body,
             @Context HttpServerRequest request) {
         AssetDefinition definition = lookup.definition(asset);
-        Recoveries.Progress started = recoveries.start(
+        LostKeyRecoveries.Progress started = recoveries.start(
                 definition,
                 RequestReader.address(body.holder(), "holder", presenter.prefix()),
                 RequestReader.address(body.recipient(), "recipient", presenter.prefix()),
@@ -83,7 +83,7 @@ public class RecoveryResource {
             @PathParam("recoveryId") String recoveryId,
             @Context HttpServerRequest request) {
         AssetDefinition definition = lookup.definition(asset);
-        Recoveries.Progress found = recoveries
+        LostKeyRecoveries.Progress found = recoveries
                 .find(recoveryId)
                 .filter(each -> each.recovery().asset().equals(definition.id()))
                 .orElseThrow(() -> new ProblemException(
@@ -91,13 +91,14 @@ public class RecoveryResource {
         return view(definition, found, request);
     }
 
-    private SaleViews.RecoveryView view(AssetDefinition asset, Recoveries.Progress first, HttpServerRequest request) {
-        Recoveries.Progress progress = waits.follow(
+    private SaleViews.RecoveryView view(
+            AssetDefinition asset, LostKeyRecoveries.Progress first, HttpServerRequest request) {
+        LostKeyRecoveries.Progress progress = waits.follow(
                 request,
                 first,
-                Recoveries.Progress::awaited,
+                LostKeyRecoveries.Progress::awaited,
                 last -> recoveries.advance(last.recovery().id()));
-        Recovery recovery = progress.recovery();
+        LostKeyRecovery recovery = progress.recovery();
         Transfer.Reason failure = recovery.failure();
         return new SaleViews.RecoveryView(
                 recovery.id(),

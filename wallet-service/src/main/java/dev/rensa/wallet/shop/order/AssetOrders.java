@@ -1,4 +1,4 @@
-package dev.rensa.wallet.payment;
+package dev.rensa.wallet.shop.order;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
@@ -13,6 +13,10 @@ import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.payment.AssetDraft;
+import dev.rensa.wallet.payment.AssetPreparer;
+import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -38,7 +42,7 @@ public final class AssetOrders {
     private final TransferSubmitter submitter;
     private final Map<AssetId, Boolean> refundable = new ConcurrentHashMap<>();
 
-    AssetOrders(Assets assets, WalletStore wallets, AssetPreparer preparer, TransferSubmitter submitter) {
+    public AssetOrders(Assets assets, WalletStore wallets, AssetPreparer preparer, TransferSubmitter submitter) {
         this.assets = assets;
         this.wallets = wallets;
         this.preparer = preparer;
@@ -73,12 +77,12 @@ public final class AssetOrders {
     }
 
     /**
-     * Gives an unknown transaction its transfer. The order gets a deadline that has passed, so the writer refuses it
+     * Gives a forgotten transaction its transfer. The order gets a deadline that has passed, so the writer refuses it
      * unless it recognises the transaction. No policy applies, because nothing is paid.
      */
     public Acceptance recognise(PreparedTransfer paid, Companion companion) {
         TransferRequest request = paid.withDeadline(_ -> 1).request().with(companion);
-        return submitter.accept(new PreparedTransfer(request, paid.sender()), Optional.empty());
+        return submitter.acceptWithoutPolicy(new PreparedTransfer(request, paid.sender()));
     }
 
     /** Reads the ledger for issues that share one transaction without a deadline, and succeed separately. */

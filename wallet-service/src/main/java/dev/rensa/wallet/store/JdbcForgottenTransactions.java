@@ -6,13 +6,13 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Lookup;
-import dev.rensa.wallet.transfer.tracking.UnknownTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
 import jakarta.inject.Singleton;
 import java.util.List;
 
 /** The table {@code unknown_transaction} as a list of work. */
 @Singleton
-public final class JdbcUnknownTransactions implements UnknownTransactions {
+public final class JdbcForgottenTransactions implements ForgottenTransactions {
 
     /** The concatenation keeps the database from using an index that begins with the network. */
     private static final String UNEXAMINED = " FROM unknown_transaction WHERE due_at IS NOT NULL AND network || '' = ?";
@@ -23,7 +23,7 @@ public final class JdbcUnknownTransactions implements UnknownTransactions {
     private final Database database;
     private final Lookup<Boolean> exist;
 
-    public JdbcUnknownTransactions(Database database) {
+    public JdbcForgottenTransactions(Database database) {
         this.database = database;
         this.exist = new Lookup<>(
                 database,

@@ -6,8 +6,8 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.shop.recovery.Recovery;
-import dev.rensa.wallet.shop.recovery.RecoveryStore;
+import dev.rensa.wallet.shop.lostkey.LostKeyRecovery;
+import dev.rensa.wallet.shop.lostkey.LostKeyStore;
 import dev.rensa.wallet.store.DueRows;
 import dev.rensa.wallet.transfer.Transfer;
 import jakarta.inject.Singleton;
@@ -17,21 +17,21 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Recoveries in one table. */
+/** LostKeyRecoveries in one table. */
 @Singleton
-public final class JdbcRecoveryStore implements RecoveryStore {
+public final class JdbcLostKeyStore implements LostKeyStore {
 
     private static final String COLUMNS = "id, network, wallet_id, asset, holder, recipient, actor, due_at";
     private static final String SELECT = "SELECT " + COLUMNS + ", reason_code, reason FROM recovery";
 
     private final Database database;
 
-    public JdbcRecoveryStore(Database database) {
+    public JdbcLostKeyStore(Database database) {
         this.database = database;
     }
 
     @Override
-    public boolean add(Recovery recovery, long dueAtMillis) {
+    public boolean add(LostKeyRecovery recovery, long dueAtMillis) {
         int added = database.update(
                 Sql.insert("recovery", COLUMNS) + " ON CONFLICT DO NOTHING",
                 recovery.id(),
@@ -46,15 +46,15 @@ public final class JdbcRecoveryStore implements RecoveryStore {
     }
 
     @Override
-    public Optional<Recovery> find(String id) {
-        return database.first(SELECT + " WHERE id = ?", JdbcRecoveryStore::read, id);
+    public Optional<LostKeyRecovery> find(String id) {
+        return database.first(SELECT + " WHERE id = ?", JdbcLostKeyStore::read, id);
     }
 
     @Override
-    public Optional<Recovery> findOpen(BlockHash network, AssetId asset, PublicKey holder) {
+    public Optional<LostKeyRecovery> findOpen(BlockHash network, AssetId asset, PublicKey holder) {
         return database.first(
                 SELECT + " WHERE due_at IS NOT NULL AND network = ? AND asset = ? AND holder = ?",
-                JdbcRecoveryStore::read,
+                JdbcLostKeyStore::read,
                 network.toHex(),
                 asset.toHex(),
                 holder.toHex());
@@ -74,9 +74,9 @@ public final class JdbcRecoveryStore implements RecoveryStore {
         return DueRows.claim(database, "recovery", nowMillis, untilMillis);
     }
 
-    private static Recovery read(ResultSet row) throws SQLException {
+    private static LostKeyRecovery read(ResultSet row) throws SQLException {
         String code = row.getString("reason_code");
-        return new Recovery(
+        return new LostKeyRecovery(
                 row.getString("id"),
                 BlockHash.fromHex(row.getString("network")),
                 new WalletId(row.getString("wallet_id")),

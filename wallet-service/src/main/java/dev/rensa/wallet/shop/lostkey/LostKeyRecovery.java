@@ -1,4 +1,4 @@
-package dev.rensa.wallet.shop.recovery;
+package dev.rensa.wallet.shop.lostkey;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param wallet the issuer's, which has the transfers
  * @param failure why it ended before all lots had moved
  */
-public record Recovery(
+public record LostKeyRecovery(
         String id,
         BlockHash network,
         WalletId wallet,

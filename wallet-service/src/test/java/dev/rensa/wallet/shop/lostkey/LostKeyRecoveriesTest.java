@@ -1,4 +1,4 @@
-package dev.rensa.wallet.shop.recovery;
+package dev.rensa.wallet.shop.lostkey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever has the lost key passes one point on before each block. */
-class RecoveriesTest {
+class LostKeyRecoveriesTest {
 
     private static final PublicKey NEW_ACCOUNT = PublicKey.fromHex("11".repeat(32));
     private static final PublicKey ACCOMPLICE = PublicKey.fromHex("22".repeat(32));
@@ -92,7 +92,7 @@ class RecoveriesTest {
             return !shop.recoveries.find(id).orElseThrow().recovery().isOpen();
         });
 
-        Recoveries.Progress done = shop.recoveries.find(id).orElseThrow();
+        LostKeyRecoveries.Progress done = shop.recoveries.find(id).orElseThrow();
         assertThat(done.state()).isEqualTo("final");
         assertThat(done.moved()).isEqualTo(100_100 - chain.nextNonce(lost));
         assertThat(shop.lots(lost, points.id())).isEmpty();

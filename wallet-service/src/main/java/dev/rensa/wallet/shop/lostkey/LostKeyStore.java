@@ -1,4 +1,4 @@
-package dev.rensa.wallet.shop.recovery;
+package dev.rensa.wallet.shop.lostkey;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -9,14 +9,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Stores recoveries. Safe for concurrent threads and replicas. */
-public interface RecoveryStore {
+public interface LostKeyStore {
 
     /** False if the account has an open recovery of the asset. */
-    boolean add(Recovery recovery, long dueAtMillis);
+    boolean add(LostKeyRecovery recovery, long dueAtMillis);
 
-    Optional<Recovery> find(String id);
+    Optional<LostKeyRecovery> find(String id);
 
-    Optional<Recovery> findOpen(BlockHash network, AssetId asset, PublicKey holder);
+    Optional<LostKeyRecovery> findOpen(BlockHash network, AssetId asset, PublicKey holder);
 
     /** Ends it unless it has ended. */
     void end(String id, Transfer.@Nullable Reason failure);

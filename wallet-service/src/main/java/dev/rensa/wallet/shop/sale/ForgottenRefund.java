@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param operations all of the transaction; none if neither a node nor the database has it
  */
-record FoundRefund(
+record ForgottenRefund(
         TransactionId id, Day day, long atMillis, long refunded, long revoked, List<AssetOperation> operations) {
 
     /** The ids of stored refunds derive from it, so it must never change. */
@@ -32,7 +32,7 @@ record FoundRefund(
 
     /** Whether a refund was stored without its operations, which alone name its request. */
     static boolean wasUnread(Sale sale, SaleRefund refund) {
-        return refund.origin().foundIn() != null
+        return refund.origin().forgottenTransaction() != null
                 && IntStream.range(0, sale.refunds().size())
                         .anyMatch(number -> refund.id().equals(SaleRefund.id(sale, UNREAD + number)));
     }
