@@ -9,11 +9,6 @@ import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.shop.lostkey.LostKeyRecoveries;
-import dev.rensa.wallet.shop.sale.SaleProgress;
-import dev.rensa.wallet.shop.sale.TillRefunds;
-import dev.rensa.wallet.shop.sale.restore.ReturningSales;
-import dev.rensa.wallet.shop.sale.totals.TillJournal;
 import dev.rensa.wallet.shop.store.ShopBacklog;
 import dev.rensa.wallet.store.DueTimes;
 import dev.rensa.wallet.store.packed.HistoryPacker;
@@ -27,7 +22,7 @@ import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
-/** Runs the periodic jobs. Each reports to a task of {@link Progress}, here or in its own class. */
+/** Runs the periodic jobs of the core. Each job reports to a task of {@link Progress}, here or in its own class. */
 @Singleton
 class ScheduledJobs {
 
@@ -42,11 +37,6 @@ class ScheduledJobs {
     private final Vault vault;
     private final VaultOpener opener;
     private final Dispatcher dispatcher;
-    private final SaleProgress saleProgress;
-    private final TillRefunds refunds;
-    private final LostKeyRecoveries recoveries;
-    private final ReturningSales returningSales;
-    private final TillJournal journal;
     private final ShopBacklog backlog;
     private final DueTimes dueTimes;
     private final Progress progress;
@@ -66,11 +56,6 @@ class ScheduledJobs {
             Vault vault,
             VaultOpener opener,
             Dispatcher dispatcher,
-            TillJournal journal,
-            SaleProgress saleProgress,
-            TillRefunds refunds,
-            ReturningSales returningSales,
-            LostKeyRecoveries recoveries,
             ShopBacklog backlog,
             DueTimes dueTimes,
             Progress progress,
@@ -86,11 +71,6 @@ class ScheduledJobs {
         this.vault = vault;
         this.opener = opener;
         this.dispatcher = dispatcher;
-        this.saleProgress = saleProgress;
-        this.refunds = refunds;
-        this.recoveries = recoveries;
-        this.returningSales = returningSales;
-        this.journal = journal;
         this.backlog = backlog;
         this.dueTimes = dueTimes;
         this.progress = progress;
@@ -160,31 +140,6 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void packHistory() {
         progress.task("packing").run(packer::round);
-    }
-
-    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void continueSales() {
-        progress.task(ShopBacklog.SALES).run(saleProgress::round);
-    }
-
-    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void continueRefunds() {
-        progress.task(ShopBacklog.REFUNDS).run(refunds::round);
-    }
-
-    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void continueRecoveries() {
-        progress.task(ShopBacklog.RECOVERIES).run(recoveries::round);
-    }
-
-    @Scheduled(every = "2s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void countSales() {
-        progress.task("till-totals").run(journal::round);
-    }
-
-    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void bringBackSales() {
-        progress.task(ShopBacklog.RESTORED_SALES).run(returningSales::round);
     }
 
     @Scheduled(every = "5s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
