@@ -24,8 +24,8 @@ import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.RefundLimit;
@@ -42,9 +42,9 @@ public final class RefundPreparer {
 
     private final Nodes nodes;
     private final TransferStore transfers;
-    private final ReconciliationStore refunds;
+    private final ChainStore refunds;
 
-    public RefundPreparer(Nodes nodes, TransferStore transfers, ReconciliationStore refunds) {
+    public RefundPreparer(Nodes nodes, TransferStore transfers, ChainStore refunds) {
         this.nodes = nodes;
         this.transfers = transfers;
         this.refunds = refunds;

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import com.microsoft.playwright.Page;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
@@ -229,13 +230,7 @@ public final class JdbcTransferFeed implements TransferFeed {
         Conditions conditions = new Conditions();
         Set<NoticeType> all = NoticeType.named("chain");
         conditions.among("type", filter, type -> Optional.of(type).filter(all::contains), NoticeType::code);
-        return query(
-                JdbcReconciliationStore.SELECT_DIVERGENCE,
-                above,
-                upTo,
-                conditions,
-                limit,
-                JdbcReconciliationStore::readDivergence);
+        return query(JdbcChainStore.SELECT_DIVERGENCE, above, upTo, conditions, limit, JdbcChainStore::readDivergence);
     }
 
     /**

@@ -103,7 +103,7 @@ public final class JdbcTransferStore implements TransferStore {
             List<Transition> transitions) {
         // After a deep restore, the new tip is a block that only a payment names.
         Optional<FollowedBlock> paidTip = connected.isEmpty() && forkHeight > 0
-                ? new JdbcReconciliationStore(database)
+                ? new JdbcChainStore(database)
                         .paymentBlockUpTo(network, forkHeight)
                         .filter(block -> block.height() == forkHeight)
                 : Optional.empty();
@@ -119,7 +119,7 @@ public final class JdbcTransferStore implements TransferStore {
                 FormerChain.leave(sql, database, network);
             }
             FormerChain.rejoin(sql, database, network, connected);
-            JdbcReconciliationStore.write(sql, database.listener(), network, forkHeight, effects);
+            JdbcChainStore.write(sql, database.listener(), network, forkHeight, effects);
         });
         statistics.added(income.payments().size());
     }

@@ -48,7 +48,7 @@ final class TransitionWriter {
             RefundRows.follow(sql, database.listener(), change.after());
             database.listener().transferChanged(sql, change.after());
         }
-        JdbcReconciliationStore.forgetRecognised(sql, database.listener(), transitions);
+        JdbcChainStore.forgetRecognised(sql, database.listener(), transitions);
     }
 
     static void writeEvents(Sql sql, List<Transition> transitions) throws SQLException {

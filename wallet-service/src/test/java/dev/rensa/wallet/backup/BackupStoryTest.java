@@ -22,6 +22,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Contact;
+import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.key.WalletId;
@@ -32,7 +33,6 @@ import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.store.JdbcApiKeyStore;
 import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcAuditStore;
-import dev.rensa.wallet.store.JdbcContactStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.store.JdbcWebhookStore;
@@ -384,7 +384,7 @@ class BackupStoryTest {
         var database = former.database();
         former.wallets().addAccount(former.wallets().find(payer.wallet()).orElseThrow(), "coins");
         former.wallets().watch("watched", List.of(WATCHED));
-        new JdbcContactStore(database).put(new Contact("Aiko", RECIPIENT, "pays on Fridays", 1));
+        new ContactStore(database).put(new Contact("Aiko", RECIPIENT, "pays on Fridays", 1));
         WalletId wallet = payer.wallet();
         new JdbcPolicyStore(database)
                 .save(

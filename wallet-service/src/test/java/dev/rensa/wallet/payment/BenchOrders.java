@@ -7,7 +7,7 @@ import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.store.JdbcApprovalStore;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
+import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.store.WalletDatabase;
@@ -24,8 +24,7 @@ public final class BenchOrders {
         Clock clock = wallet.clock();
         WalletDatabase database = wallet.database();
         Assets assets = new Assets(wallet.nodes());
-        RefundPreparer refunds =
-                new RefundPreparer(wallet.nodes(), wallet.store(), new JdbcReconciliationStore(database));
+        RefundPreparer refunds = new RefundPreparer(wallet.nodes(), wallet.store(), new JdbcChainStore(database));
         return new AssetOrders(
                 assets,
                 new JdbcWalletStore(database),

@@ -14,8 +14,6 @@ import dev.rensa.wallet.fixture.ShopBench;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.store.JdbcChangeStore;
-import dev.rensa.wallet.transfer.ChangeStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
@@ -77,7 +75,7 @@ class ChangeForwarderTest {
     @Test
     void shouldNeverMakeAChangeThatWasWithdrawn() {
         Transfer transfer = submitted(false);
-        ChangeStore store = new JdbcChangeStore(other.wallet.database());
+        ChangeStore store = new ChangeStore(other.wallet.database());
         ChangeStore.Change change = new ChangeStore.Change("one", transfer.id(), null, "aiko");
         store.ask(change);
 
@@ -95,7 +93,7 @@ class ChangeForwarderTest {
                 CompletableFuture.supplyAsync(() -> other.editor.cancel(transfer, "aiko"), Thread::startVirtualThread);
         Patience.await()
                 .until(() -> answer.isDone()
-                        || !new JdbcChangeStore(other.wallet.database()).asked().isEmpty());
+                        || !new ChangeStore(other.wallet.database()).asked().isEmpty());
 
         holder.close();
 

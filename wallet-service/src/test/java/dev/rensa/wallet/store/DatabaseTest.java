@@ -9,6 +9,7 @@ import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Contact;
+import dev.rensa.wallet.key.ContactStore;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionPoolConfiguration;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
@@ -39,14 +40,14 @@ class DatabaseTest {
     private final AtomicBoolean isFull = new AtomicBoolean();
     private AgroalDataSource pool;
     private WalletDatabase database;
-    private JdbcContactStore contacts;
+    private ContactStore contacts;
 
     @BeforeEach
     void open() throws SQLException {
         TestDatabase.create(directory);
         pool = pool(directory);
         database = new WalletDatabase(faulty(pool));
-        contacts = new JdbcContactStore(database);
+        contacts = new ContactStore(database);
     }
 
     @AfterEach

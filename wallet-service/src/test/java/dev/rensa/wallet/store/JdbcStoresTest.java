@@ -160,10 +160,10 @@ class JdbcStoresTest {
 
     @Test
     void shouldKeepTheAddressBook() {
-        ContactStore contacts = new JdbcContactStore(here);
+        ContactStore contacts = new ContactStore(here);
         contacts.put(new Contact("b", KEY, "", 1));
         contacts.put(new Contact("a", KEY, "old", 2));
-        new JdbcContactStore(there).put(new Contact("a", KEY, "new", 3));
+        new ContactStore(there).put(new Contact("a", KEY, "new", 3));
 
         assertThat(contacts.list()).containsExactly(new Contact("a", KEY, "new", 2), new Contact("b", KEY, "", 1));
         assertThat(contacts.remove("b")).isTrue();

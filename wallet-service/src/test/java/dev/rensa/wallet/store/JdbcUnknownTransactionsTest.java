@@ -12,8 +12,7 @@ class JdbcUnknownTransactionsTest {
 
     @Test
     void shouldFindManyIdsByThePrimaryKey(@TempDir Path directory) {
-        String query =
-                "EXPLAIN QUERY PLAN SELECT raw" + JdbcForgottenTransactions.AMONG + "(" + "'a', ".repeat(100) + "'b')";
+        String query = "EXPLAIN QUERY PLAN SELECT raw" + JdbcForgottenStore.AMONG + "(" + "'a', ".repeat(100) + "'b')";
 
         List<String> plan =
                 TestDatabase.sqlite(directory).open().query(query, row -> row.getString("detail"), "network");

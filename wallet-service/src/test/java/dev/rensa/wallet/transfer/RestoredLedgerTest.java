@@ -27,7 +27,7 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.shop.order.AssetOrders;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
+import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.transfer.fate.Fate;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
@@ -107,8 +107,7 @@ class RestoredLedgerTest {
         assertThat(wallet.current(spent).transactions())
                 .extracting(each -> each.nonce())
                 .containsExactly(0L, 0L);
-        assertThat(new JdbcReconciliationStore(wallet.database())
-                        .requestsOf(chain.network(), List.of(spent.transaction())))
+        assertThat(new JdbcChainStore(wallet.database()).requestsOf(chain.network(), List.of(spent.transaction())))
                 .as("the request of a replaced transaction, which another replica looks up")
                 .containsKey(spent.transaction().id());
         assertThat(wallet.lost()).isEmpty();

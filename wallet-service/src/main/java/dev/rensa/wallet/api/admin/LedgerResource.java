@@ -2,7 +2,7 @@ package dev.rensa.wallet.api.admin;
 
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.caller.Caller;
-import dev.rensa.wallet.transfer.tracking.Tracker;
+import dev.rensa.wallet.transfer.tracking.LedgerAdoption;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -23,12 +23,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "backup")
 public class LedgerResource {
 
-    private final Tracker tracker;
+    private final LedgerAdoption adoption;
     private final AuditLog audit;
     private final Caller caller;
 
-    LedgerResource(Tracker tracker, AuditLog audit, Caller caller) {
-        this.tracker = tracker;
+    LedgerResource(LedgerAdoption adoption, AuditLog audit, Caller caller) {
+        this.adoption = adoption;
         this.audit = audit;
         this.caller = caller;
     }
@@ -41,7 +41,7 @@ public class LedgerResource {
     @APIResponse(responseCode = "200", description = "Whether the wallet has changed its ledger")
     @APIResponse(responseCode = "503", description = "no-node: a node does not answer; busy: another replica runs")
     public AdminViews.AdoptionView adoptLedger(@NotNull @Valid AdminBodies.NewLedger body) {
-        boolean adopted = tracker.adopt(
+        boolean adopted = adoption.adopt(
                 body.payAgain(), () -> audit.add(caller.actor(), "ledger-adopted", "payAgain: " + body.payAgain()));
         return new AdminViews.AdoptionView(adopted);
     }

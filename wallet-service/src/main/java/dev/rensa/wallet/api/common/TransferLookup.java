@@ -3,10 +3,10 @@ package dev.rensa.wallet.api.common;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import jakarta.inject.Singleton;
 import java.util.function.Predicate;
 

@@ -17,11 +17,11 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Divergence;
-import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
 import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.RecoveryPhase;
-import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -41,23 +41,23 @@ public final class CustomerHistory {
     private final Nodes nodes;
     private final PaymentLists payments;
     private final ReceivedStore received;
-    private final ReconciliationStore reconciliation;
-    private final ForgottenTransactions forgotten;
+    private final ChainStore chainStore;
+    private final ForgottenStore forgotten;
     private final Clock clock;
 
     public CustomerHistory(
             Nodes nodes,
             PaymentLists payments,
             ReceivedStore received,
-            ReconciliationStore reconciliation,
-            ForgottenTransactions forgotten,
+            ChainStore chainStore,
+            ForgottenStore forgotten,
             Clock clock,
             RecoveryPhase phase) {
         this.phase = phase;
         this.nodes = nodes;
         this.payments = payments;
         this.received = received;
-        this.reconciliation = reconciliation;
+        this.chainStore = chainStore;
         this.forgotten = forgotten;
         this.clock = clock;
     }
@@ -84,7 +84,7 @@ public final class CustomerHistory {
         String address = new Address(network.addressPrefix(), account).toString();
         AccountView view = chain.account(address);
         if (view.pendingNextNonce() > 0) {
-            phase.require(() -> !reconciliation.isBehind(network.hash(), account, view));
+            phase.require(() -> !chainStore.isBehind(network.hash(), account, view));
             return Optional.of(read(network.hash(), account, chain));
         }
         boolean hasReceived = view.pendingBalance() > 0
@@ -97,8 +97,7 @@ public final class CustomerHistory {
     void record(Past past) {
         Block first = past.first();
         if (first != null) {
-            reconciliation.addForgotten(
-                    past.sent(), Divergence.ahead(past.network(), List.of(first), past.sent(), clock.millis()));
+            forgotten.add(past.sent(), Divergence.ahead(past.network(), List.of(first), past.sent(), clock.millis()));
         }
         forgotten.examineAgain(past.account());
         received.requestSearch(past.network());

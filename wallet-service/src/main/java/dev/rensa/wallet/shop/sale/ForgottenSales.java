@@ -8,9 +8,9 @@ import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.ShopMark;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.TransferRefusedException;
-import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 @Singleton
 public final class ForgottenSales {
 
-    private final ForgottenTransactions forgotten;
+    private final ForgottenStore forgotten;
     private final SaleStore sales;
     private final RecoveryPhase phase;
 
-    public ForgottenSales(ForgottenTransactions forgotten, SaleStore sales, RecoveryPhase phase) {
+    public ForgottenSales(ForgottenStore forgotten, SaleStore sales, RecoveryPhase phase) {
         this.forgotten = forgotten;
         this.sales = sales;
         this.phase = phase;
@@ -82,7 +82,7 @@ public final class ForgottenSales {
     }
 
     /** The forgotten transactions that begin with an issue to the same holder, and have given these points. */
-    static Stream<AssetTransaction> giving(ForgottenTransactions forgotten, BlockHash network, Issue promised) {
+    static Stream<AssetTransaction> giving(ForgottenStore forgotten, BlockHash network, Issue promised) {
         return forgotten.with(network, promised.recipient()).stream()
                 .flatMap(each -> each instanceof AssetTransaction it ? Stream.of(it) : Stream.empty())
                 .filter(each -> each.operations().stream().anyMatch(line -> gives(line, promised)));

@@ -27,13 +27,14 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.sale.RefundStore.Addition;
 import dev.rensa.wallet.shop.sale.RefundStore.Holding;
 import dev.rensa.wallet.shop.sale.SaleRefund.Rest;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.RefundLimit;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -59,7 +60,8 @@ public final class LedgerRefunds {
     private final SaleStore sales;
     private final RefundStore store;
     private final TransferStore transfers;
-    private final ReconciliationStore reconciliation;
+    private final ChainStore chainStore;
+    private final ForgottenStore forgotten;
     private final RefundPreparer preparer;
     private final AccountViews accounts;
     private final Assets assets;
@@ -69,7 +71,8 @@ public final class LedgerRefunds {
             SaleStore sales,
             RefundStore store,
             TransferStore transfers,
-            ReconciliationStore reconciliation,
+            ChainStore chainStore,
+            ForgottenStore forgotten,
             RefundPreparer preparer,
             AccountViews accounts,
             Assets assets,
@@ -79,7 +82,8 @@ public final class LedgerRefunds {
         this.sales = sales;
         this.store = store;
         this.transfers = transfers;
-        this.reconciliation = reconciliation;
+        this.chainStore = chainStore;
+        this.forgotten = forgotten;
         this.preparer = preparer;
         this.accounts = accounts;
         this.assets = assets;
@@ -103,7 +107,7 @@ public final class LedgerRefunds {
             }
         }
         long followed = followedHeight(terms.network());
-        List<ReversalView> mined = reconciliation.reversalsOf(terms.network(), asset.id(), own.ids());
+        List<ReversalView> mined = chainStore.reversalsOf(terms.network(), asset.id(), own.ids());
         // A till's refund is stored before it is sent. So the sale, which is read last, has each one of those blocks.
         Sale sale = sales.find(terms.id()).orElseThrow();
         for (ReversalView missing : missing(sale, own, mined)) {
@@ -187,7 +191,7 @@ public final class LedgerRefunds {
         if (asksNodes) {
             own.spendings().forEach(each -> preparer.noteKnown(terms.asset(), SaleTransfers.idOf(each)));
         }
-        List<ReversalView> mined = reconciliation.reversalsOf(terms.network(), terms.asset(), own.ids());
+        List<ReversalView> mined = chainStore.reversalsOf(terms.network(), terms.asset(), own.ids());
         return mined.stream().mapToLong(ReversalView::refunded).sum() >= terms.spent();
     }
 
@@ -239,7 +243,7 @@ public final class LedgerRefunds {
         List<AssetOperation> operations = operationsIn(terms.network(), block(all.height()), all);
         if (operations.isEmpty()) {
             Set<TransactionId> spent = new SaleTransfers(own.spendings(), null).ids();
-            boolean namesSpending = reconciliation.reversalsOf(terms.network(), terms.asset(), spent).stream()
+            boolean namesSpending = chainStore.reversalsOf(terms.network(), terms.asset(), spent).stream()
                     .anyMatch(each -> each.transaction().equals(all.transaction()));
             return namesSpending ? all : null;
         }
@@ -256,10 +260,7 @@ public final class LedgerRefunds {
     /** A node may delete a block after the wallet has stored its forgotten transactions. */
     private List<AssetOperation> operationsIn(BlockHash network, Optional<Block> block, ReversalView sums) {
         TransactionId id = TransactionId.fromHex(sums.transaction());
-        return block
-                .map(Block::transactions)
-                .orElseGet(() -> reconciliation.forgottenById(network, List.of(id)))
-                .stream()
+        return block.map(Block::transactions).orElseGet(() -> forgotten.byId(network, List.of(id))).stream()
                 .flatMap(each -> each instanceof AssetTransaction it && it.id().equals(id)
                         ? it.operations().stream()
                         : Stream.empty())
@@ -307,19 +308,16 @@ public final class LedgerRefunds {
             return first.stream().toList();
         }
         Holding holding = named.holding();
-        Stream<Sale> others =
-                reconciliation.reversalsOf(holding.network(), holding.asset(), Set.of(named.sale())).stream()
-                        .filter(each ->
-                                each.transaction().equals(named.reversal().toHex()))
-                        .flatMap(each ->
-                                SaleTransfers.only(
-                                        Revoke.class, operationsIn(holding.network(), block(each.height()), each))
-                                        .stream())
-                        .filter(each -> each.sale().equals(named.sale())
-                                && !each.holder().equals(holding.account()))
-                        .map(Revoke::holder)
-                        .distinct()
-                        .flatMap(holder -> saleWith(holding.in(holder), named.sale()).stream());
+        Stream<Sale> others = chainStore.reversalsOf(holding.network(), holding.asset(), Set.of(named.sale())).stream()
+                .filter(each -> each.transaction().equals(named.reversal().toHex()))
+                .flatMap(each ->
+                        SaleTransfers.only(Revoke.class, operationsIn(holding.network(), block(each.height()), each))
+                                .stream())
+                .filter(each ->
+                        each.sale().equals(named.sale()) && !each.holder().equals(holding.account()))
+                .map(Revoke::holder)
+                .distinct()
+                .flatMap(holder -> saleWith(holding.in(holder), named.sale()).stream());
         return Stream.concat(first.stream(), others).toList();
     }
 
@@ -341,7 +339,7 @@ public final class LedgerRefunds {
 
     /** The lots of a spending that no block has refunded. The latest ones return first. */
     LotSums unrefunded(AssetId asset, Transfer spending) {
-        SaleRefunds refunds = reconciliation.refundsOf(spending.network(), asset, SaleTransfers.idOf(spending));
+        SaleRefunds refunds = chainStore.refundsOf(spending.network(), asset, SaleTransfers.idOf(spending));
         return SaleTransfers.lotsOf(spending).earliest(RefundLimit.left(refunds, List.of()));
     }
 
@@ -358,14 +356,14 @@ public final class LedgerRefunds {
 
     private Optional<ReversalView> minedAs(Sale sale, TransactionId found) {
         Set<TransactionId> ids = SaleTransfers.of(sale, transfers).ids();
-        return reconciliation.reversalsOf(sale.terms().network(), sale.terms().asset(), ids).stream()
+        return chainStore.reversalsOf(sale.terms().network(), sale.terms().asset(), ids).stream()
                 .filter(each -> each.transaction().equals(found.toHex()))
                 .findFirst();
     }
 
     /** The height of the last block that the database has. */
     long followedHeight(BlockHash network) {
-        return reconciliation
+        return chainStore
                 .followedUpTo(network, Long.MAX_VALUE)
                 .map(FollowedBlock::height)
                 .orElse(0L);
@@ -374,6 +372,6 @@ public final class LedgerRefunds {
     /** Refuses while the issuer has transactions that the wallet has not read. */
     void requireRead(BlockHash network, PublicKey issuer) {
         AccountView view = accounts.get(issuer);
-        phase.require(() -> !reconciliation.isBehind(network, issuer, view));
+        phase.require(() -> !chainStore.isBehind(network, issuer, view));
     }
 }

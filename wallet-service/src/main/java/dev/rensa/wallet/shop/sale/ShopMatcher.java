@@ -10,7 +10,7 @@ import dev.rensa.wallet.shop.lostkey.LostKeyRecovery;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
 import dev.rensa.wallet.transfer.writer.Signer;
 import jakarta.inject.Singleton;
 import java.util.HashSet;
@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 public final class ShopMatcher implements RequestMatcher {
 
     private final EarningStore earnings;
-    private final ForgottenTransactions forgotten;
+    private final ForgottenStore forgotten;
     private final Signer signer;
 
-    public ShopMatcher(EarningStore earnings, ForgottenTransactions forgotten, Wallets wallets) {
+    public ShopMatcher(EarningStore earnings, ForgottenStore forgotten, Wallets wallets) {
         this.earnings = earnings;
         this.forgotten = forgotten;
         this.signer = new Signer(wallets);

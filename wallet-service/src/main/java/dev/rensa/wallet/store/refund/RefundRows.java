@@ -13,10 +13,10 @@ import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.store.listener.StoreListener;
 import dev.rensa.wallet.transfer.BlockEffects;
+import dev.rensa.wallet.transfer.ChainStore;
+import dev.rensa.wallet.transfer.ChainStore.NotedSale;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.ReconciliationStore.NotedSale;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.JDBCType;
 import java.sql.ResultSet;
@@ -135,7 +135,7 @@ public final class RefundRows {
         }
     }
 
-    /** See {@link ReconciliationStore#reversalsOf}. */
+    /** See {@link ChainStore#reversalsOf}. */
     public static List<ReversalView> reversals(
             Database database, BlockHash network, AssetId asset, Set<TransactionId> sales) {
         if (sales.isEmpty()) {

@@ -2,19 +2,24 @@ package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongFunction;
 import org.jboss.logging.Logger;
 
 /** Finds a transaction for each used nonce of an account, before that account pays. For the tracker thread. */
-final class AccountHistory {
+public final class AccountHistory implements NonceHistory {
 
     /** Each later request is compared with all of them, so an account with more waits for its release. */
     private static final long MAX_TRANSACTIONS = 100_000;
@@ -23,11 +28,11 @@ final class AccountHistory {
 
     private final Network network;
     private final Nodes nodes;
-    private final ReconciliationStore store;
+    private final ForgottenStore store;
     private final NonceSearch search;
     private final TransferWriter writer;
 
-    AccountHistory(Network network, Nodes nodes, ReconciliationStore store, NonceSearch search, TransferWriter writer) {
+    public AccountHistory(Network network, Nodes nodes, ForgottenStore store, NonceSearch search, TransferWriter writer) {
         this.network = network;
         this.nodes = nodes;
         this.store = store;
@@ -35,12 +40,17 @@ final class AccountHistory {
         this.writer = writer;
     }
 
-    /** Ends the account's mismatch if it can, on the writer thread. Returns the nonce to search otherwise. */
-    OptionalLong check(WriterState state, PublicKey sender, AccountView view, CanonicalChain chain) {
+    @Override
+    public void beginCheck() {
+        search.resetLimits();
+    }
+
+    @Override
+    public OptionalLong unexplainedNonce(WriterState state, PublicKey sender, AccountView view, CanonicalChain chain) {
         return state.open()
                 .queue(sender)
                 .mismatch()
-                .map(mismatch -> mismatch.check(state, sender, view, store, () -> isExcused(sender, chain)))
+                .map(mismatch -> mismatch.check(state, sender, view, () -> isExcused(sender, chain)))
                 .orElse(OptionalLong.empty());
     }
 
@@ -50,8 +60,8 @@ final class AccountHistory {
         return isFaucet || (nodes.trusts(chain) && store.isReleased(network.hash(), sender));
     }
 
-    /** Takes the next steps back from a height. */
-    void search(PublicKey sender, long nonce, AccountView view, CanonicalChain chain, long height) {
+    @Override
+    public void explain(PublicKey sender, long nonce, AccountView view, CanonicalChain chain, long height) {
         try {
             if (view.nextNonce() - nonce > MAX_TRANSACTIONS) {
                 notFound(sender);
@@ -70,5 +80,26 @@ final class AccountHistory {
         writer.run(
                 network.hash(),
                 state -> state.open().queue(sender).mismatch().ifPresent(mismatch -> mismatch.notFound(state, sender)));
+    }
+
+    @Override
+    public LongFunction<List<Transaction>> storedByNonce(PublicKey sender) {
+        Map<Long, List<TransactionId>> ids = store.noncesOf(network.hash(), sender);
+        return nonce -> store.byId(network.hash(), ids.getOrDefault(nonce, List.of()));
+    }
+
+    @Override
+    public Optional<Transaction> findInBlocks(PublicKey sender, long nonce, CanonicalChain chain, long highest) {
+        return search.find(sender, nonce, chain, highest);
+    }
+
+    @Override
+    public void retain(List<PublicKey> senders) {
+        search.retain(senders);
+    }
+
+    @Override
+    public void blocksSkipped() {
+        store.setReleased(network.hash(), null);
     }
 }

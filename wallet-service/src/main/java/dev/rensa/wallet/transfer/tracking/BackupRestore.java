@@ -3,7 +3,7 @@ package dev.rensa.wallet.transfer.tracking;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.ExclusiveWork;
@@ -24,13 +24,20 @@ import java.util.concurrent.CompletionStage;
  */
 public final class BackupRestore {
 
-    private final ReconciliationStore store;
+    private final ForgottenStore store;
+    private final ChainStore chainStore;
     private final TransferWriter writer;
     private final Tracker tracker;
     private final FollowUpCommands followUps;
 
-    BackupRestore(TransferWriter writer, Tracker tracker, FollowUpCommands followUps, ReconciliationStore store) {
+    public BackupRestore(
+            TransferWriter writer,
+            Tracker tracker,
+            FollowUpCommands followUps,
+            ForgottenStore store,
+            ChainStore chainStore) {
         this.store = store;
+        this.chainStore = chainStore;
         this.followUps = followUps;
         this.writer = writer;
         this.tracker = tracker;
@@ -84,7 +91,7 @@ public final class BackupRestore {
             });
             List<Transfer> checked =
                     held.stream().filter(each -> quiet.contains(each.sender())).toList();
-            state.recognition().refresh();
+            state.duplicates().refresh();
             List<Transfer> released = new ArrayList<>();
             for (Transfer transfer : state.verdicts().signable(checked)) {
                 released.add(state.journal()
@@ -110,9 +117,9 @@ public final class BackupRestore {
         return waiting;
     }
 
-    private static boolean isExplained(WriterState state, PublicKey sender, AccountView view) {
+    private boolean isExplained(WriterState state, PublicKey sender, AccountView view) {
         AccountQueue queue = state.open().queue(sender);
-        state.recognition().learn(queue, sender, view);
-        return state.recognition().covers(view) && !queue.hasForeignPending(view);
+        state.duplicates().observe(sender, view);
+        return chainStore.covers(state.journal().network(), view) && !queue.hasForeignPending(view);
     }
 }

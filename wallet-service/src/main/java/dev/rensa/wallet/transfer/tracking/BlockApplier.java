@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /** Applies connected and abandoned blocks to transfers. Runs on the writer thread. */
-final class BlockApplier {
+public final class BlockApplier {
 
     private static final Logger LOG = Logger.getLogger(BlockApplier.class);
 
@@ -71,7 +71,7 @@ final class BlockApplier {
      *
      * @return the transfer if this call has opened it
      */
-    static Optional<Transfer> reopen(WriterState state, Transfer lost) {
+    public static Optional<Transfer> reopen(WriterState state, Transfer lost) {
         TransferJournal journal = state.journal();
         long nonce = Objects.requireNonNull(lost.nonce(), "a final transfer has a nonce");
         Optional<Transfer> holder = journal.open().queue(lost.sender()).holderOf(nonce);

@@ -6,12 +6,12 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.Order;
-import dev.rensa.wallet.transfer.RecoveryNeed;
-import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.Outbox;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -37,7 +37,7 @@ public final class BlockTrigger {
 
     private record Sent(long generation, TransferId filler) {}
 
-    BlockTrigger(RecoveryPhase phase, TransferWriter writer, Outbox outbox, Nodes nodes) {
+    public BlockTrigger(RecoveryPhase phase, TransferWriter writer, Outbox outbox, Nodes nodes) {
         this.phase = phase;
         this.writer = writer;
         this.outbox = outbox;
@@ -68,7 +68,7 @@ public final class BlockTrigger {
     }
 
     /** The transfer that was sent since a load. Its block is new, whatever the clocks say. */
-    Optional<TransferId> fillerOf(long generation) {
+    public Optional<TransferId> fillerOf(long generation) {
         return Optional.ofNullable(sent)
                 .filter(it -> it.generation() == generation)
                 .map(Sent::filler);
@@ -88,7 +88,7 @@ public final class BlockTrigger {
             Transfer filler = Transfer.requested(journal.nextId(), request, Transfer.GAP_FILLER, journal.now());
             state.loader().claim(List.of(from.key()));
             if (state.leases().holds(from.key())) {
-                state.recognition().learn(state.open().queue(from.key()), from.key(), view);
+                state.duplicates().observe(from.key(), view);
                 state.open().add(filler);
             }
             outbox.add(state.sequencer()

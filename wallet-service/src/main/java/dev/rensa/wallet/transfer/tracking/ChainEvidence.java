@@ -3,14 +3,13 @@ package dev.rensa.wallet.transfer.tracking;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
-import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.fate.Finding;
@@ -23,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +33,8 @@ final class ChainEvidence {
 
     private final Network network;
     private final Nodes nodes;
-    private final NonceSearch search;
-    private final ReconciliationStore store;
+    private final NonceHistory history;
+    private final ChainStore store;
     private final ChainFollower follower;
 
     /** Heights at which nonces were first seen used. They are counted again after a restart, which only delays an end. */
@@ -42,18 +42,18 @@ final class ChainEvidence {
 
     private final Set<TransferId> hidden = new HashSet<>();
 
-    /** Of the account in work. Its transfers share one read. */
-    private final Map<PublicKey, Map<Long, List<TransactionId>>> forgottenNonces = new HashMap<>();
+    /** The transfers of the account that is being checked share one read. */
+    private final Map<PublicKey, LongFunction<List<Transaction>>> forgottenNonces = new HashMap<>();
 
     /** A signed or held transfer, and whether this process has compared every block with it. */
     record Unpaid(Transfer transfer, boolean hasSeenAllBlocks) {}
 
     record TransferFinding(Transfer transfer, Finding finding) {}
 
-    ChainEvidence(Network network, Nodes nodes, NonceSearch search, ReconciliationStore store, ChainFollower follower) {
+    ChainEvidence(Network network, Nodes nodes, NonceHistory history, ChainStore store, ChainFollower follower) {
         this.network = network;
         this.nodes = nodes;
-        this.search = search;
+        this.history = history;
         this.store = store;
         this.follower = follower;
     }
@@ -160,11 +160,12 @@ final class ChainEvidence {
         if (hasRival(transfer, nonce, transfer.transactions().stream())) {
             return Optional.of(new Finding.NonceUsed(true));
         }
-        List<TransactionId> stored = forgottenNonces
-                .computeIfAbsent(transfer.sender(), sender -> store.forgottenNonces(network.hash(), sender))
-                .getOrDefault(nonce, List.of());
-        boolean isUsed = hasRival(transfer, nonce, store.forgottenById(network.hash(), stored).stream())
-                || hasRival(transfer, nonce, search.find(transfer.sender(), nonce, chain, finalHeight()).stream());
+        List<Transaction> stored = forgottenNonces
+                .computeIfAbsent(transfer.sender(), history::storedByNonce)
+                .apply(nonce);
+        boolean isUsed = hasRival(transfer, nonce, stored.stream())
+                || hasRival(
+                        transfer, nonce, history.findInBlocks(transfer.sender(), nonce, chain, finalHeight()).stream());
         return isUsed ? Optional.of(new Finding.NonceUsed(false)) : Optional.empty();
     }
 

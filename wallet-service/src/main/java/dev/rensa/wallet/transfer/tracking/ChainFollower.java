@@ -2,24 +2,19 @@ package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.service.progress.Task;
-import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.RunOfBlocks;
 import dev.rensa.wallet.node.TrackedBlocks;
 import dev.rensa.wallet.node.UnknownHistoryException;
-import dev.rensa.wallet.received.IncomeReader;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.writer.FailureLog;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import java.math.BigInteger;
@@ -28,7 +23,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Follows the canonical chain through reorganisations. Transfers in a connected block are mined. Transfers in an
  * abandoned block are undone and submitted again. Not thread-safe.
  */
-final class ChainFollower {
+public final class ChainFollower {
 
     /** Maximum number of blocks per round, which limits its duration. */
     private static final int MAX_BLOCKS_PER_ROUND = 500;
@@ -46,7 +40,7 @@ final class ChainFollower {
     private static final int MAX_BLOCKS_PER_COMMIT = 50;
 
     /** The first mined block is always kept. Its hash distinguishes a reset chain from a lagging one. */
-    static final long FIRST_MINED = 1;
+    public static final long FIRST_MINED = 1;
 
     private static final Logger LOG = Logger.getLogger(ChainFollower.class);
 
@@ -65,18 +59,13 @@ final class ChainFollower {
     private final ForkFinder forks;
     private final FailureLog gaps = new FailureLog(ChainFollower.class);
 
-    private final ChainResetDetector resetDetector = new ChainResetDetector();
-    private final BooleanSupplier isProtected;
+    private final RollbackCheck rollback;
     private final Predicate<CanonicalChain> isTrusted;
-    private final ReconciliationStore reconciliation;
-    private final boolean isDevelopment;
+    private final NonceHistory history;
     private long missingBlocks;
 
     /** Whether the last round could neither read the next block nor skip it. */
     private boolean stopsAtGap;
-
-    /** Whether a former chain may have returned since the last look for its payments. */
-    private boolean mayHaveReturned = true;
 
     /** The status of the best node in the last round. */
     private @Nullable StatusView seen;
@@ -94,12 +83,12 @@ final class ChainFollower {
 
     ChainFollower(
             Network network,
-            TransferStore store,
-            ReconciliationStore reconciliation,
+            FollowedChain recorded,
+            ForkFinder forks,
             ReceivedStore received,
-            Assets assets,
             Nodes nodes,
-            LedgerGuard guard,
+            RollbackCheck rollback,
+            NonceHistory history,
             TransferWriter writer,
             int confirmations,
             Task monitor) {
@@ -109,18 +98,15 @@ final class ChainFollower {
         this.received = received;
         this.recent = nodes.trackedBlocks();
         this.isTrusted = nodes::trusts;
-        this.reconciliation = reconciliation;
-        this.isProtected = () -> guard.protects(network);
-        this.isDevelopment = network.development();
+        this.rollback = rollback;
+        this.history = history;
         this.isQuorum = network.isQuorum();
 
         this.confirmations = confirmations;
         this.reader = new RunOfBlocks.Reader(run -> run.count() >= MAX_BLOCKS_PER_COMMIT, monitor::alive);
-        IncomeReader incomes =
-                new IncomeReader(network.hash(), network::subsidyAt, assets::definition, received, monitor::alive);
-        this.recorded = new FollowedChain(network.hash(), store, reconciliation, writer, incomes, confirmations);
+        this.recorded = recorded;
         this.followed = recorded.blocks();
-        this.forks = new ForkFinder(network.hash(), reconciliation);
+        this.forks = forks;
     }
 
     /** Blocks from the one that holds a transfer to the tip, both included, that make it final. */
@@ -129,24 +115,24 @@ final class ChainFollower {
     }
 
     /** The followed blocks above the best node's tip in the last round. */
-    long missingBlocks() {
+    public long missingBlocks() {
         return missingBlocks;
     }
 
-    boolean hasLostTransfers() {
-        return recorded.hasLostTransfers();
+    public FollowedChain recorded() {
+        return recorded;
     }
 
-    boolean stopsAtGap() {
+    public boolean stopsAtGap() {
         return stopsAtGap;
     }
 
-    BlockHash network() {
+    public BlockHash network() {
         return network;
     }
 
     /** Height of the last block that was processed, -1 before the first. */
-    long height() {
+    public long height() {
         return followed.isEmpty() ? -1 : followed.lastKey();
     }
 
@@ -157,7 +143,7 @@ final class ChainFollower {
     }
 
     /** Whether the wallet has processed the chain up to that block. Safe for every thread. */
-    boolean hasFollowed(long height, String hash) {
+    public boolean hasFollowed(long height, String hash) {
         BlockHash known = followed.get(height);
         return known != null && known.toHex().equals(hash);
     }
@@ -185,13 +171,13 @@ final class ChainFollower {
     }
 
     /** The ledger time in the last round; the end of time if it is unknown. */
-    long ledgerMillis() {
+    public long ledgerMillis() {
         StatusView.LedgerView ledger = seen == null ? null : seen.ledger();
         return ledger == null ? Long.MAX_VALUE : ledger.timeMillis();
     }
 
     /** The status of the last round, if the wallet has followed its tip. */
-    Optional<StatusView> reachedTip() {
+    public Optional<StatusView> reachedTip() {
         return Optional.ofNullable(seen).filter(status -> hasFollowed(status.height(), status.tip()));
     }
 
@@ -217,13 +203,9 @@ final class ChainFollower {
         seen = status;
         stopsAtGap = false;
         try {
-            boolean isOnChain = follow(chain, status, allNodesAnswer);
-            if (mayHaveReturned
-                    && !isDevelopment
-                    && status.height() > 0
-                    && hasFollowed(status.height(), status.tip())) {
-                recorded.endMissingAfterReturn();
-                mayHaveReturned = false;
+            boolean isOnChain = catchUp(chain, status, allNodesAnswer);
+            if (status.height() > 0 && hasFollowed(status.height(), status.tip())) {
+                rollback.reachedTip();
             }
             return isOnChain;
         } catch (NodeUnavailableException e) {
@@ -236,70 +218,29 @@ final class ChainFollower {
         }
     }
 
-    private boolean follow(CanonicalChain chain, StatusView status, boolean allNodesAnswer) {
+    /** The step of {@link #follow} for a node whose status the caller has checked. */
+    public boolean catchUp(CanonicalChain chain, StatusView status, boolean allNodesAnswer) {
         BlockHash tip = BlockHash.fromHex(status.tip());
         if (followed.isEmpty()) {
             begin(chain, status, tip);
             return true;
         }
         if (tip.equals(followed.lastEntry().getValue())) {
-            resetDetector.forget();
+            rollback.sawSameTip();
             readDate(chain);
             return true;
         }
         FollowedBlock fork = forks.find(chain, status.height(), followed);
-        if (fork.height() == 0) {
-            mayHaveReturned = true;
-            if (height() > 0 && isProtected.getAsBoolean()) {
-                // The node has changed its ledger since its last health check.
-                return false;
-            }
+        RollbackCheck.Outcome outcome = rollback.check(chain, status, fork, allNodesAnswer, ledgerMillis());
+        if (outcome != RollbackCheck.Outcome.CONNECT) {
+            return outcome == RollbackCheck.Outcome.NODE_LAGS;
         }
-        boolean sharesNothing = fork.height() == 0 && hasLessWork(status);
-        if (sharesNothing && !ChainResetDetector.isYoung(height())) {
-            if (resetDetector.isConfirmed(chain, followed, allNodesAnswer)) {
-                recorded.reset(new BigInteger(status.work()));
-            }
-            return false;
-        }
-        if (height() > 0 && (sharesNothing || isOnlyShorter(fork, status))) {
-            // The best node may have shown a longer chain to the health check.
-            FollowedBlock last =
-                    new FollowedBlock(height(), followed.lastEntry().getValue());
-            boolean allLackIt = allNodesAnswer && !(isQuorum && chain.isOnAnotherNode(last));
-            if (!resetDetector.hasGoneBack(allLackIt, mayLag(fork, status), status.height())) {
-                return !sharesNothing;
-            }
-            recorded.commit(fork, List.of(), List.of(), recorded.bestWork());
-            resetDetector.forget();
-            return false;
-        }
-        resetDetector.forget();
         try {
             connect(chain, fork, status.height(), new BigInteger(status.work()));
             return true;
         } catch (UnknownHistoryException e) {
             return skipUnavailable(chain, fork, status, e);
         }
-    }
-
-    /** Gives up the followed blocks for another ledger, see {@link Tracker#adopt}. False if nothing was changed. */
-    boolean adopt(CanonicalChain chain, StatusView status, boolean payAgain, Runnable onGivenUp) {
-        recorded.resume();
-        BigInteger work = new BigInteger(status.work());
-        boolean isGivenUp = payAgain
-                ? recorded.commit(forks.find(chain, status.height(), followed), List.of(), List.of(), work)
-                : recorded.reset(work);
-        if (!isGivenUp) {
-            return false;
-        }
-        onGivenUp.run();
-        // Payments at deleted heights stay final, so the nodes are refused until the wallet has one of their blocks.
-        // The first pass skips the deleted blocks, and the second reads some that the nodes will keep for longer.
-        for (int pass = 0; payAgain && pass < 2 && height() > 0; pass++) {
-            follow(chain, status, true);
-        }
-        return true;
     }
 
     /**
@@ -343,25 +284,6 @@ final class ChainFollower {
         if (received.hasAccounts()) {
             received.requestSearch(network);
         }
-    }
-
-    /** Whether the node's chain ends below the followed one, and differs from it in no block that the wallet kept. */
-    private boolean isOnlyShorter(FollowedBlock fork, StatusView status) {
-        Long next = followed.higherKey(fork.height());
-        return next != null && next > status.height();
-    }
-
-    /** Whether nothing shows that the node's shorter chain has left the followed one. */
-    private boolean mayLag(FollowedBlock fork, StatusView status) {
-        StatusView.LedgerView ledger = status.ledger();
-        boolean hasReliableTimes = ledger != null && ledger.rules() >= RulesVersion.ASSETS;
-        return isOnlyShorter(fork, status)
-                && !(hasReliableTimes && resetDetector.endsInNewerBlock(status.tipTimestampMillis(), ledgerMillis()))
-                && !forks.lacksPayment(fork, status.height());
-    }
-
-    private boolean hasLessWork(StatusView status) {
-        return new BigInteger(status.work()).compareTo(recorded.bestWork()) < 0;
     }
 
     private void connect(CanonicalChain chain, FollowedBlock shared, long tipHeight, BigInteger tipWork) {
@@ -422,8 +344,7 @@ final class ChainFollower {
         LOG.warnf("skipping blocks %s to %s; payments in them are not known yet: %s", fork + 1, last, why.getMessage());
         if (writer.call(network, state -> state.leases().holdsChain())) {
             requestHistorySearch();
-            // A release covers only the blocks that were missing then.
-            reconciliation.setReleased(network, null);
+            history.blocksSkipped();
         }
         writer.run(network, state -> state.open().all().forEach(state.unchecked()::addUnwatched));
         List<FollowedBlock> passed = new ArrayList<>();

@@ -96,7 +96,7 @@ final class ChainResetDetector {
     }
 
     /** Ends all open transfers without committing. Runs on the writer thread. */
-    static void end(WriterState state) {
+    static void endOpenTransfers(WriterState state) {
         TransferJournal journal = state.journal();
         LOG.warnf("the network %s was reset: all known blocks are gone, and open transfers fail", journal.network());
         for (Transfer transfer : journal.open().all()) {

@@ -8,13 +8,12 @@ import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.IncomeReader;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.BlockEffects;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
-import dev.rensa.wallet.transfer.fate.Finding;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import java.math.BigInteger;
@@ -26,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  * the chain. Written by the tracker thread, or by the writer thread while the tracker waits for it. Other threads only
  * read.
  */
-final class FollowedChain {
+public final class FollowedChain {
 
     private static final Logger LOG = Logger.getLogger(FollowedChain.class);
 
     private final BlockHash network;
     private final TransferStore store;
-    private final ReconciliationStore reconciliation;
+    private final ChainStore chainStore;
     private final TransferWriter writer;
     private final IncomeReader incomes;
     private final int confirmations;
@@ -56,13 +56,13 @@ final class FollowedChain {
     FollowedChain(
             BlockHash network,
             TransferStore store,
-            ReconciliationStore reconciliation,
+            ChainStore chainStore,
             TransferWriter writer,
             IncomeReader incomes,
             int confirmations) {
         this.network = network;
         this.store = store;
-        this.reconciliation = reconciliation;
+        this.chainStore = chainStore;
         this.writer = writer;
         this.incomes = incomes;
         this.confirmations = confirmations;
@@ -70,27 +70,27 @@ final class FollowedChain {
     }
 
     /** The hashes by height: blocks 0 and 1, and the latest ones. */
-    NavigableMap<Long, BlockHash> blocks() {
+    public NavigableMap<Long, BlockHash> blocks() {
         return Collections.unmodifiableNavigableMap(followed);
     }
 
     /** The most work that the network was ever seen to have. */
-    BigInteger bestWork() {
+    public BigInteger bestWork() {
         return bestWork;
     }
 
     /** Continues from the stored blocks if this process has begun to keep the chain, or has lost its lease. */
-    void resume() {
+    public void resume() {
         writer.call(network, this::takesOver);
     }
 
     /** Begins again at block 0, because the network was reset. Returns the same as {@link #commit}. */
-    boolean reset(BigInteger work) {
+    public boolean reset(BigInteger work, Consumer<WriterState> endOpenTransfers) {
         boolean isApplied = writer.call(network, state -> {
             if (takesOver(state)) {
                 return false;
             }
-            ChainResetDetector.end(state);
+            endOpenTransfers.accept(state);
             write(
                     state,
                     TransferStore.CHAIN_RESET,
@@ -109,41 +109,20 @@ final class FollowedChain {
     }
 
     /**
-     * Reports the payments as lost that a former chain lacks after its return. They are not paid again, because their
-     * idempotency keys were free meanwhile, and clients may have repeated them.
-     */
-    void endMissingAfterReturn() {
-        List<Transfer> missing = reconciliation.missingAfterReturn(network);
-        if (missing.isEmpty()) {
-            return;
-        }
-        LOG.warnf("a former ledger has returned without %d final payments: see rensa history --lost", missing.size());
-        writer.run(network, state -> {
-            state.loader().claim(missing.stream().map(Transfer::sender).toList());
-            for (Transfer transfer : missing) {
-                if (state.leases().holds(transfer.sender())) {
-                    state.verdicts().conclude(transfer, new Finding.MissingAfterReturn());
-                }
-            }
-            state.journal().commit();
-        });
-    }
-
-    /**
      * Replaces the blocks above a fork.
      *
      * @param connected the new blocks; none if the chain ends at the fork
      * @param blocks those of them that were read
      * @return false if another process stored different ones; the next round continues from those
      */
-    boolean commit(FollowedBlock fork, List<FollowedBlock> connected, List<Block> blocks, BigInteger work) {
+    public boolean commit(FollowedBlock fork, List<FollowedBlock> connected, List<Block> blocks, BigInteger work) {
         List<FollowedBlock> applied = List.copyOf(connected);
         List<Block> bodies = List.copyOf(blocks);
         List<ReceivedPayment> payments = incomes.read(bodies);
         Optional<List<Transaction>> notOpenHere = notOpenHere(bodies);
         // A transfer is stored before its transaction is sent, so these answers stay true until the commit.
-        Optional<List<Transaction>> forgotten = notOpenHere.map(each -> reconciliation.unrecorded(network, each));
-        RequestIds income = new RequestIds(network, bodies, payments, notOpenHere.orElse(List.of()), reconciliation);
+        Optional<List<Transaction>> forgotten = notOpenHere.map(each -> chainStore.unrecorded(network, each));
+        RequestIds income = new RequestIds(network, bodies, payments, notOpenHere.orElse(List.of()), chainStore);
         boolean isApplied = writer.call(network, state -> {
             if (takesOver(state) || (state.leases().holdsChain() && forgotten.isEmpty())) {
                 return false;
@@ -215,7 +194,7 @@ final class FollowedChain {
     /** Whether final blocks are lost. Of the blocks that are not kept, only those with payments count. */
     private boolean isDeep(long fork, NavigableMap<Long, BlockHash> lost) {
         return lost.size() >= confirmations
-                || reconciliation
+                || chainStore
                         .paymentBlockUpTo(network, lost.lastKey() - confirmations + 1)
                         .filter(block -> block.height() > fork)
                         .isPresent();
@@ -241,7 +220,7 @@ final class FollowedChain {
     }
 
     /** Whether this process has ever dropped blocks with final transfers. */
-    boolean hasLostTransfers() {
+    public boolean hasLostTransfers() {
         return hasLostTransfers;
     }
 
@@ -298,7 +277,7 @@ final class FollowedChain {
                             effects);
             effects.divergences().forEach(each -> LOG.warn(each.detail()));
             if (!effects.forgotten().isEmpty()) {
-                state.recognition().reload();
+                state.duplicates().reload();
             }
         } else {
             writtenAs = null;

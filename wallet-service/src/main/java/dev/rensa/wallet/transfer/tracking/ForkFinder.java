@@ -2,24 +2,24 @@ package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import java.util.Map;
 import java.util.NavigableMap;
 
 /** Finds the highest block that the wallet knows and a node has on its canonical chain. */
-final class ForkFinder {
+public final class ForkFinder {
 
     private final BlockHash network;
-    private final ReconciliationStore store;
+    private final ChainStore store;
 
-    ForkFinder(BlockHash network, ReconciliationStore store) {
+    public ForkFinder(BlockHash network, ChainStore store) {
         this.network = network;
         this.store = store;
     }
 
     /** Returns that block. Block 0 is always one. */
-    FollowedBlock find(CanonicalChain chain, long tipHeight, NavigableMap<Long, BlockHash> followed) {
+    public FollowedBlock find(CanonicalChain chain, long tipHeight, NavigableMap<Long, BlockHash> followed) {
         FollowedBlock first = new FollowedBlock(0, network);
         FollowedBlock fork = chain.fork(first, tipHeight, height -> {
             Map.Entry<Long, BlockHash> entry = followed.floorEntry(height);
@@ -38,7 +38,7 @@ final class ForkFinder {
     }
 
     /** Whether a chain that was found to fork there has another block at the height of a payment. */
-    boolean lacksPayment(FollowedBlock fork, long tipHeight) {
+    public boolean lacksPayment(FollowedBlock fork, long tipHeight) {
         return store.paymentBlockUpTo(network, tipHeight)
                 .filter(paid -> paid.height() > fork.height())
                 .isPresent();

@@ -2,25 +2,33 @@ package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.BelowBaseException;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.LedgerCheck;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import java.util.Optional;
+import org.jboss.logging.Logger;
 
 /**
  * Keeps a wallet with final payments on its ledger. Validators that have lost their volumes can begin a second ledger
  * with the same genesis. A restored ledger shares a block with the wallet, and a second one shares none.
  * Thread-safe.
  */
-final class LedgerGuard implements LedgerCheck {
+public final class LedgerGuard implements LedgerCheck {
 
-    private final ReconciliationStore store;
+    private static final Logger LOG = Logger.getLogger(LedgerGuard.class);
+
+    private final ChainStore chainStore;
+    private final LedgerStore store;
     private final int confirmations;
 
-    LedgerGuard(ReconciliationStore store, int confirmations) {
+    public LedgerGuard(ChainStore chainStore, LedgerStore store, int confirmations) {
+        this.chainStore = chainStore;
         this.store = store;
         this.confirmations = confirmations;
     }
@@ -28,7 +36,8 @@ final class LedgerGuard implements LedgerCheck {
     /** Whether only an operator may give up the stored ledger. */
     boolean protects(Network network) {
         return !network.development()
-                && store.paymentBlockUpTo(network.hash(), tipHeight(network) - network.confirmations(confirmations) + 1)
+                && chainStore
+                        .paymentBlockUpTo(network.hash(), tipHeight(network) - network.confirmations(confirmations) + 1)
                         .filter(block -> block.height() > 0)
                         .isPresent();
     }
@@ -38,7 +47,7 @@ final class LedgerGuard implements LedgerCheck {
     public boolean admits(BlockHash network) {
         return store.served()
                 .filter(served -> !served.equals(network))
-                .flatMap(served -> store.paymentBlockUpTo(served, Long.MAX_VALUE))
+                .flatMap(served -> chainStore.paymentBlockUpTo(served, Long.MAX_VALUE))
                 .isEmpty();
     }
 
@@ -82,7 +91,7 @@ final class LedgerGuard implements LedgerCheck {
 
     /** A node never deletes an account's nonce, so it still shows that a final transfer is missing. */
     private boolean hasUsedNonces(Network network, Node node, long nodeHeight) {
-        return store.latestNonces(network.hash(), nodeHeight).entrySet().stream()
+        return chainStore.latestNonces(network.hash(), nodeHeight).entrySet().stream()
                 .allMatch(used -> {
                     String sender = new Address(network.addressPrefix(), used.getKey()).toString();
                     return node.account(sender).nextNonce() > used.getValue();
@@ -90,18 +99,39 @@ final class LedgerGuard implements LedgerCheck {
     }
 
     private long tipHeight(Network network) {
-        return store.followedUpTo(network.hash(), Long.MAX_VALUE)
+        return chainStore
+                .followedUpTo(network.hash(), Long.MAX_VALUE)
                 .map(FollowedBlock::height)
                 .orElse(0L);
     }
 
     /** The wallet keeps only the first and the latest blocks. Its payments name some between them. */
     private FollowedBlock knownUpTo(BlockHash network, long height) {
-        FollowedBlock followed = store.followedUpTo(network, height).orElse(new FollowedBlock(0, network));
+        FollowedBlock followed = chainStore.followedUpTo(network, height).orElse(new FollowedBlock(0, network));
         return followed.height() == height
                 ? followed
-                : store.paymentBlockUpTo(network, height)
+                : chainStore
+                        .paymentBlockUpTo(network, height)
                         .filter(paid -> paid.height() > followed.height())
                         .orElse(followed);
+    }
+
+    /** Remembers the followed network for {@link #admits}. */
+    public void noteServed(Network network) {
+        Optional<BlockHash> served = network.development() ? Optional.empty() : Optional.of(network.hash());
+        if (!store.served().equals(served)) {
+            store.setServed(served);
+        }
+    }
+
+    /** Remembers that the nodes have another ledger. Nodes without a block have begun no ledger yet. */
+    public void noteDispute(Nodes nodes) {
+        try {
+            if (nodes.otherLedger().filter(other -> other.status().height() > 0).isPresent()) {
+                store.setDisputed(nodes.requireNetwork().hash(), true);
+            }
+        } catch (NodeUnavailableException | DatabaseException e) {
+            LOG.debugf("the next round notes the other ledger: %s", e.getMessage());
+        }
     }
 }

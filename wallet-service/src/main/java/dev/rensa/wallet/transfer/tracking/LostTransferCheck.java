@@ -18,13 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
 /**
  * Reopens final transfers that the chain lost while another replica served their account. That replica may have stopped
  * before it noticed the loss. Not thread-safe.
  */
-final class LostTransferCheck {
+public final class LostTransferCheck {
 
     private static final FailureLog FAILURES = new FailureLog(LostTransferCheck.class);
 
@@ -34,11 +35,17 @@ final class LostTransferCheck {
     private final TransferStore store;
     private final TransferWriter writer;
     private final Task monitor;
+    private final Supplier<Optional<DivergenceNotice>> lastDivergence;
 
-    LostTransferCheck(TransferStore store, TransferWriter writer, Task monitor) {
+    public LostTransferCheck(
+            TransferStore store,
+            TransferWriter writer,
+            Task monitor,
+            Supplier<Optional<DivergenceNotice>> lastDivergence) {
         this.store = store;
         this.writer = writer;
         this.monitor = monitor;
+        this.lastDivergence = lastDivergence;
     }
 
     /**
@@ -123,10 +130,8 @@ final class LostTransferCheck {
 
     /** Whether the wallet has found that the chain lost this height since the transfer became final. */
     private boolean wentBackBelow(Transfer transfer, long height) {
-        DivergenceNotice last = writer.call(
-                        transfer.network(),
-                        state -> Optional.ofNullable(state.recognition().lastDivergence()))
-                .orElse(null);
+        DivergenceNotice last =
+                writer.call(transfer.network(), _ -> lastDivergence.get()).orElse(null);
         return last != null
                 && last.type() == NoticeType.CHAIN_BEHIND
                 && last.divergence().block().height() >= height

@@ -9,8 +9,8 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.RunOfBlocks;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.transfer.BackgroundQueue;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Divergence;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ import java.util.concurrent.Executor;
  * <p>The blocks are read in the background, so that new blocks do not wait. The tracker thread owns this object and
  * stores the results, so that no write can cross a restore.
  */
-final class NonceSearch {
+public final class NonceSearch {
 
     private static final int BLOCKS_PER_STEP = 200;
 
@@ -62,7 +62,8 @@ final class NonceSearch {
     }
 
     private final BlockHash network;
-    private final ReconciliationStore store;
+    private final ChainStore chainStore;
+    private final ForgottenStore store;
     private final Clock clock;
     private final RunOfBlocks.Reader reader;
 
@@ -74,15 +75,16 @@ final class NonceSearch {
     private int begun;
     private int stored;
 
-    NonceSearch(BlockHash network, ReconciliationStore store, Clock clock, Executor executor) {
+    public NonceSearch(BlockHash network, ChainStore chainStore, ForgottenStore store, Clock clock, Executor executor) {
         this.network = network;
+        this.chainStore = chainStore;
         this.store = store;
         this.clock = clock;
         this.background = new BackgroundQueue(executor);
         this.reader = new RunOfBlocks.Reader(run -> run.bytes() >= MAX_BYTES, () -> {});
     }
 
-    void allowSteps() {
+    void resetLimits() {
         begun = 0;
         stored = 0;
     }
@@ -136,11 +138,11 @@ final class NonceSearch {
         List<Sent> some = unstored.subList(Math.max(0, unstored.size() - (MAX_STORED - stored)), unstored.size());
         stored += some.size();
         List<Transaction> transactions = some.stream().map(Sent::transaction).toList();
-        List<Transaction> forgotten = store.unrecorded(network, transactions);
+        List<Transaction> forgotten = chainStore.unrecorded(network, transactions);
         if (!forgotten.isEmpty()) {
             BlockHeader first =
                     some.get(transactions.indexOf(forgotten.getFirst())).block();
-            store.addForgotten(forgotten, Divergence.ahead(network, first, forgotten, clock.millis()));
+            store.add(forgotten, Divergence.ahead(network, first, forgotten, clock.millis()));
         }
         some.clear();
     }

@@ -23,12 +23,12 @@ import org.jboss.logging.Logger;
  * Ends transfers of coins whose time is over. Their transactions name only a height, which an idle chain may not reach
  * for weeks. The wallet therefore cancels them, and they end when the cancellation is final. Runs on the writer thread.
  */
-final class OverdueTransfers {
+public final class OverdueTransfers {
 
     private static final Logger LOG = Logger.getLogger(OverdueTransfers.class);
 
     /** The writer also renews the leases, so one step must be short. The next check takes the next ones. */
-    static final int MAX_PER_CHECK = 500;
+    public static final int MAX_PER_CHECK = 500;
 
     private final TransferStore store;
     private final long maxFee;

@@ -2,15 +2,14 @@ package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.wallet.node.CanonicalChain;
-import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.RecoveryPhase;
-import dev.rensa.wallet.transfer.RecoveryWait;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.RecoveryWait;
+import dev.rensa.wallet.transfer.tracking.TrackerRecovery.Round;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +26,7 @@ final class RecoveryCheck {
     private final RecoveryPhase phase;
     private final Nodes nodes;
     private final TransferStore transfers;
-    private final ReconciliationStore store;
+    private final ChainStore store;
     private final RequestMatcher matcher;
     private final Backlog lost = new Backlog();
     private final Backlog unexamined = new Backlog();
@@ -78,7 +77,7 @@ final class RecoveryCheck {
             RecoveryPhase phase,
             Nodes nodes,
             TransferStore transfers,
-            ReconciliationStore store,
+            ChainStore store,
             RequestMatcher matcher,
             BlockTrigger trigger) {
         this.trigger = trigger;
@@ -103,15 +102,6 @@ final class RecoveryCheck {
     }
 
     /**
-     * The result of following the chain once.
-     *
-     * @param isOnChain whether the node is ready, and has the followed blocks
-     * @param areAllReopened whether no replica is known to have a lost transfer that is stored as final
-     */
-    record Round(
-            Network network, CanonicalChain chain, ChainFollower follower, boolean isOnChain, boolean areAllReopened) {}
-
-    /**
      * Updates the phase.
      *
      * @param before the phase before the round asked a node
@@ -134,7 +124,8 @@ final class RecoveryCheck {
             generation.isExamined = generation.isRead;
         }
         ReplayOrder order = new ReplayOrder(transfers.lost(network));
-        boolean mayHaveMore = !round.areAllReopened() && round.follower().hasLostTransfers();
+        boolean mayHaveMore =
+                !round.areAllReopened() && round.follower().recorded().hasLostTransfers();
         lost.set(round.isOnChain() ? order.ids().size() + (mayHaveMore ? 1L : 0) : 0);
         if (lost.isMoving()) {
             waits.add(RecoveryWait.REPAYMENTS);

@@ -6,8 +6,8 @@ import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.UnknownHistoryException;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.ReconciliationStore.NotedSale;
+import dev.rensa.wallet.transfer.ChainStore;
+import dev.rensa.wallet.transfer.ChainStore.NotedSale;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
 import java.util.Comparator;
@@ -19,14 +19,14 @@ import java.util.stream.Stream;
  * Checks whether the chain has the sales of a lost refund. The ledger does not check that, so a refund without its sale
  * would create points. Thread-safe.
  */
-final class RefundedSales {
+public final class RefundedSales {
 
     private final TransferStore store;
-    private final ReconciliationStore reconciliation;
+    private final ChainStore chainStore;
 
-    RefundedSales(TransferStore store, ReconciliationStore reconciliation) {
+    public RefundedSales(TransferStore store, ChainStore chainStore) {
         this.store = store;
-        this.reconciliation = reconciliation;
+        this.chainStore = chainStore;
     }
 
     /**
@@ -46,7 +46,7 @@ final class RefundedSales {
 
     private Optional<Missing> missing(BlockHash network, Refund refund, CanonicalChain chain) {
         TransactionId id = refund.sale();
-        Optional<NotedSale> noted = reconciliation.notedSale(network, refund.asset(), id);
+        Optional<NotedSale> noted = chainStore.notedSale(network, refund.asset(), id);
         Optional<Transfer> own = noted.flatMap(sale -> openOrFinal(network, sale, id))
                 .or(() -> store.findByFormer(network, id))
                 .or(() -> store.findEnded(network, id));

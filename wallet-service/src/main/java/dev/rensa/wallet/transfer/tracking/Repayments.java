@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.tracking;
 
+import dev.rensa.wallet.transfer.writer.RenewedSales;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -20,11 +21,11 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Order;
-import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.RecoveryNeed;
 import dev.rensa.wallet.transfer.step.StepKind;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.FailureLog;
@@ -46,7 +47,7 @@ import org.jboss.logging.Logger;
  * keep their amounts and lots, and no deadline ends them. Each new signature has the old nonce, so at most one
  * transaction is mined. Used by the tracker thread, or by the writer thread while the tracker waits for it.
  */
-final class Repayments {
+public final class Repayments implements LostPayments {
     private static final Logger LOG = Logger.getLogger(Repayments.class);
 
     /** How long a refused transfer waits for the lost payments of other programs. Its account waits with it. */
@@ -63,6 +64,7 @@ final class Repayments {
 
     private final TransferStore store;
     private final RefundedSales sales;
+    private final LostTransferCheck lostCheck;
     private final TransferWriter writer;
     private final Assets assets;
     private final Nodes nodes;
@@ -74,28 +76,38 @@ final class Repayments {
     private ReplayOrder order = new ReplayOrder(List.of());
     private final Map<TransferId, RefundedSales.Missing> missingSales = new HashMap<>();
     private final FailureLog waiting = new FailureLog(Repayments.class);
-    private boolean isComplete;
+
+    /** Whether all replicas have reopened their lost transfers. The replay order is incomplete before that. */
+    private boolean areAllReopened;
 
     /** Whether this round's figures are an own node's. Other figures give up no transfer. */
     private boolean isTrusted;
 
-    Repayments(
-            TransferStore store, RefundedSales sales, TransferWriter writer, Assets assets, Nodes nodes, Clock clock) {
+    public Repayments(
+            TransferStore store,
+            RefundedSales sales,
+            LostTransferCheck lostCheck,
+            TransferWriter writer,
+            Assets assets,
+            Nodes nodes,
+            Clock clock) {
         this.store = store;
         this.sales = sales;
+        this.lostCheck = lostCheck;
         this.writer = writer;
         this.assets = assets;
         this.nodes = nodes;
         this.clock = clock;
     }
 
-    /** Says whether all replicas have reopened their lost transfers. The order of assets is unknown before that. */
-    void setComplete(boolean complete) {
-        isComplete = complete;
+    @Override
+    public boolean reopen(CanonicalChain chain, ChainFollower follower, boolean isOnChain) {
+        areAllReopened = isOnChain && lostCheck.compare(chain, follower);
+        return areAllReopened;
     }
 
-    /** Reads the lost transfers. Call it before asking a node, so that its answers include what is paid again. */
-    void refresh(BlockHash network, CanonicalChain chain, Task monitor) {
+    @Override
+    public void refresh(BlockHash network, CanonicalChain chain, Task monitor) {
         List<LostTransfer> lost = store.lost(network);
         order = new ReplayOrder(lost);
         isTrusted = nodes.trusts(chain);
@@ -112,8 +124,9 @@ final class Repayments {
         order.ids().forEach(id -> sinceMillis.putIfAbsent(id, clock.millis()));
     }
 
-    /** Whether a transfer is to be paid again. It also asks the store, because another replica may just have lost it. */
-    boolean isOwed(Transfer transfer) {
+    /** Also asks the store, because another replica may just have reopened the transfer. */
+    @Override
+    public boolean isOwed(Transfer transfer) {
         return isListed(transfer) || (!transfer.isBeingCancelled() && store.wasFinal(transfer.id()));
     }
 
@@ -121,13 +134,8 @@ final class Repayments {
         return order.ids().contains(transfer.id()) && !transfer.isBeingCancelled();
     }
 
-    /**
-     * Signs the lost transfers of an account again whose deadlines have passed, cancels those that cannot be paid any
-     * more, and commits.
-     *
-     * @return the transfers that must not be submitted yet
-     */
-    Set<TransferId> renew(WriterState state, AccountQueue queue, AccountView view, ChainFollower follower) {
+    @Override
+    public Set<TransferId> renew(WriterState state, AccountQueue queue, AccountView view, ChainFollower follower) {
         long provenMillis =
                 follower.reachedTip().map(StatusView::tipTimestampMillis).orElse(0L);
         long ledgerMillis = isTrusted
@@ -176,16 +184,16 @@ final class Repayments {
         return !isListed(transfer) && !transfer.isGapFiller() && !transfer.isBeingCancelled();
     }
 
-    private static void followRenewedSales(WriterState state, Transfer transfer) {
+    private void followRenewedSales(WriterState state, Transfer transfer) {
         Order offered = transfer.offeredOrder();
-        if (!state.renewedSales().rename(offered).equals(offered)) {
+        if (!new RenewedSales(store).withPresentIds(transfer.network(), offered).equals(offered)) {
             sign(state, transfer, offered, "the sale that it undoes was signed again");
         }
     }
 
     private boolean waits(Transfer transfer, long ledgerMillis) {
         return transfer.order() instanceof Order.Assets
-                && (!isComplete || ledgerMillis == Long.MAX_VALUE || order.mustWait(transfer));
+                && (!areAllReopened || ledgerMillis == Long.MAX_VALUE || order.mustWait(transfer));
     }
 
     private static Order renewed(Transfer transfer, AccountView view, long ledgerMillis) {
@@ -231,14 +239,14 @@ final class Repayments {
 
     private boolean hasWaitedEnough(Transfer transfer) {
         long now = clock.millis();
-        return isComplete
+        return areAllReopened
                 && isTrusted
                 && order.isFirst(transfer)
                 && now - sinceMillis.getOrDefault(transfer.id(), now) >= PATIENCE.toMillis();
     }
 
-    /** Cancels the first lost transfer of an account if the ledger will not accept its operations any more. */
-    void review(BlockHash network, PublicKey sender) {
+    @Override
+    public void review(BlockHash network, PublicKey sender) {
         if (order.ids().isEmpty() || !nodes.trustsBest()) {
             return;
         }

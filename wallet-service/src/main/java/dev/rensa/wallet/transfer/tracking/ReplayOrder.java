@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * other operations on that account therefore keep the order of their lost blocks. So do a hand-over and the operations
  * that need the issuer, because a guardian takes those rights from another sender.
  */
-final class ReplayOrder {
+public final class ReplayOrder {
     /** Stands for the issuer's rights, whoever has them. No account has this key. */
     private static final PublicKey ISSUER = PublicKey.ZERO;
 
@@ -46,7 +46,7 @@ final class ReplayOrder {
     /** The lowest rank of coins, and that of assets. */
     private final Map<Class<? extends Order>, Long> firstOfKind = new HashMap<>();
 
-    ReplayOrder(List<LostTransfer> lost) {
+    public ReplayOrder(List<LostTransfer> lost) {
         Map<PublicKey, Long> lastOfSender = new HashMap<>();
         lost.stream()
                 .filter(each -> !each.transfer().isBeingCancelled())
@@ -67,12 +67,12 @@ final class ReplayOrder {
         used(transfer).forEach(key -> firstUse.merge(key, rank, Math::min));
     }
 
-    Set<TransferId> ids() {
+    public Set<TransferId> ids() {
         return ranks.keySet();
     }
 
     /** The accounts from which a lost transfer takes something. */
-    Set<PublicKey> debtors() {
+    public Set<PublicKey> debtors() {
         return firstControl.keySet().stream().map(StandingKey::account).collect(Collectors.toSet());
     }
 

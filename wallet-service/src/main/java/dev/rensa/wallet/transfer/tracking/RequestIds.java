@@ -6,7 +6,7 @@ import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.received.ReceivedPayment;
-import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.writer.OpenTransfers;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ final class RequestIds {
             List<Block> blocks,
             List<ReceivedPayment> payments,
             List<Transaction> notOpenHere,
-            ReconciliationStore store) {
+            ChainStore store) {
         this.payments = payments;
         this.blocks = blocks.stream().collect(Collectors.toMap(Block::hash, block -> block));
         this.resets = payments.isEmpty() ? 0 : store.resets(network);

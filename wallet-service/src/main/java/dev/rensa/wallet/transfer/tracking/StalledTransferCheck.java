@@ -13,11 +13,11 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.transfer.LostTransfer;
 import dev.rensa.wallet.transfer.Order;
-import dev.rensa.wallet.transfer.RecoveryNeed;
-import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.FailureLog;
 import dev.rensa.wallet.transfer.writer.OpenTransfers;
@@ -42,8 +42,7 @@ final class StalledTransferCheck {
     private static final int MAX_UNANSWERED = 3;
 
     private final RecoveryPhase phase;
-    private final NonceSearch search;
-    private final AccountHistory history;
+    private final NonceHistory history;
     private final TransferWriter writer;
     private final Outbox outbox;
 
@@ -54,25 +53,23 @@ final class StalledTransferCheck {
 
     private final AssetReview review;
     private final OverdueTransfers overdue;
-    private final Repayments repayments;
+    private final LostPayments lostPayments;
     private final ChainEvidence evidence;
 
     StalledTransferCheck(
             TransferWriter writer,
             Assets assets,
             OverdueTransfers overdue,
-            Repayments repayments,
+            LostPayments lostPayments,
             ChainEvidence evidence,
             Outbox outbox,
             Task monitor,
-            AccountHistory history,
-            NonceSearch search,
+            NonceHistory history,
             RecoveryPhase phase) {
         this.phase = phase;
-        this.search = search;
         this.history = history;
-        this.review = new AssetReview(writer, assets, repayments::isOwed, monitor);
-        this.repayments = repayments;
+        this.review = new AssetReview(writer, assets, lostPayments::isOwed, monitor);
+        this.lostPayments = lostPayments;
         this.evidence = evidence;
         this.overdue = overdue;
         this.writer = writer;
@@ -95,7 +92,7 @@ final class StalledTransferCheck {
             return ids;
         });
         evidence.retain(open);
-        search.retain(senders.taken());
+        history.retain(senders.taken());
         gapFiller.retain(senders.taken(), open);
     }
 
@@ -114,9 +111,9 @@ final class StalledTransferCheck {
 
     private void checkEach(Network network, CanonicalChain chain, ChainFollower follower, SendersToCheck senders) {
         if (senders.hasNext(follower.height())) {
-            repayments.refresh(network.hash(), chain, monitor);
+            lostPayments.refresh(network.hash(), chain, monitor);
         }
-        search.allowSteps();
+        history.beginCheck();
         int unanswered = 0;
         while (senders.hasNext(follower.height())) {
             PublicKey sender = senders.next();
@@ -148,7 +145,7 @@ final class StalledTransferCheck {
     private void check(
             Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender, AccountView view) {
         Questions questions = writer.call(network.hash(), state -> resume(state, sender, view, chain, follower));
-        questions.unexplained().ifPresent(nonce -> history.search(sender, nonce, view, chain, follower.height()));
+        questions.unexplained().ifPresent(nonce -> history.explain(sender, nonce, view, chain, follower.height()));
         List<ChainEvidence.TransferFinding> found = evidence.of(questions.unpaid(), view, chain);
         writer.run(network.hash(), state -> {
             if (state.leases().holds(sender)) {
@@ -164,7 +161,7 @@ final class StalledTransferCheck {
             if (phase.allows(RecoveryNeed.LEDGER)) {
                 outbox.add(review.review(network.hash(), sender, view, chain::fees));
             }
-            repayments.review(network.hash(), sender);
+            lostPayments.review(network.hash(), sender);
         }
     }
 
@@ -198,10 +195,10 @@ final class StalledTransferCheck {
             return new Questions(OptionalLong.empty(), List.of(), Set.of());
         }
         AccountQueue queue = state.open().queue(sender);
-        state.recognition().learn(queue, sender, view);
+        state.duplicates().observe(sender, view);
         OptionalLong unexplained =
                 view.height() >= follower.height() && !state.unchecked().hasSender(sender)
-                        ? history.check(state, sender, view, chain)
+                        ? history.unexplainedNonce(state, sender, view, chain)
                         : OptionalLong.empty();
         List<Transfer> signed =
                 new ArrayList<>(state.sequencer().sign(state.verdicts().signable(queue.reserved())));
@@ -242,7 +239,7 @@ final class StalledTransferCheck {
     private void resubmit(
             WriterState state, AccountQueue queue, AccountView view, ChainFollower follower, Set<TransferId> sent) {
         Set<TransferId> skipped = new HashSet<>(sent);
-        skipped.addAll(repayments.renew(state, queue, view, follower));
+        skipped.addAll(lostPayments.renew(state, queue, view, follower));
         skipped.addAll(overdue.cancel(state, queue, view));
         outbox.add(queue.underWay().stream()
                 .filter(transfer -> !skipped.contains(transfer.id()) && isMissing(transfer, view))

@@ -1,7 +1,5 @@
 package dev.rensa.wallet.transfer.tracking;
 
-import dev.rensa.protocol.api.StatusView;
-import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.service.progress.Dependency;
@@ -11,23 +9,21 @@ import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.received.IncomeReader;
 import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.Reconciliation;
-import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.RecoveryWait;
-import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.TransferRefusedException;
-import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.ExclusiveWork;
 import dev.rensa.wallet.transfer.writer.Outbox;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +32,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -44,18 +42,16 @@ public final class Tracker {
 
     private static final Logger LOG = Logger.getLogger(Tracker.class);
 
-    private final RecoveryCheck recovery;
+    private final TrackerRecovery recovery;
     private final RecoveryPhase phase;
     private final Nodes nodes;
     private final TransferStore store;
-    private final ReconciliationStore reconciliationStore;
+    private final ChainStore chainStore;
     private final ReceivedStore received;
     private final TransferWriter writer;
-    private final Clock clock;
     private final Settings settings;
     private final Outbox outbox;
     private final Task monitor;
-    private final LedgerGuard guard;
     private final Progress progress;
     private final TrackingProgress ages;
     private final AtomicReference<Optional<TrackingProblem>> logged = new AtomicReference<>(Optional.empty());
@@ -73,26 +69,24 @@ public final class Tracker {
     private volatile Reconciliation reconciliation = Reconciliation.NONE;
 
     /** Creates a tracker; {@link #round()} drives it. */
-    Tracker(
+    public Tracker(
             Nodes nodes,
             TransferStore store,
-            ReconciliationStore reconciliationStore,
+            ChainStore chainStore,
             ReceivedStore received,
             TransferWriter writer,
-            Clock clock,
             Settings settings,
             Outbox outbox,
             RecoveryPhase phase,
-            RecoveryCheck recovery,
+            TrackerRecovery recovery,
             Progress progress) {
         this.recovery = recovery;
         this.phase = phase;
         this.nodes = nodes;
         this.store = store;
-        this.reconciliationStore = reconciliationStore;
+        this.chainStore = chainStore;
         this.received = received;
         this.writer = writer;
-        this.clock = clock;
         this.settings = settings;
         this.outbox = outbox;
         this.progress = progress;
@@ -100,8 +94,6 @@ public final class Tracker {
         this.ages = new TrackingProgress(progress, phase);
         this.checkedAtMillis =
                 progress.nowMillis() - settings.resubmitInterval().toMillis();
-        this.guard = new LedgerGuard(reconciliationStore, settings.confirmations());
-        nodes.require(guard);
     }
 
     /**
@@ -123,7 +115,12 @@ public final class Tracker {
             ages.noteNodes(nodes);
             guarded(this::track);
             ages.noteRecovery();
-            noteDispute();
+            rounds.lock();
+            try {
+                recovery.roundEnded();
+            } finally {
+                rounds.unlock();
+            }
             Optional<TrackingProblem> problem = problem();
             if (!logged.getAndSet(problem).equals(problem)) {
                 problem.ifPresentOrElse(
@@ -132,20 +129,6 @@ public final class Tracker {
             }
         } finally {
             monitor.alive();
-        }
-    }
-
-    /** Nodes without a block have begun no ledger yet. */
-    private void noteDispute() {
-        rounds.lock();
-        try {
-            if (nodes.otherLedger().filter(other -> other.status().height() > 0).isPresent()) {
-                reconciliationStore.setDisputed(nodes.requireNetwork().hash(), true);
-            }
-        } catch (NodeUnavailableException | DatabaseException e) {
-            LOG.debugf("the next round notes the other ledger: %s", e.getMessage());
-        } finally {
-            rounds.unlock();
         }
     }
 
@@ -167,55 +150,6 @@ public final class Tracker {
     }
 
     /**
-     * Follows the ledger that all nodes have in the place of the wallet's.
-     *
-     * @param payAgain whether the final transfers that it lacks are lost ones, and not those of a former chain
-     * @param onGivenUp runs as soon as the former ledger is given up, also if this call then fails
-     * @return false if a node has the wallet's ledger; nothing changes then
-     */
-    public boolean adopt(boolean payAgain, Runnable onGivenUp) {
-        rounds.lock();
-        try {
-            nodes.refresh();
-            if (!nodes.usable().isEmpty()) {
-                return false;
-            }
-            CanonicalChain other = nodes.otherLedger().orElseThrow(() -> new NodeUnavailableException(nodes.reasons()));
-            StatusView status = other.status();
-            if (!nodes.allAnswer() || !status.ready()) {
-                throw new NodeUnavailableException(
-                        "a node that is down or catching up may have the wallet's ledger: " + nodes.reasons());
-            }
-            Network network = nodes.requireNetwork();
-            ChainFollower follower = sessionOf(network).follower();
-            session = null;
-            // Another replica would go on with the blocks and transfers in its memory.
-            boolean isAlone = writer.call(
-                    network.hash(),
-                    state -> state.leases().holdsChain()
-                            && !reconciliationStore.hasReplicaBesides(
-                                    state.leases().replica()));
-            if (!isAlone || !follower.adopt(other, status, payAgain, onGivenUp)) {
-                throw new TransferRefusedException(
-                        WalletProblem.BUSY, "stop the other replicas, wait for rensa.wallet.lease, and try again");
-            }
-            height = follower.height();
-            reconciliationStore.setDisputed(network.hash(), false);
-            nodes.refresh();
-            if (nodes.usable().isEmpty()) {
-                throw new NodeUnavailableException(
-                        "the former ledger is given up, and the wallet waits for the new one: "
-                                + (follower.stopsAtGap()
-                                        ? "held transfers may be in deleted blocks: add a node with all blocks"
-                                        : nodes.reasons()));
-            }
-            return true;
-        } finally {
-            rounds.unlock();
-        }
-    }
-
-    /**
      * Connects the blocks up to a height that the best node has announced, without the rest of a round. Some checks
      * count rounds as seconds, so rounds must not become more frequent. Only the block that ends a recovery gets a
      * whole round.
@@ -233,9 +167,30 @@ public final class Tracker {
 
     /** The parts that keep state about one network. They are discarded together. */
     private record Session(
-            ChainFollower follower, StalledTransferCheck stalled, Repayments repayments, HistorySearch history) {}
+            ChainFollower follower, StalledTransferCheck stalled, LostPayments lostPayments, HistorySearch history) {}
 
-    /** Does something between two rounds; the next one starts again from the store. */
+    /** Runs work while no round runs. */
+    public <T> T whilePaused(Supplier<T> work) {
+        rounds.lock();
+        try {
+            return work.get();
+        } finally {
+            rounds.unlock();
+        }
+    }
+
+    /** Lets the work change the followed blocks. The next round starts again from the store. */
+    public <T> T changeFollowedChain(Network network, Function<ChainFollower, T> work) {
+        return whilePaused(() -> {
+            ChainFollower follower = sessionOf(network).follower();
+            session = null;
+            T result = work.apply(follower);
+            height = follower.height();
+            return result;
+        });
+    }
+
+    /** Lets the work replace the stored data. The next round starts again from the store. */
     public <T> T between(ExclusiveWork<T> work) throws IOException {
         rounds.lock();
         try {
@@ -307,18 +262,16 @@ public final class Tracker {
         ChainFollower current = parts.follower();
         RecoveryPhase.State before = phase.state();
         boolean onChain = current.follow(chain, nodes.allAnswer());
-        noteServed(network);
+        recovery.followed(network);
         height = current.height();
-        boolean areAllReopened = onChain && new LostTransferCheck(store, writer, monitor).compare(chain, current);
-        parts.repayments().setComplete(areAllReopened);
+        boolean areAllReopened = parts.lostPayments().reopen(chain, current, onChain);
         if (onChain) {
             new TakeoverCheck(writer, monitor).compare(network, chain, current);
         }
         recovery.update(
                 before,
-                new RecoveryCheck.Round(
-                        network, chain, current, onChain && current.missingBlocks() == 0, areAllReopened),
-                () -> writer.run(network.hash(), state -> state.recognition().refresh()));
+                new TrackerRecovery.Round(
+                        network, chain, current, onChain && current.missingBlocks() == 0, areAllReopened));
         if (onChain) {
             checkTransfers(
                     network, chain, parts, !before.waits().equals(phase.state().waits()));
@@ -335,7 +288,7 @@ public final class Tracker {
         reconciliation = new Reconciliation(
                 state.open().heldCount(),
                 follower.missingBlocks(),
-                state.recognition().lastDivergence(),
+                recovery.lastDivergence().orElse(null),
                 stuckIds);
 
         if (follower.stopsAtGap() || parts.stalled().lacksHistory()) {
@@ -346,13 +299,6 @@ public final class Tracker {
             found = TrackingProblem.RECOVERY_STUCK;
         } else {
             found = stuckIds.isEmpty() ? null : TrackingProblem.TRANSFER_STUCK;
-        }
-    }
-
-    private void noteServed(Network network) {
-        Optional<BlockHash> served = network.development() ? Optional.empty() : Optional.of(network.hash());
-        if (!reconciliationStore.served().equals(served)) {
-            reconciliationStore.setServed(served);
         }
     }
 
@@ -384,31 +330,34 @@ public final class Tracker {
         if (session == null || !session.follower().network().equals(network.hash())) {
             int confirmations = network.confirmations(settings.confirmations());
             Assets assets = new Assets(nodes);
+            IncomeReader incomes =
+                    new IncomeReader(network.hash(), network::subsidyAt, assets::definition, received, monitor::alive);
+            FollowedChain recorded =
+                    new FollowedChain(network.hash(), store, chainStore, writer, incomes, confirmations);
+            ForkFinder forks = new ForkFinder(network.hash(), chainStore);
+            TrackerRecovery.Parts parts = recovery.partsFor(network, recorded, forks, assets, monitor);
+            NonceHistory history = parts.nonceHistory();
             ChainFollower follower = new ChainFollower(
                     network,
-                    store,
-                    reconciliationStore,
+                    recorded,
+                    forks,
                     received,
-                    assets,
                     nodes,
-                    guard,
+                    parts.rollback(),
+                    history,
                     writer,
                     confirmations,
                     monitor);
             // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
             // tracked on.
             writer.run(network.hash(), state -> state.loader().markAllUnchecked());
-            Repayments repayments =
-                    new Repayments(store, new RefundedSales(store, reconciliationStore), writer, assets, nodes, clock);
             OverdueTransfers overdue = new OverdueTransfers(store, network.minimumFee());
-            NonceSearch search = new NonceSearch(network.hash(), reconciliationStore, clock, settings.background());
-            ChainEvidence evidence = new ChainEvidence(network, nodes, search, reconciliationStore, follower);
-            AccountHistory history = new AccountHistory(network, nodes, reconciliationStore, search, writer);
+            ChainEvidence evidence = new ChainEvidence(network, nodes, history, chainStore, follower);
             session = new Session(
                     follower,
                     new StalledTransferCheck(
-                            writer, assets, overdue, repayments, evidence, outbox, monitor, history, search, phase),
-                    repayments,
+                            writer, assets, overdue, parts.lostPayments(), evidence, outbox, monitor, history, phase),
+                    parts.lostPayments(),
                     new HistorySearch(
                             network, store, received, assets, writer, settings.background(), confirmations, monitor));
         }

@@ -4,13 +4,15 @@ import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.PayoutStore;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.RequestLoad;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.DatabaseRecovery;
+import dev.rensa.wallet.transfer.writer.RenewedSales;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.FollowUpCommands;
 import dev.rensa.wallet.transfer.writer.Outbox;
 import dev.rensa.wallet.transfer.writer.OutcomeCounts;
@@ -29,7 +31,7 @@ import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
 
-/** Connects the writer, the broadcaster and the tracker. */
+/** Connects the writer, the broadcaster, the tracker and the recovery from restores. */
 @Singleton
 public final class TransferEngine implements AutoCloseable {
 
@@ -42,11 +44,14 @@ public final class TransferEngine implements AutoCloseable {
     private final TransferReplacements replacements;
     private final Payouts payouts;
     private final BackupRestore backupRestore;
+    private final LedgerAdoption adoption;
 
     /** Starts the writer and broadcaster threads. The caller runs {@link Tracker#round()}. */
     public TransferEngine(
             TransferStore store,
-            ReconciliationStore reconciliation,
+            ChainStore chainStore,
+            ForgottenStore forgottenStore,
+            LedgerStore ledgerStore,
             ReceivedStore received,
             PayoutStore payoutStore,
             LeaseStore leaseStore,
@@ -60,13 +65,17 @@ public final class TransferEngine implements AutoCloseable {
             Progress progress) {
         Outbox outbox = new Outbox();
         this.phase = new RecoveryPhase(leaseStore, settings.patience(), clock);
+        Signer signer = new Signer(wallets);
+        DatabaseRecovery database = new DatabaseRecovery(
+                forgottenStore, chainStore, store, signer, matcher, phase, settings.background(), progress);
         this.writer = new TransferWriter(
                 store,
-                reconciliation,
+                chainStore,
                 leaseStore,
                 settings.lease(),
-                new Signer(wallets),
-                settings.background(),
+                signer,
+                database,
+                new RenewedSales(store),
                 random,
                 clock,
                 outbox,
@@ -79,20 +88,15 @@ public final class TransferEngine implements AutoCloseable {
         this.replacements = new TransferReplacements(writer, outbox);
         this.broadcaster = new TransactionBroadcaster(nodes, outbox, new SubmissionResults(writer), load);
         this.trigger = new BlockTrigger(phase, writer, outbox, nodes);
-        this.tracker = new Tracker(
-                nodes,
-                store,
-                reconciliation,
-                received,
-                writer,
-                clock,
-                settings,
-                outbox,
-                phase,
-                new RecoveryCheck(phase, nodes, store, reconciliation, matcher, trigger),
-                progress);
-
-        this.backupRestore = new BackupRestore(writer, tracker, followUps, reconciliation);
+        LedgerGuard guard = new LedgerGuard(chainStore, ledgerStore, settings.confirmations());
+        nodes.require(guard);
+        RecoveryCheck check = new RecoveryCheck(phase, nodes, store, chainStore, matcher, trigger);
+        TrackerRecovery recovery =
+                new RecoveryWiring(check, database, guard, store, chainStore, ledgerStore, writer, nodes, clock);
+        this.tracker =
+                new Tracker(nodes, store, chainStore, received, writer, settings, outbox, phase, recovery, progress);
+        this.backupRestore = new BackupRestore(writer, tracker, followUps, forgottenStore, chainStore);
+        this.adoption = new LedgerAdoption(tracker, writer, nodes, chainStore, ledgerStore);
     }
 
     @Produces
@@ -123,6 +127,12 @@ public final class TransferEngine implements AutoCloseable {
     @Singleton
     public BackupRestore backupRestore() {
         return backupRestore;
+    }
+
+    @Produces
+    @Singleton
+    public LedgerAdoption adoption() {
+        return adoption;
     }
 
     @Produces

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +58,7 @@ public final class AccountQueue {
     }
 
     /** Whether a node has reported the account. No nonce is assigned before that. */
-    boolean isKnown() {
+    public boolean isKnown() {
         return known;
     }
 
@@ -129,7 +130,7 @@ public final class AccountQueue {
      * Compares the first view of the account with what the database knows. A view that lacks final transfers is a
      * mismatch too: the node lags, or the chain went back and the wallet has not undone them yet.
      */
-    void begin(long nonceAfterFinal, AccountView view) {
+    public void begin(long nonceAfterFinal, AccountView view, Supplier<NonceMismatch> newMismatch) {
         known = true;
         explainedBelow = nonceAfterFinal;
         nextNonce = Math.max(nextNonce, nonceAfterFinal);
@@ -137,7 +138,7 @@ public final class AccountQueue {
                 || hasUnexplainedMined(view)
                 || hasForeignPending(view)
                 || hasForeignQueued(view)) {
-            mismatch = new NonceMismatch();
+            mismatch = newMismatch.get();
         }
     }
 
@@ -152,10 +153,10 @@ public final class AccountQueue {
     }
 
     /** Applies a node's view of the account, which may be stale. A used nonce that is free here is a mismatch. */
-    void learn(AccountView view) {
+    public void learn(AccountView view, Supplier<NonceMismatch> newMismatch) {
         long used = Math.max(view.nextNonce(), view.pendingNextNonce());
         if (mismatch == null && used > (freed.isEmpty() ? nextNonce : Math.min(nextNonce, freed.first()))) {
-            mismatch = new NonceMismatch();
+            mismatch = newMismatch.get();
         }
         freed.headSet(view.nextNonce()).clear();
     }
@@ -166,7 +167,7 @@ public final class AccountQueue {
      * @param covered a view whose mined transactions the wallet has seen
      * @return whether the mismatch ended
      */
-    boolean resolve(AccountView covered, AccountView current) {
+    public boolean resolve(AccountView covered, AccountView current) {
         explainedBelow = covered.nextNonce();
         nextNonce = Math.max(covered.nextNonce(), byNonce.isEmpty() ? 0 : byNonce.lastKey() + 1);
         freed.tailSet(nextNonce).clear();
@@ -177,12 +178,12 @@ public final class AccountQueue {
         return true;
     }
 
-    long explainedBelow() {
+    public long explainedBelow() {
         return explainedBelow;
     }
 
     /** The oldest request, if it waits for the wallet's past. Later ones must not overtake it. */
-    Optional<Transfer> firstHeld() {
+    public Optional<Transfer> firstHeld() {
         return waiting.values().stream()
                 .filter(each -> !each.isHeld() && !each.isGapFiller())
                 .findFirst()
@@ -245,7 +246,7 @@ public final class AccountQueue {
     }
 
     /** Whether a transfer that is in no block has a lower nonce than {@link #takeNonce} would return. */
-    boolean hasUnminedBeforeNext() {
+    public boolean hasUnminedBeforeNext() {
         return byNonce.headMap(freed.isEmpty() ? nextNonce : freed.first()).values().stream()
                 .anyMatch(each -> each.state() != TransferState.MINED);
     }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
@@ -7,18 +8,19 @@ import dev.rensa.service.progress.Task;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.BackgroundQueue;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.DivergenceNotice;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.RecoveryPhase;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +34,13 @@ final class ForgottenIndex {
     /** So many transactions with one recipient are read and signed again for a request. More are searched by its mark. */
     private static final int MAX_READ = 4;
 
-    private final ReconciliationStore store;
+    private final ForgottenStore store;
+    private final ChainStore chainStore;
     private final Signer signer;
     private final RecoveryPhase phase;
     private final Executor executor;
     private final Task task;
     private final BackgroundQueue nonceReads;
-    private final BiConsumer<BlockHash, PublicKey> resume;
 
     /** Other threads remove from it. */
     private final Set<PublicKey> waiting = ConcurrentHashMap.newKeySet();
@@ -52,21 +54,20 @@ final class ForgottenIndex {
     private record Version(
             BlockHash network, long generation, @Nullable DivergenceNotice divergence) {}
 
-    /** Takes an action that advances the waiting transfers of a sender. Any thread may call that action. */
     ForgottenIndex(
-            ReconciliationStore store,
+            ForgottenStore store,
+            ChainStore chainStore,
             Signer signer,
             RecoveryPhase phase,
             Executor executor,
-            Task task,
-            BiConsumer<BlockHash, PublicKey> resume) {
+            Task task) {
         this.store = store;
+        this.chainStore = chainStore;
         this.signer = signer;
         this.phase = phase;
         this.executor = executor;
         this.task = task;
         this.nonceReads = new BackgroundQueue(executor);
-        this.resume = resume;
     }
 
     void refresh(BlockHash network) {
@@ -80,12 +81,12 @@ final class ForgottenIndex {
         return new Version(
                 network,
                 phase.state().generation(),
-                store.lastDivergence(network).orElse(null));
+                chainStore.lastDivergence(network).orElse(null));
     }
 
     void reload(BlockHash network) {
         Version next = versionOf(network);
-        List<Account> accounts = store.sendersOfForgotten(network);
+        List<Account> accounts = store.senders(network);
         frequent = accounts.isEmpty() ? Map.of() : store.frequentRecipients(network, MAX_READ);
         senders = accounts.stream().map(Account::key).collect(Collectors.toSet());
         Map<WalletId, List<Account>> byWallet = accounts.stream().collect(Collectors.groupingBy(Account::wallet));
@@ -99,9 +100,8 @@ final class ForgottenIndex {
         version = next;
     }
 
-    @Nullable
-    DivergenceNotice lastDivergence() {
-        return version == null ? null : version.divergence();
+    Optional<DivergenceNotice> lastDivergence() {
+        return Optional.ofNullable(version).map(Version::divergence);
     }
 
     Set<PublicKey> senders() {
@@ -123,19 +123,19 @@ final class ForgottenIndex {
     CompletableFuture<Set<Long>> noncesOf(BlockHash network, PublicKey sender) {
         int few = ForgottenSignatures.MAX_AT_ONCE;
         Supplier<Set<Long>> read =
-                () -> Set.copyOf(store.forgottenNonces(network, sender).keySet());
-        return store.forgottenIds(network, sender, few + 1).size() > few
+                () -> Set.copyOf(store.noncesOf(network, sender).keySet());
+        return store.idsOf(network, sender, few + 1).size() > few
                 ? nonceReads.add(read)
                 : CompletableFuture.completedFuture(read.get());
     }
 
     /** Spares a sender's transfers the wait for the tracker's next round. After a failure they wait for that round. */
-    void resumeAfter(ComparisonPendingException pending, BlockHash network, PublicKey sender) {
+    void resumeAfter(ComparisonPendingException pending, PublicKey sender, Consumer<PublicKey> resume) {
         if (waiting.add(sender)) {
             var _ = pending.work().whenComplete((_, failure) -> {
                 waiting.remove(sender);
                 if (failure == null) {
-                    resume.accept(network, sender);
+                    resume.accept(sender);
                 }
             });
         }

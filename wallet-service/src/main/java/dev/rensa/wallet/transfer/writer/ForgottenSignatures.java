@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
 import dev.rensa.protocol.crypto.AuxiliaryCheck;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
@@ -13,7 +14,6 @@ import dev.rensa.service.progress.Wait;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.transfer.BackgroundQueue;
 import dev.rensa.wallet.transfer.Counterparties;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,7 +64,7 @@ final class ForgottenSignatures {
     private static final RateLimitedLog LOG = new RateLimitedLog(Logger.getLogger(ForgottenSignatures.class), 1);
 
     private final BlockHash network;
-    private final ReconciliationStore store;
+    private final ForgottenStore store;
     private final Signer signer;
     private final Task task;
     private final Deque<CompletableFuture<?>> queued = new ArrayDeque<>();
@@ -108,7 +108,7 @@ final class ForgottenSignatures {
         }
     }
 
-    ForgottenSignatures(BlockHash network, ReconciliationStore store, Signer signer, Executor executor, Task task) {
+    ForgottenSignatures(BlockHash network, ForgottenStore store, Signer signer, Executor executor, Task task) {
         this.task = task;
         this.network = network;
         this.store = store;
@@ -169,7 +169,7 @@ final class ForgottenSignatures {
 
     private List<Transaction> read(Stream<Signed> found) {
         List<TransactionId> ids = found.map(Signed::id).toList();
-        return ids.isEmpty() ? List.of() : store.forgottenById(network, ids);
+        return ids.isEmpty() ? List.of() : store.byId(network, ids);
     }
 
     private List<Signed> answer(Question question) throws ComparisonPendingException {
@@ -228,8 +228,8 @@ final class ForgottenSignatures {
     private boolean hasMany() {
         int count = 0;
         for (int i = 0; i < accounts.size() && count <= MAX_AT_ONCE; i++) {
-            count += store.forgottenIds(network, accounts.get(i).key(), MAX_AT_ONCE + 1)
-                    .size();
+            count +=
+                    store.idsOf(network, accounts.get(i).key(), MAX_AT_ONCE + 1).size();
         }
         return count > MAX_AT_ONCE;
     }
@@ -240,14 +240,13 @@ final class ForgottenSignatures {
         boolean hasGrown = !earlier.all.keySet().equals(Set.copyOf(senders));
         for (Account sender : senders) {
             try (AuxiliaryCheck check = signer.checkFor(sender)) {
-                Set<TransactionId> missing =
-                        new LinkedHashSet<>(store.forgottenIds(network, sender.key(), Integer.MAX_VALUE));
+                Set<TransactionId> missing = new LinkedHashSet<>(store.idsOf(network, sender.key(), Integer.MAX_VALUE));
                 List<Signed> own = new ArrayList<>(earlier.all.getOrDefault(sender, List.of()));
                 own.removeIf(each -> !missing.contains(each.id()));
                 own.forEach(each -> missing.remove(each.id()));
                 missing.stream()
                         .gather(Gatherers.windowFixed(PAGE))
-                        .flatMap(page -> store.forgottenById(network, page).stream())
+                        .flatMap(page -> store.byId(network, page).stream())
                         .forEach(each -> own.add(new Signed(
                                 each.id(),
                                 Counterparties.first(each).hashCode(),

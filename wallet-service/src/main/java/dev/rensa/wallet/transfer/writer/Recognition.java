@@ -1,8 +1,7 @@
 package dev.rensa.wallet.transfer.writer;
 
-import dev.rensa.protocol.api.AccountView;
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
@@ -13,15 +12,12 @@ import dev.rensa.wallet.asset.NamedSale;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.transfer.Counterparties;
-import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
-import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.fate.ForgottenMatch;
 import java.util.ArrayList;
@@ -33,86 +29,51 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises requests in the forgotten transactions of their accounts: in those that paid them, and in those that ended
  * them unpaid. It costs nothing for an account without such transactions. Owned by the writer thread.
  */
-public final class Recognition {
+final class Recognition {
 
     /** Transfers of a sender that are examined behind one that waits for the background. The rest waits unexamined. */
     private static final int MAX_AHEAD = 1_000;
 
     private final BlockHash network;
-    private final ReconciliationStore store;
+    private final ForgottenStore store;
     private final Signer signer;
     private final TransferStore transfers;
     private final RequestMatcher matcher;
     private final UsedKeys keys;
     private final ForgottenIndex index;
+    private final Consumer<PublicKey> resume;
 
     Recognition(
             BlockHash network,
-            ReconciliationStore store,
+            ForgottenStore store,
             TransferStore transfers,
             Signer signer,
             RequestMatcher matcher,
-            ForgottenIndex index) {
+            ForgottenIndex index,
+            Consumer<PublicKey> resume) {
         this.network = network;
         this.store = store;
         this.transfers = transfers;
         this.signer = signer;
         this.matcher = matcher;
         this.index = index;
+        this.resume = resume;
         this.keys = new UsedKeys(index, this::hasContent);
-        refresh();
-    }
-
-    /** Loads the forgotten transactions that any replica has announced since the last call. */
-    public void refresh() {
         index.refresh(network);
-    }
-
-    /** The same without an announcement. */
-    public void reload() {
-        index.reload(network);
-    }
-
-    /** The mark of a new request. */
-    Hash markOf(TransferRequest request, TransferId id) {
-        String key = request.idempotencyKey();
-        return Marks.of(request.from().wallet(), key == null ? null : matcher.markedPart(key), id);
-    }
-
-    public @Nullable DivergenceNotice lastDivergence() {
-        return index.lastDivergence();
-    }
-
-    /** Applies a node's view of an account to its queue. */
-    public void learn(AccountQueue queue, PublicKey sender, AccountView view) {
-        if (!queue.isKnown()) {
-            queue.begin(store.nonceAfterFinal(network, sender), view);
-        }
-        queue.learn(view);
-    }
-
-    /** Whether a view has transactions that are not stored. This serves for an account that another replica holds. */
-    boolean isBehind(PublicKey sender, AccountView view) {
-        return store.isBehind(network, sender, view);
     }
 
     /** The forgotten transactions from a sender to a recipient. */
     List<Transaction> forgotten(PublicKey sender, PublicKey recipient) {
-        return index.senders().contains(sender) ? store.forgotten(network, sender, Set.of(recipient)) : List.of();
-    }
-
-    CompletableFuture<Set<Long>> forgottenNonces(PublicKey sender) {
-        return index.noncesOf(network, sender);
+        return index.senders().contains(sender) ? store.between(network, sender, Set.of(recipient)) : List.of();
     }
 
     /** Whether the key of a new request is known to have paid other content. */
@@ -140,11 +101,6 @@ public final class Recognition {
     private static boolean isRepeatable(Transfer transfer) {
         return !Marks.of(transfer.wallet(), null, transfer.id())
                 .equals(transfer.request().mark());
-    }
-
-    /** Whether the forgotten transactions up to the block of a view are stored. */
-    public boolean covers(AccountView view) {
-        return store.covers(network, view);
     }
 
     /**
@@ -223,13 +179,13 @@ public final class Recognition {
             Matches matches) {
         if (!index.frequentRecipients(sender).isEmpty()) {
             // The signatures in memory must be as recent as a read of the database.
-            refresh();
+            index.refresh(network);
         }
         Set<PublicKey> rare = own.stream()
                 .flatMap(each -> parties.apply(each).stream().filter(party -> !isSearchedByMark(each, party)))
                 .collect(Collectors.toSet());
         Map<PublicKey, List<Transaction>> stored =
-                store.forgotten(network, sender, rare).stream().collect(Collectors.groupingBy(Counterparties::first));
+                store.between(network, sender, rare).stream().collect(Collectors.groupingBy(Counterparties::first));
         Set<TransactionId> taken =
                 matches.found().values().stream().map(Transaction::id).collect(Collectors.toCollection(HashSet::new));
         int ahead = 0;
@@ -326,7 +282,7 @@ public final class Recognition {
         Matches matches = searchPayments(accepted);
         bySenderOfForgotten(matches.unmatched(accepted))
                 .forEach((sender, unpaid) -> match(sender, unpaid, _ -> List.of(sender), this::ends, matches));
-        matches.pending().forEach((sender, pending) -> index.resumeAfter(pending, network, sender));
+        matches.pending().forEach((sender, pending) -> index.resumeAfter(pending, sender, resume));
         Map<TransferId, ForgottenMatch> result = new HashMap<>();
         matches.undecided().forEach(id -> result.put(id, ForgottenMatch.Other.UNDECIDED));
         matches.found().forEach((id, found) -> result.put(id, new ForgottenMatch.Signed(found)));
@@ -367,7 +323,7 @@ public final class Recognition {
                 result.put(line.id(), match);
             }
         });
-        pending.forEach((sender, last) -> index.resumeAfter(last, network, sender));
+        pending.forEach((sender, last) -> index.resumeAfter(last, sender, resume));
     }
 
     private ForgottenMatch compareKey(TransferId request, List<Transfer> lines, boolean isPayout)

@@ -8,8 +8,8 @@ import dev.rensa.protocol.transaction.AssetOperation.Refund;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.asset.SaleRefunds;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Order;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import java.util.Collection;
 import java.util.List;
@@ -27,9 +27,9 @@ import java.util.stream.LongStream;
 public final class RefundLimit {
 
     private final BlockHash network;
-    private final ReconciliationStore store;
+    private final ChainStore store;
 
-    public RefundLimit(BlockHash network, ReconciliationStore store) {
+    public RefundLimit(BlockHash network, ChainStore store) {
         this.network = network;
         this.store = store;
     }

@@ -16,31 +16,31 @@ import java.util.Map;
  * Lets refunds and revocations name the transaction that the ledger has. A lost payment gets another id when it is
  * signed again, and nobody could connect the old id with it. Thread-safe.
  */
-public final class RenewedSales {
+public final class RenewedSales implements SaleRenewal {
 
-    private final BlockHash network;
     private final TransferStore store;
 
-    RenewedSales(BlockHash network, TransferStore store) {
-        this.network = network;
+    public RenewedSales(TransferStore store) {
         this.store = store;
     }
 
-    /** The same order with the present ids. One without reversals costs no query. */
-    public Order rename(Order order) {
+    /** An order without refunds and revocations costs no query. */
+    @Override
+    public Order withPresentIds(BlockHash network, Order order) {
         if (!(order instanceof Order.Assets assets)) {
             return order;
         }
         Map<TransactionId, TransactionId> present = new HashMap<>();
         List<AssetOperation> plan = assets.operations().plan().stream()
                 .map(each -> NamedSale.in(each)
-                        .map(sale -> NamedSale.replace(each, present.computeIfAbsent(sale, this::presentId)))
+                        .map(sale ->
+                                NamedSale.replace(each, present.computeIfAbsent(sale, id -> presentId(network, id))))
                         .orElse(each))
                 .toList();
         return present.isEmpty() ? order : assets.withPlan(plan);
     }
 
-    private TransactionId presentId(TransactionId named) {
+    private TransactionId presentId(BlockHash network, TransactionId named) {
         return store.findByFormer(network, named)
                 .filter(sale -> !sale.isBeingCancelled())
                 .map(Transfer::transaction)

@@ -37,7 +37,7 @@ public final class Signer {
     }
 
     /** Whether a transaction was signed for the request of a transfer, with whatever nonce, fee and expiry. */
-    boolean isSignedFor(Transfer transfer, Transaction transaction) {
+    public boolean isSignedFor(Transfer transfer, Transaction transaction) {
         Order.Unsigned body = switch (transaction) {
             case CoinTransaction it -> it.body()::sign;
             case AssetTransaction it -> it.body()::sign;
@@ -54,7 +54,7 @@ public final class Signer {
     }
 
     /** Prepares comparisons of many marks with the transactions of an account. The caller closes the result. */
-    AuxiliaryCheck checkFor(Account sender) {
+    public AuxiliaryCheck checkFor(Account sender) {
         try (PrivateKey key = wallets.signingKey(sender.wallet(), sender.index(), sender.key())) {
             return new AuxiliaryCheck(key);
         }

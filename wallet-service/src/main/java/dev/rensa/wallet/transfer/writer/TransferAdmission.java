@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
@@ -9,20 +10,17 @@ import dev.rensa.wallet.asset.OperationList;
 import dev.rensa.wallet.asset.PlanningInput;
 import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.asset.RedemptionParts;
-import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
-import dev.rensa.wallet.transfer.RecoveryNeed;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
-import dev.rensa.wallet.transfer.fate.Fate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,8 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,24 +39,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransferAdmission {
 
-    private final RecoveryPhase phase;
+    private final RequestMatcher matcher;
     private final TransferJournal journal;
     private final AccountLeases leases;
-    private final Recognition recognition;
+    private final DuplicateCheck duplicates;
     private final RefundLimit refunds;
     private final TransferStore store;
 
     TransferAdmission(
             TransferJournal journal,
             AccountLeases leases,
-            Recognition recognition,
+            DuplicateCheck duplicates,
             RefundLimit refunds,
             TransferStore store,
-            RecoveryPhase phase) {
-        this.phase = phase;
+            RequestMatcher matcher) {
+        this.matcher = matcher;
         this.journal = journal;
         this.leases = leases;
-        this.recognition = recognition;
+        this.duplicates = duplicates;
         this.refunds = refunds;
         this.store = store;
     }
@@ -89,7 +85,8 @@ final class TransferAdmission {
         List<Transfer> offered = (parts.isEmpty() ? Stream.of(request) : parts.stream())
                 .map(this::transferOf)
                 .toList();
-        requireUnusedKey(offered, request.approval() == null && !request.actor().equals(Transition.WALLET));
+        duplicates.requireUnusedKey(
+                offered, request.approval() == null && !request.actor().equals(Transition.WALLET));
         List<Transfer> planned = plan(offered, view, request.planning(), foreign);
         Optional.ofNullable(request.companion()).ifPresent(Companion::check);
         List<Transfer> admitted = add(planned);
@@ -105,7 +102,7 @@ final class TransferAdmission {
 
     /**
      * Divides a sale, or returns no parts. A sale that the database has forgotten must be divided as before, because
-     * {@link Recognition} compares amounts.
+     * the {@link DuplicateCheck} compares amounts.
      */
     private List<TransferRequest> partsOf(TransferRequest request, AccountView view, ForeignSpending.Stored foreign) {
         List<TransferRequest> requests = new ArrayList<>();
@@ -122,15 +119,7 @@ final class TransferAdmission {
         }
         PublicKey sender = request.from().key();
         AccountQueue queue = journal.open().queue(sender);
-        boolean here = leases.holds(sender);
-        if (here) {
-            recognition.learn(queue, sender, view);
-        }
-        if (!here || !queue.isReconciled()) {
-            phase.requireNow(!recognition.isBehind(sender, view));
-            recognition.refresh();
-        }
-        Map<Integer, Long> amounts = parts.paidBy(recognition.forgotten(sender, whole.shop()));
+        Map<Integer, Long> amounts = parts.paidBy(duplicates.forgottenPayments(sender, whole.shop(), view));
         if (amounts.isEmpty() && planning.division() == PlanningInput.Division.ALLOWED) {
             amounts = parts.fromLots(list.definition(whole.asset()), reservedLots(queue, planning.state(), foreign));
         }
@@ -155,26 +144,15 @@ final class TransferAdmission {
      */
     List<Transfer> request(PayoutRequest payout, AccountView view) {
         List<Transfer> lines = linesOf(payout);
-        requireUnusedKey(lines, true);
+        duplicates.requireUnusedKey(lines, true);
         return add(plan(payout, lines, view));
-    }
-
-    /** This only gives the client its answer early. The check before the nonce decides. */
-    private void requireUnusedKey(List<Transfer> request, boolean hasClient) {
-        try {
-            if (recognition.reusesKey(request)) {
-                throw new TransferRefusedException(WalletProblem.IDEMPOTENCY_KEY_REUSED, Fate.KEY_USED);
-            }
-        } catch (ComparisonPendingException e) {
-            if (hasClient) {
-                throw e.refusal();
-            }
-        }
     }
 
     private Transfer transferOf(TransferRequest request) {
         TransferId id = journal.nextId();
-        return Transfer.requested(id, request, recognition.markOf(request, id), kindOf(request.order()), journal.now());
+        String key = request.idempotencyKey();
+        Hash mark = Marks.of(request.from().wallet(), key == null ? null : matcher.markedPart(key), id);
+        return Transfer.requested(id, request, mark, kindOf(request.order()), journal.now());
     }
 
     /**
@@ -226,7 +204,7 @@ final class TransferAdmission {
         AccountQueue queue = journal.open().queue(sender);
         if (here) {
             queue.use(journal.now());
-            recognition.learn(queue, sender, view);
+            duplicates.observe(sender, view);
         }
         Funds.requireRoom(
                 journal.open().lines(),
@@ -243,7 +221,7 @@ final class TransferAdmission {
         }
         List<Transfer> requested =
                 planning == null ? offered : affordable(offered, view.balance() - reservedMon, planning.minimumFee());
-        return unlessPaid(requested, view, isPaid -> {
+        return duplicates.planUnlessPaid(requested, view, isPaid -> {
             long unpaid = cost(requested.stream().filter(isPaid.negate()).toList());
             if (unpaid > 0) {
                 Funds.requirePayable(unpaid, view, reservedMon);
@@ -255,58 +233,12 @@ final class TransferAdmission {
         });
     }
 
-    /**
-     * The funds may be gone because this very request was paid before the database lost it. A refusal would wrongly tell
-     * the client that nothing was paid.
-     *
-     * @param planner takes which transfers need no funds
-     */
-    private List<Transfer> unlessPaid(
-            List<Transfer> requested, AccountView view, Function<Predicate<Transfer>, List<Transfer>> planner) {
-        try {
-            return planner.apply(_ -> false);
-        } catch (TransferRefusedException first) {
-            boolean knowsPast = knowsPast(requested.getFirst().sender(), view);
-            recognition.refresh();
-            Recognition.Matches matches = recognition.search(requested);
-            try {
-                return planner.apply(matches::mayBePaid);
-            } catch (TransferRefusedException second) {
-                phase.requireNow(knowsPast);
-                throw second;
-            }
-        }
-    }
-
-    private boolean knowsPast(PublicKey sender, AccountView view) {
-        return phase.allows(RecoveryNeed.REFUSAL)
-                && (leases.holds(sender)
-                        ? journal.open().queue(sender).isReconciled()
-                        : !recognition.isBehind(sender, view));
-    }
-
     Optional<Set<Integer>> unpaid(TransferRequest request, AccountView view) {
-        return unpaid(List.of(transferOf(request)), view);
+        return duplicates.unpaid(List.of(transferOf(request)), view);
     }
 
     Optional<Set<Integer>> unpaid(PayoutRequest payout, AccountView view) {
-        return unpaid(linesOf(payout), view);
-    }
-
-    /** The positions of the transfers that no forgotten transaction has paid in full. Absent while that cannot be known. */
-    private Optional<Set<Integer>> unpaid(List<Transfer> request, AccountView view) {
-        PublicKey sender = request.getFirst().sender();
-        if (leases.holds(sender)) {
-            recognition.learn(journal.open().queue(sender), sender, view);
-        }
-        boolean knowsPast = knowsPast(sender, view);
-        recognition.refresh();
-        Recognition.Matches matches = recognition.search(request);
-        return Optional.of(IntStream.range(0, request.size())
-                        .filter(index -> !matches.isPaidInFull(request.get(index)))
-                        .boxed()
-                        .collect(Collectors.toSet()))
-                .filter(unpaid -> matches.undecided().isEmpty() && (knowsPast || unpaid.isEmpty()));
+        return duplicates.unpaid(linesOf(payout), view);
     }
 
     private List<Transfer> add(List<Transfer> admitted) {

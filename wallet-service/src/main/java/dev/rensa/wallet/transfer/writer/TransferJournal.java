@@ -143,12 +143,12 @@ public final class TransferJournal {
     }
 
     /** Shows that a transfer waits for the wallet's past, unless it has a reason already. Does not commit. */
-    Transfer hold(Transfer transfer, String why) {
+    public Transfer hold(Transfer transfer, String why) {
         return transfer.reasonCode() == null ? hold(transfer, Transfer.RECONCILING, why) : transfer;
     }
 
     /** Gives a transfer a reason, unless it has that one. Does not commit. */
-    Transfer hold(Transfer transfer, String code, String why) {
+    public Transfer hold(Transfer transfer, String code, String why) {
         return code.equals(transfer.reasonCode())
                 ? transfer
                 : step(transfer, transfer.waiting(code, why, now()), "held: " + why);

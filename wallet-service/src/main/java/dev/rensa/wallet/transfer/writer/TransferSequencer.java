@@ -6,8 +6,6 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.transfer.Order;
-import dev.rensa.wallet.transfer.RecoveryNeed;
-import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.Transition;
@@ -25,8 +23,8 @@ public final class TransferSequencer {
 
     private static final Logger LOG = Logger.getLogger(TransferSequencer.class);
 
-    private final RenewedSales renewed;
-    private final RecoveryPhase phase;
+    private final SaleRenewal saleRenewal;
+    private final DuplicateCheck duplicates;
     private final TransferJournal journal;
     private final AccountLeases leases;
     private final Verdicts verdicts;
@@ -39,10 +37,10 @@ public final class TransferSequencer {
             Verdicts verdicts,
             RefundLimit refunds,
             Signer signer,
-            RecoveryPhase phase,
-            RenewedSales renewed) {
-        this.renewed = renewed;
-        this.phase = phase;
+            DuplicateCheck duplicates,
+            SaleRenewal saleRenewal) {
+        this.saleRenewal = saleRenewal;
+        this.duplicates = duplicates;
         this.journal = journal;
         this.leases = leases;
         this.verdicts = verdicts;
@@ -67,8 +65,8 @@ public final class TransferSequencer {
                 .toList();
         List<Transfer> reserved = new ArrayList<>();
         for (Transfer transfer : verdicts.signable(ready)) {
-            if (!transfer.isGapFiller() && mustWait(transfer)) {
-                journal.hold(transfer, phase.explanation());
+            if (!transfer.isGapFiller() && duplicates.mustWait(transfer)) {
+                journal.hold(transfer, duplicates.reasonForWaiting());
                 continue;
             }
             Optional<Problem> excess = refunds.excess(
@@ -93,17 +91,6 @@ public final class TransferSequencer {
     private boolean hasNonce(Transfer transfer) {
         AccountQueue queue = journal.open().queue(transfer.sender());
         return queue.isReconciled() || (transfer.isGapFiller() && queue.hasFreedNonce());
-    }
-
-    /** While blocks may be hidden, an account signs only the nonce after its last mined one. */
-    private boolean mustWait(Transfer transfer) {
-        AccountQueue queue = journal.open().queue(transfer.sender());
-        return !phase.allows(RecoveryNeed.NEXT_NONCE)
-                || (!phase.allows(RecoveryNeed.PAST) && queue.hasUnminedBeforeNext())
-                || phase.state().debtors().contains(transfer.sender())
-                || queue.firstHeld()
-                        .filter(first -> !first.id().equals(transfer.id()))
-                        .isPresent();
     }
 
     /** Signs transfers that have their nonce; the bytes are durable when this returns. */
@@ -134,7 +121,7 @@ public final class TransferSequencer {
      * have forgotten an earlier signature.
      */
     private Order orderAt(Transfer transfer, long now) {
-        Order order = renewed.rename(transfer.order());
+        Order order = saleRenewal.withPresentIds(journal.network(), transfer.order());
         return transfer.isOverdue(now)
                 ? order.cancelling(
                         transfer.sender(), Amount.ofMon(Math.min(order.fee().mon(), TransferReplacements.MAX_OWN_FEE)))
@@ -143,7 +130,7 @@ public final class TransferSequencer {
 
     /** Signs another transaction for the nonce of a signed transfer, without committing. */
     public Transfer signReplacement(Transfer transfer, Order order, String actor, String cause) {
-        Transaction transaction = signer.sign(transfer, renewed.rename(order));
+        Transaction transaction = signer.sign(transfer, saleRenewal.withPresentIds(journal.network(), order));
         return journal.step(
                 transfer,
                 transfer.signed(transaction, journal.now()),

@@ -9,9 +9,8 @@ import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.LeaseStore;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.RecoveryPhase;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.RequestTakenException;
@@ -21,6 +20,7 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -70,7 +69,7 @@ public final class TransferWriter implements AutoCloseable {
     private static final int RENEWALS_PER_LEASE = 5;
 
     private final TransferStore store;
-    private final ReconciliationStore reconciliation;
+    private final ChainStore chainStore;
     private final LeaseStore leaseStore;
     private final Duration lease;
     private final Signer signer;
@@ -78,7 +77,8 @@ public final class TransferWriter implements AutoCloseable {
     private final Clock clock;
     private final Outbox outbox;
     private final RequestMatcher matcher;
-    private final ForgottenIndex forgotten;
+    private final DuplicateCheck.Factory duplicates;
+    private final SaleRenewal saleRenewal;
     private final RecoveryPhase phase;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
 
@@ -112,11 +112,12 @@ public final class TransferWriter implements AutoCloseable {
      */
     public TransferWriter(
             TransferStore store,
-            ReconciliationStore reconciliation,
+            ChainStore chainStore,
             LeaseStore leaseStore,
             Duration lease,
             Signer signer,
-            Executor background,
+            DuplicateCheck.Factory duplicates,
+            SaleRenewal saleRenewal,
             SecureRandom random,
             Clock clock,
             Outbox outbox,
@@ -124,12 +125,12 @@ public final class TransferWriter implements AutoCloseable {
             RecoveryPhase phase,
             Progress tasks) {
         this.store = store;
-        this.reconciliation = reconciliation;
+        this.chainStore = chainStore;
         this.leaseStore = leaseStore;
         this.lease = lease;
         this.signer = signer;
-        this.forgotten =
-                new ForgottenIndex(reconciliation, signer, phase, background, tasks.task("comparisons"), this::resume);
+        this.duplicates = duplicates;
+        this.saleRenewal = saleRenewal;
         this.ids = new TransferId.Source(random);
         this.clock = clock;
         this.outbox = outbox;
@@ -383,14 +384,16 @@ public final class TransferWriter implements AutoCloseable {
             leave();
             replica = fresh;
             AccountLeases leases = AccountLeases.take(network, leaseStore, fresh);
+            TransferJournal journal = new TransferJournal(network, store, fresh, ids, clock, listeners);
             current = WriterState.load(
-                    new TransferJournal(network, store, fresh, ids, clock, listeners),
+                    journal,
                     leases,
                     store,
-                    reconciliation,
+                    chainStore,
                     signer,
                     matcher,
-                    forgotten,
+                    duplicates.create(journal, leases, sender -> resume(network, sender)),
+                    saleRenewal,
                     phase);
             state = current;
             progress.renewed();

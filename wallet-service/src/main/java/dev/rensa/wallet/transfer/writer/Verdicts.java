@@ -2,9 +2,6 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.RecoveryNeed;
-import dev.rensa.wallet.transfer.RecoveryPhase;
-import dev.rensa.wallet.transfer.RecoveryWait;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
@@ -26,14 +23,12 @@ import java.util.Optional;
 public final class Verdicts {
 
     private final TransferJournal journal;
-    private final Recognition recognition;
-    private final RecoveryPhase phase;
+    private final DuplicateCheck duplicates;
     private final TransferStore store;
 
-    Verdicts(TransferJournal journal, Recognition recognition, RecoveryPhase phase, TransferStore store) {
+    Verdicts(TransferJournal journal, DuplicateCheck duplicates, TransferStore store) {
         this.journal = journal;
-        this.recognition = recognition;
-        this.phase = phase;
+        this.duplicates = duplicates;
         this.store = store;
     }
 
@@ -44,16 +39,22 @@ public final class Verdicts {
 
     /** Compares unsigned transfers with the forgotten transactions, and returns those that may be signed. */
     public List<Transfer> signable(List<Transfer> unsigned) {
-        Map<TransferId, ForgottenMatch> matches = recognition.compare(unsigned);
+        Map<TransferId, ForgottenMatch> matches = duplicates.compare(unsigned);
         List<Transfer> signable = new ArrayList<>();
         for (Transfer transfer : unsigned) {
             ForgottenMatch match = matches.getOrDefault(transfer.id(), ForgottenMatch.Other.NONE);
             Verdict verdict = Fate.decide(new Evidence(
-                    transfer, new Finding.Due(), match, knowsPast(transfer), false, List.of(), journal.now()));
+                    transfer,
+                    new Finding.Due(),
+                    match,
+                    duplicates.isConclusive(transfer),
+                    false,
+                    List.of(),
+                    journal.now()));
             if (verdict instanceof Verdict.Sign) {
                 signable.add(transfer);
             } else if (verdict instanceof Verdict.Keep) {
-                journal.hold(transfer, phase.explanation());
+                journal.hold(transfer, duplicates.reasonForWaiting());
             } else {
                 if (match == ForgottenMatch.Other.REGROUPED) {
                     // Its companion must be stored before it ends, or that would not notice the end.
@@ -69,22 +70,14 @@ public final class Verdicts {
     Verdict decide(Transfer transfer, Finding finding) {
         ForgottenMatch match = ForgottenMatch.Other.NONE;
         if (!(finding instanceof Finding.Conclusive)) {
-            recognition.refresh();
-            match = recognition.compare(List.of(transfer)).getOrDefault(transfer.id(), match);
+            duplicates.refresh();
+            match = duplicates.compare(List.of(transfer)).getOrDefault(transfer.id(), match);
         }
         boolean wasFinal =
                 !transfer.isGapFiller() && (transfer.state() == TransferState.FINAL || store.wasFinal(transfer.id()));
         List<TransferEvent> steps = wasFinal || transfer.isBeingCancelled() ? store.history(transfer.id()) : List.of();
-        return Fate.decide(new Evidence(transfer, finding, match, knowsPast(transfer), wasFinal, steps, journal.now()));
-    }
-
-    /** An operator who cancels a held transfer of a backup accepts that an unread transaction may have paid it. */
-    private boolean knowsPast(Transfer transfer) {
-        if (transfer.isHeld()) {
-            return phase.allows(RecoveryNeed.PAST) || phase.state().waits().contains(RecoveryWait.OLD_BLOCKS);
-        }
-        return phase.allows(RecoveryNeed.PAST)
-                && journal.open().queue(transfer.sender()).isReconciled();
+        return Fate.decide(new Evidence(
+                transfer, finding, match, duplicates.isConclusive(transfer), wasFinal, steps, journal.now()));
     }
 
     Transfer apply(Transfer transfer, Verdict verdict, String actor) {
@@ -117,7 +110,7 @@ public final class Verdicts {
             return journal.adopt(transfer, found);
         }
         if (transfer.state() == TransferState.REQUESTED) {
-            return journal.hold(transfer, phase.explanation());
+            return journal.hold(transfer, duplicates.reasonForWaiting());
         }
         // It gives up its own nonce, because the rival may be waiting for that one.
         return journal.step(

@@ -1,20 +1,20 @@
 package dev.rensa.wallet.transfer.writer;
 
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.RecoveryPhase;
 
 /** Everything that the writer thread holds in memory for one network. A failed commit discards it as a whole. */
 public record WriterState(
         TransferJournal journal,
         AccountLeases leases,
         TransferLoader loader,
-        Recognition recognition,
+        DuplicateCheck duplicates,
         TransferAdmission admission,
         TransferSequencer sequencer,
         Verdicts verdicts,
-        RenewedSales renewedSales,
+
         RecoveryPhase phase) {
 
     /** Loads the open transfers of the accounts that this replica holds. */
@@ -22,26 +22,25 @@ public record WriterState(
             TransferJournal journal,
             AccountLeases leases,
             TransferStore store,
-            ReconciliationStore reconciliation,
+            ChainStore chainStore,
             Signer signer,
             RequestMatcher matcher,
-            ForgottenIndex forgotten,
+            DuplicateCheck duplicates,
+            SaleRenewal saleRenewal,
             RecoveryPhase phase) {
-        Recognition recognition = new Recognition(journal.network(), reconciliation, store, signer, matcher, forgotten);
-        Verdicts verdicts = new Verdicts(journal, recognition, phase, store);
-        RenewedSales renewed = new RenewedSales(journal.network(), store);
-        RefundLimit refunds = new RefundLimit(journal.network(), reconciliation);
+        Verdicts verdicts = new Verdicts(journal, duplicates, store);
+
+        RefundLimit refunds = new RefundLimit(journal.network(), chainStore);
         TransferLoader loader = new TransferLoader(journal, leases, store);
         loader.loadAll();
         return new WriterState(
                 journal,
                 leases,
                 loader,
-                recognition,
-                new TransferAdmission(journal, leases, recognition, refunds, store, phase),
-                new TransferSequencer(journal, leases, verdicts, refunds, signer, phase, renewed),
+                duplicates,
+                new TransferAdmission(journal, leases, duplicates, refunds, store, matcher),
+                new TransferSequencer(journal, leases, verdicts, refunds, signer, duplicates, saleRenewal),
                 verdicts,
-                renewed,
                 phase);
     }
 

@@ -29,8 +29,8 @@ import dev.rensa.wallet.payment.RefundPreparer;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalOperations;
 import dev.rensa.wallet.store.JdbcApprovalStore;
+import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Payout;
@@ -230,8 +230,7 @@ class ReleasedFormsTest {
         Nodes nodes = bench.nodes();
         Assets assets = new Assets(nodes);
         ValidityStore validities = new JdbcValidityStore(bench.database());
-        RefundPreparer refunds =
-                new RefundPreparer(nodes, bench.store(), new JdbcReconciliationStore(bench.database()));
+        RefundPreparer refunds = new RefundPreparer(nodes, bench.store(), new JdbcChainStore(bench.database()));
         AssetPreparer preparer = new AssetPreparer(
                 nodes,
                 new AccountViews(nodes, clock),

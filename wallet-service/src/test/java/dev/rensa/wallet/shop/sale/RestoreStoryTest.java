@@ -28,10 +28,10 @@ import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.shop.customer.Customers;
 import dev.rensa.wallet.shop.customer.Customers.Origin;
 import dev.rensa.wallet.shop.store.JdbcCardStore;
-import dev.rensa.wallet.store.JdbcForgottenTransactions;
+import dev.rensa.wallet.store.JdbcForgottenStore;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.TransferState;
-import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -254,7 +254,7 @@ class RestoreStoryTest {
         cafe.sell("1", 120, 0);
         cafe.putBack(snapshot);
         cafe.shop.wallet.round();
-        ForgottenTransactions unknown = new JdbcForgottenTransactions(cafe.shop.wallet.database());
+        ForgottenStore unknown = new JdbcForgottenStore(cafe.shop.wallet.database());
 
         assertThat(unknown.claimDue(BlockHash.fromHex("22".repeat(32)), 1, 2)).isEmpty();
         assertThat(unknown.claimDue(cafe.chain.network(), 1, 2)).hasSize(1);

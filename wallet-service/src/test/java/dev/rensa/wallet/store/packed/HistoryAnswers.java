@@ -8,9 +8,9 @@ import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcPayoutStore;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.store.JdbcTransferEnds;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.store.JdbcTransferStore;
@@ -88,7 +88,7 @@ final class HistoryAnswers {
 
     private void ask(Transfer transfer, PaymentFilter any) {
         JdbcTransferStore store = new JdbcTransferStore(database);
-        JdbcReconciliationStore known = new JdbcReconciliationStore(database);
+        JdbcChainStore known = new JdbcChainStore(database);
         TransferId id = transfer.id();
         String key = Objects.requireNonNullElse(transfer.request().idempotencyKey(), "none");
         long height = Objects.requireNonNullElse(transfer.height(), 0L);

@@ -19,7 +19,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.received.ReceivedState;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
+import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.RequestLoad;
@@ -144,7 +144,7 @@ class PackedHistoryTest {
         wallet.packAtOnce();
         wallet.round();
         assertThat(count("transfer") + count("received_payment")).isZero();
-        assertThat(new JdbcReconciliationStore(database).latestNonces(chain.network(), chain.height()))
+        assertThat(new JdbcChainStore(database).latestNonces(chain.network(), chain.height()))
                 .containsOnlyKeys(customer.key());
 
         assertThat(pay(0, 5)).isEqualTo(paid);

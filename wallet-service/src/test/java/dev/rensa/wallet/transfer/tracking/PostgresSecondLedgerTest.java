@@ -22,7 +22,7 @@ class PostgresSecondLedgerTest extends SecondLedgerTest {
         try (WalletBench _ = replica(node())) {
             beginSecondLedger(3);
 
-            assertThatThrownBy(() -> tracker().adopt(false, () -> {})).hasMessageContaining("other replicas");
+            assertThatThrownBy(() -> adoption().adopt(false, () -> {})).hasMessageContaining("other replicas");
         }
     }
 }

@@ -21,8 +21,8 @@ import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.received.SearchProgress;
+import dev.rensa.wallet.store.JdbcLedgerStore;
 import dev.rensa.wallet.store.JdbcReceivedStore;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.io.IOException;
@@ -118,7 +118,7 @@ class SecondLedgerTest {
         restart(node);
         assertRefusesTheNodes();
 
-        assertThat(tracker().adopt(payAgain, () -> {})).isTrue();
+        assertThat(adoption().adopt(payAgain, () -> {})).isTrue();
 
         assertThat(wallet.nodes().usable()).map(Node::url).containsExactly(node.url());
     }
@@ -141,7 +141,7 @@ class SecondLedgerTest {
         restart(node, new FakeNode("full", chain));
         assertRefusesTheNodes();
 
-        new JdbcReconciliationStore(wallet.database()).setDisputed(chain.network(), false);
+        new JdbcLedgerStore(wallet.database()).setDisputed(chain.network(), false);
         chain.addWork(10_000_000);
         FakeNode own = new FakeNode("own", first);
         restart(node, own);
@@ -194,7 +194,7 @@ class SecondLedgerTest {
         other.mine(40);
         restart(new FakeNode("liar", other), node);
 
-        assertThat(tracker().adopt(false, () -> {})).isFalse();
+        assertThat(adoption().adopt(false, () -> {})).isFalse();
         give(1);
 
         assertThat(wallet.nodes().health().getFirst().state()).isEqualTo(NodeState.OTHER_LEDGER);
@@ -207,10 +207,10 @@ class SecondLedgerTest {
         restart(node, second);
         beginSecondLedger(3);
         second.setDown(true);
-        assertThatThrownBy(() -> tracker().adopt(false, () -> {})).isInstanceOf(NodeUnavailableException.class);
+        assertThatThrownBy(() -> adoption().adopt(false, () -> {})).isInstanceOf(NodeUnavailableException.class);
         second.setDown(false);
 
-        assertThat(tracker().adopt(false, () -> {})).isTrue();
+        assertThat(adoption().adopt(false, () -> {})).isTrue();
         wallet.lookUntil(() -> tracker().height() == 3);
         assertThat(late).allMatch(each -> wallet.current(each).isOfFormerChain());
         assertThat(wallet.lost()).isEmpty();
@@ -229,7 +229,7 @@ class SecondLedgerTest {
     void shouldSayThatTheLedgerIsGivenUpIfTheNodeFailsDuringTheAdoption() {
         beginSecondLedger(3);
 
-        assertThatThrownBy(() -> tracker().adopt(false, () -> node.setDown(true)))
+        assertThatThrownBy(() -> adoption().adopt(false, () -> node.setDown(true)))
                 .isInstanceOf(NodeUnavailableException.class)
                 .hasMessageContaining("the former ledger is given up");
     }
@@ -238,7 +238,7 @@ class SecondLedgerTest {
     void shouldPayEverythingAgainOnAnAdoptedLedgerOnRequest() {
         beginSecondLedger(3);
 
-        assertThat(tracker().adopt(true, () -> {})).isTrue();
+        assertThat(adoption().adopt(true, () -> {})).isTrue();
         late.forEach(this::paid);
 
         assertCustomerHas(507);
@@ -387,5 +387,9 @@ class SecondLedgerTest {
 
     Tracker tracker() {
         return wallet.engine().tracker();
+    }
+
+    LedgerAdoption adoption() {
+        return wallet.engine().adoption();
     }
 }

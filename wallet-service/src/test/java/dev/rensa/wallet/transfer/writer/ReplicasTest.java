@@ -14,7 +14,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
+import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -88,7 +88,7 @@ class ReplicasTest {
                     .map(each -> wallet.current(each).transaction())
                     .toList();
 
-            assertThat(new JdbcReconciliationStore(wallet.database()).requestsOf(chain.network(), wanted))
+            assertThat(new JdbcChainStore(wallet.database()).requestsOf(chain.network(), wanted))
                     .containsOnlyKeys(wanted.stream().map(Transaction::id).toList());
         }
     }

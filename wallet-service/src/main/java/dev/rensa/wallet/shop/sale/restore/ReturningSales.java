@@ -16,7 +16,7 @@ import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleStore;
 import dev.rensa.wallet.shop.sale.TillRefunds;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ public final class ReturningSales {
     /** Customers whose sales return at the same time, so that they share commits. */
     private static final int MAX_AT_ONCE = 32;
 
-    private final ForgottenTransactions forgotten;
+    private final ForgottenStore forgotten;
     private final SaleEvidence evidence;
     private final SaleRebuilder rebuilder;
     private final SaleStore sales;
@@ -50,7 +50,7 @@ public final class ReturningSales {
     private volatile int atOnce = MAX_AT_ONCE;
 
     public ReturningSales(
-            ForgottenTransactions forgotten,
+            ForgottenStore forgotten,
             SaleEvidence evidence,
             SaleRebuilder rebuilder,
             SaleStore sales,

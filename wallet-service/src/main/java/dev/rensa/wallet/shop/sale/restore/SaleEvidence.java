@@ -19,8 +19,7 @@ import dev.rensa.wallet.shop.sale.Earnings;
 import dev.rensa.wallet.shop.sale.ForwardedIssue;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.transfer.Counterparties;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.tracking.ForgottenTransactions;
+import dev.rensa.wallet.transfer.tracking.ForgottenStore;
 import dev.rensa.wallet.transfer.writer.Signer;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -37,14 +36,11 @@ public final class SaleEvidence {
 
     private final WalletStore wallets;
     private final Signer signer;
-    private final ReconciliationStore reconciliation;
-    private final ForgottenTransactions forgotten;
+    private final ForgottenStore forgotten;
 
-    public SaleEvidence(
-            WalletStore wallets, Wallets keys, ReconciliationStore reconciliation, ForgottenTransactions forgotten) {
+    public SaleEvidence(WalletStore wallets, Wallets keys, ForgottenStore forgotten) {
         this.wallets = wallets;
         this.signer = new Signer(keys);
-        this.reconciliation = reconciliation;
         this.forgotten = forgotten;
     }
 
@@ -75,8 +71,7 @@ public final class SaleEvidence {
             String order = orderIn(found.request());
             Set<PublicKey> shop = Set.of(found.shop());
             List<Signed> all = Stream.concat(
-                            reconciliation.forgotten(network, holder, shop).stream(),
-                            forgotten.with(network, holder).stream())
+                            forgotten.between(network, holder, shop).stream(), forgotten.with(network, holder).stream())
                     .filter(each -> holderIn(each).equals(holder))
                     .filter(each -> first(each).map(SaleEvidence::orderIn).equals(Optional.of(order)))
                     .flatMap(each -> read(network, each, shop).stream())

@@ -26,9 +26,9 @@ import dev.rensa.wallet.shop.sale.Seller;
 import dev.rensa.wallet.shop.sale.TillTag;
 import dev.rensa.wallet.shop.sale.restore.SaleEvidence.Signed;
 import dev.rensa.wallet.shop.sale.restore.SaleEvidence.Trace;
+import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -46,7 +46,7 @@ public final class SaleRebuilder {
     private final SaleStore store;
     private final EarningStore earnings;
     private final ReturnStore returns;
-    private final ReconciliationStore reconciliation;
+    private final ChainStore chainStore;
     private final AssetOrders orders;
     private final Assets assets;
     private final Nodes nodes;
@@ -55,14 +55,14 @@ public final class SaleRebuilder {
             SaleStore store,
             EarningStore earnings,
             ReturnStore returns,
-            ReconciliationStore reconciliation,
+            ChainStore chainStore,
             AssetOrders orders,
             Assets assets,
             Nodes nodes) {
         this.store = store;
         this.earnings = earnings;
         this.returns = returns;
-        this.reconciliation = reconciliation;
+        this.chainStore = chainStore;
         this.orders = orders;
         this.assets = assets;
         this.nodes = nodes;
@@ -226,7 +226,7 @@ public final class SaleRebuilder {
     /** Empty if the ledger has lost the transaction since, or if all nodes have deleted its block. */
     private Optional<Long> blockMillis(BlockHash network, Signed signed) {
         CanonicalChain chain = nodes.chain().orElseThrow(SaleRebuilder::lacksBlock);
-        long followed = reconciliation
+        long followed = chainStore
                 .followedUpTo(network, Long.MAX_VALUE)
                 .map(FollowedBlock::height)
                 .orElse(0L);

@@ -24,9 +24,9 @@ import dev.rensa.wallet.payment.Deadlines;
 import dev.rensa.wallet.payment.PayoutSubmitter.PreparedPayout;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.RefundPreparer;
+import dev.rensa.wallet.store.JdbcChainStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.store.JdbcReceivedStore;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.transfer.Transfer;
@@ -59,7 +59,7 @@ final class PaymentCalls {
                 accounts,
                 new Assets(nodes),
                 new JdbcValidityStore(wallet.database()),
-                new RefundPreparer(nodes, wallet.store(), new JdbcReconciliationStore(wallet.database())),
+                new RefundPreparer(nodes, wallet.store(), new JdbcChainStore(wallet.database())),
                 fees,
                 deadlines);
     }

@@ -10,25 +10,22 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
-import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.store.listener.StoreListener;
 import dev.rensa.wallet.store.refund.RefundRows;
 import dev.rensa.wallet.transfer.BlockEffects;
+import dev.rensa.wallet.transfer.ChainStore;
+import dev.rensa.wallet.transfer.ChainStore.NotedSale;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.NoticeType;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.ReconciliationStore.NotedSale;
-import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,13 +33,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Forgotten transactions and divergences, and what the other tables say about nonces and blocks. */
+/** Writes the effects of new blocks, and reads what the tables say about blocks, nonces and refunds. */
 @Singleton
-public final class JdbcReconciliationStore implements ReconciliationStore {
+public final class JdbcChainStore implements ChainStore {
 
     /** The columns that {@link #readDivergence} reads. */
     static final String SELECT_DIVERGENCE = "SELECT seq, network, at, type, height, block, detail FROM divergence";
@@ -51,7 +46,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     private final SentPayments sent;
     private final ReceivedPayments received;
 
-    public JdbcReconciliationStore(WalletDatabase database) {
+    public JdbcChainStore(WalletDatabase database) {
         this.database = database;
         this.sent = new SentPayments(database);
         this.received = new ReceivedPayments(database);
@@ -167,45 +162,6 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
         return database.number("SELECT resets FROM network WHERE hash = ?", network.toHex());
     }
 
-    @Override
-    public Optional<BlockHash> served() {
-        return database.first("SELECT hash FROM network WHERE served = 1", row -> BlockHash.fromHex(row.getString(1)));
-    }
-
-    @Override
-    public void setServed(Optional<BlockHash> network) {
-        String hash = network.map(BlockHash::toHex).orElse("");
-        database.write(sql -> sql.update("UPDATE network SET served = CASE WHEN hash = ? THEN 1 ELSE 0 END", hash));
-    }
-
-    @Override
-    public boolean isDisputed(BlockHash network) {
-        return database.number("SELECT 1 FROM network WHERE hash = ? AND disputed = 1", network.toHex()) == 1;
-    }
-
-    @Override
-    public void setDisputed(BlockHash network, boolean disputed) {
-        if (isDisputed(network) != disputed) {
-            database.write(sql ->
-                    sql.update("UPDATE network SET disputed = ? WHERE hash = ?", disputed ? 1 : 0, network.toHex()));
-        }
-    }
-
-    @Override
-    public boolean hasReplicaBesides(ReplicaId own) {
-        String others = "SELECT COUNT(*) FROM replica WHERE id <> ? AND expires_at >= ";
-        return database.isShared()
-                && database.number(others + database.dialect().nowMillis(), own.value()) > 0;
-    }
-
-    @Override
-    public List<Transfer> missingAfterReturn(BlockHash network) {
-        // Payments of a former chain are never packed.
-        return resets(network) == 0
-                ? List.of()
-                : sent.withFormer(FormerChain.MISSING_AFTER_RETURN, network.toHex(), network.toHex());
-    }
-
     private List<Transaction> ofPayers(List<Transaction> transactions) {
         Set<String> payers = new HashSet<>(database.textsAmong(
                 "SELECT public_key FROM account JOIN wallet_secret USING (wallet_id) WHERE public_key IN ",
@@ -221,7 +177,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
 
     private List<Transaction> notYetNoted(BlockHash network, List<Transaction> transactions) {
         Set<String> noted = Set.copyOf(database.textsAmong(
-                "SELECT id" + JdbcForgottenTransactions.AMONG,
+                "SELECT id" + JdbcForgottenStore.AMONG,
                 List.of(network.toHex()),
                 transactions.stream().map(each -> each.id().toHex()).toList()));
         return transactions.stream()
@@ -230,115 +186,10 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
-    public List<Account> sendersOfForgotten(BlockHash network) {
-        return database.query(
-                JdbcWalletStore.SELECT_ACCOUNT
-                        + " WHERE public_key IN (SELECT sender FROM unknown_transaction WHERE network = ?)",
-                JdbcWalletStore::readAccount,
-                network.toHex());
-    }
-
-    @Override
-    public List<TransactionId> forgottenIds(BlockHash network, PublicKey sender, int limit) {
-        return database.query(
-                "SELECT id FROM unknown_transaction WHERE network = ? AND sender = ? LIMIT ?",
-                row -> TransactionId.fromHex(row.getString(1)),
-                network.toHex(),
-                sender.toHex(),
-                limit);
-    }
-
-    @Override
-    public Map<PublicKey, Set<PublicKey>> frequentRecipients(BlockHash network, int above) {
-        List<Map.Entry<PublicKey, PublicKey>> pairs = database.query(
-                "SELECT sender, recipient FROM unknown_transaction WHERE network = ?"
-                        + " GROUP BY sender, recipient HAVING COUNT(*) > ?",
-                row -> Map.entry(PublicKey.fromHex(row.getString(1)), PublicKey.fromHex(row.getString(2))),
-                network.toHex(),
-                above);
-        return pairs.stream()
-                .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toSet())));
-    }
-
-    @Override
-    public List<Transaction> forgottenById(BlockHash network, Collection<TransactionId> ids) {
-        return JdbcForgottenTransactions.read(
-                database, network, ids.stream().map(TransactionId::toHex).toList());
-    }
-
-    @Override
-    public List<Transfer> endedFrom(BlockHash network, PublicKey sender, long nonce) {
-        return sent.withFormer(
-                JdbcTransferStore.ENDED + " AND chain = 0 AND sender = ? AND nonce >= ?",
-                network.toHex(),
-                sender.toHex(),
-                nonce);
-    }
-
-    @Override
-    public boolean isReleased(BlockHash network, PublicKey sender) {
-        String released = """
-        SELECT 1 FROM network, account JOIN wallet ON wallet.id = wallet_id
-        WHERE hash = ? AND public_key = ? AND released_at IS NOT NULL
-        AND (account.created_at <= released_at OR wallet.returned = 1)
-        """;
-        return database.number(released, network.toHex(), sender.toHex()) == 1;
-    }
-
-    @Override
-    public void setReleased(BlockHash network, @Nullable Long atMillis) {
-        database.update(
-                "UPDATE network SET released_at = ? WHERE hash = ?",
-                Sql.typed(atMillis, JDBCType.BIGINT),
-                network.toHex());
-    }
-
-    @Override
-    public int waitingFor(BlockHash network, String reasonCode) {
-        return (int) database.number(
-                "SELECT COUNT(*) FROM transfer WHERE network = ? AND state = 'requested' AND reason_code = ?",
-                network.toHex(),
-                reasonCode);
-    }
-
-    @Override
-    public List<Transaction> forgotten(BlockHash network, PublicKey sender, Set<PublicKey> recipients) {
-        return database
-                .textsAmong(
-                        "SELECT raw FROM unknown_transaction WHERE network = ? AND sender = ? AND recipient IN ",
-                        List.of(network.toHex(), sender.toHex()),
-                        recipients.stream().map(PublicKey::toHex).toList())
-                .stream()
-                .map(TransferRows::decode)
-                .toList();
-    }
-
-    @Override
-    public Map<Long, List<TransactionId>> forgottenNonces(BlockHash network, PublicKey sender) {
-        List<Map.Entry<Long, TransactionId>> pairs = database.query(
-                "SELECT raw, id FROM unknown_transaction WHERE network = ? AND sender = ?",
-                row -> Map.entry(
-                        TransferRows.decode(row.getString(1)).nonce(), TransactionId.fromHex(row.getString(2))),
-                network.toHex(),
-                sender.toHex());
-        return pairs.stream()
-                .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
-    }
-
-    @Override
-    public void addForgotten(List<Transaction> transactions, Divergence divergence) {
-        long height = divergence.block().height();
-        BlockEffects effects = BlockEffects.of(List.of(), transactions, List.of(divergence));
-        database.write(sql -> write(sql, database.listener(), divergence.network(), height, effects));
-    }
-
-    @Override
     public Optional<DivergenceNotice> lastDivergence(BlockHash network) {
         return database.first(
                 SELECT_DIVERGENCE + " WHERE network = ? ORDER BY seq DESC LIMIT 1",
-                JdbcReconciliationStore::readDivergence,
+                JdbcChainStore::readDivergence,
                 network.toHex());
     }
 

@@ -10,19 +10,16 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.asset.Redemption;
 import dev.rensa.wallet.asset.SaleRefunds;
-import dev.rensa.wallet.key.Account;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what is needed to compare the database with the chain. {@link TransferStore} writes most of it. Thread-safe. Every
- * method throws {@link DatabaseException} when the storage fails.
+ * What the database knows of the chain: followed blocks, used nonces and mined refunds. {@link TransferStore} writes
+ * most of this data. Thread-safe. Every method throws {@link DatabaseException} when the storage fails.
  */
-public interface ReconciliationStore {
+public interface ChainStore {
 
     /** Finds the requests behind transactions, also behind replaced ones. Ended and packed transfers are left out. */
     Map<TransactionId, Transfer.Request> requestsOf(BlockHash network, List<Transaction> transactions);
@@ -55,37 +52,6 @@ public interface ReconciliationStore {
 
     /** Those of the transactions that a paying account sent, and that are stored neither with a transfer nor as forgotten. */
     List<Transaction> unrecorded(BlockHash network, List<Transaction> transactions);
-
-    /** The senders of forgotten transactions. */
-    List<Account> sendersOfForgotten(BlockHash network);
-
-    /** Adds forgotten transactions of older blocks. */
-    void addForgotten(List<Transaction> transactions, Divergence divergence);
-
-    List<TransactionId> forgottenIds(BlockHash network, PublicKey sender, int limit);
-
-    /** The forgotten transactions of a sender by their nonces. It decodes all of them. */
-    Map<Long, List<TransactionId>> forgottenNonces(BlockHash network, PublicKey sender);
-
-    /** For each sender, the recipients of more than a number of its forgotten transactions. */
-    Map<PublicKey, Set<PublicKey>> frequentRecipients(BlockHash network, int above);
-
-    List<Transaction> forgottenById(BlockHash network, Collection<TransactionId> ids);
-
-    /** A sender's transfers from a nonce on that were signed, and have ended unpaid. */
-    List<Transfer> endedFrom(BlockHash network, PublicKey sender, long nonce);
-
-    /** Whether the operator has let this account pay although the wallet lacks some of its transactions. */
-    boolean isReleased(BlockHash network, PublicKey sender);
-
-    /** Releases the accounts that exist at a time, and customers who return later. Null takes that back. */
-    void setReleased(BlockHash network, @Nullable Long atMillis);
-
-    /** The number of unsigned transfers of all replicas that wait for a reason. */
-    int waitingFor(BlockHash network, String reasonCode);
-
-    /** The forgotten transactions from a sender to any of the recipients. */
-    List<Transaction> forgotten(BlockHash network, PublicKey sender, Set<PublicKey> recipients);
 
     /** The latest disagreement. It changes whenever forgotten transactions are added. */
     Optional<DivergenceNotice> lastDivergence(BlockHash network);
@@ -120,21 +86,4 @@ public interface ReconciliationStore {
 
     /** The senders of a few of the last final transfers up to a height, each with its highest nonce among them. */
     Map<PublicKey, Long> latestNonces(BlockHash network, long height);
-
-    /** The network that the wallet has followed last; empty if that is a test network. */
-    Optional<BlockHash> served();
-
-    void setServed(Optional<BlockHash> network);
-
-    /** Whether the nodes had another ledger, and none has shown a block of the wallet's since. */
-    boolean isDisputed(BlockHash network);
-
-    /** Writes only if the value changes. */
-    void setDisputed(BlockHash network, boolean disputed);
-
-    /** Whether another process uses the database. */
-    boolean hasReplicaBesides(ReplicaId own);
-
-    /** The final transfers of a former chain that has returned without them. It may read all transfers. */
-    List<Transfer> missingAfterReturn(BlockHash network);
 }

@@ -1,4 +1,4 @@
-package dev.rensa.wallet.store;
+package dev.rensa.wallet.payment;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -6,8 +6,6 @@ import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.store.TransferRows.Change;
-import dev.rensa.wallet.transfer.ChangeStore;
 import dev.rensa.wallet.transfer.TransferId;
 import jakarta.inject.Singleton;
 import java.sql.JDBCType;
@@ -15,10 +13,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** The table {@code forwarded_change}. Its times are those of the database. */
+/**
+ * Stores changes of transfers on their way to the replica that serves the account. All times are the database's. Safe for
+ * threads and replicas.
+ */
 @Singleton
-public final class JdbcChangeStore implements ChangeStore {
+public final class ChangeStore {
 
     /** The replica that has asked for an older change is dead, and its client has no answer. */
     private static final long VALID_MILLIS = 10_000;
@@ -30,11 +32,17 @@ public final class JdbcChangeStore implements ChangeStore {
 
     private final Database database;
 
-    public JdbcChangeStore(Database database) {
+    /** A higher fee, or without a fee a cancellation. */
+    public record Change(
+            String id, TransferId transfer, @Nullable Amount fee, String actor) {}
+
+    /** Without a refusal, the change is committed. */
+    public record Answer(@Nullable Problem refusal) {}
+
+    public ChangeStore(Database database) {
         this.database = database;
     }
 
-    @Override
     public void ask(Change change) {
         String now = database.dialect().nowMillis();
         Amount fee = change.fee();
@@ -48,12 +56,12 @@ public final class JdbcChangeStore implements ChangeStore {
                 change.actor());
     }
 
-    @Override
+    /** The recent changes that no replica has taken, oldest first. */
     public List<Change> asked() {
         return database.query(
                 "SELECT id, transfer_id, fee, actor FROM forwarded_change WHERE state = 'asked' AND asked_at + ? > "
                         + database.dialect().nowMillis() + " ORDER BY asked_at",
-                JdbcChangeStore::read,
+                ChangeStore::read,
                 VALID_MILLIS);
     }
 
@@ -66,18 +74,16 @@ public final class JdbcChangeStore implements ChangeStore {
                 row.getString("actor"));
     }
 
-    @Override
+    /** Only one call of this method or of {@link #withdraw} succeeds for a change. */
     public boolean take(Change change) {
         String take = "UPDATE forwarded_change SET state = 'taken' WHERE id = ? AND state = 'asked'";
         return database.update(take, change.id()) == 1;
     }
 
-    @Override
     public boolean withdraw(Change change) {
         return database.update("DELETE FROM forwarded_change WHERE id = ? AND state = 'asked'", change.id()) == 1;
     }
 
-    @Override
     public void answer(Change change, Answer answer) {
         String refusal = answer.refusal() == null
                 ? null
@@ -88,11 +94,10 @@ public final class JdbcChangeStore implements ChangeStore {
                 change.id());
     }
 
-    @Override
     public Optional<Answer> answerOf(Change change) {
         return database.first(
                 "SELECT refusal FROM forwarded_change WHERE id = ? AND state = 'answered'",
-                JdbcChangeStore::readAnswer,
+                ChangeStore::readAnswer,
                 change.id());
     }
 

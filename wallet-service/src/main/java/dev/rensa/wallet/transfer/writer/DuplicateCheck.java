@@ -1,0 +1,71 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.fate.ForgottenMatch;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Tells the writer whether the ledger has already paid a request that the database does not know. That happens only
+ * after a restore of the database or an import of keys. Normally no method finds a payment, and no transfer waits.
+ * Owned by the writer thread.
+ */
+public interface DuplicateCheck {
+
+    /** Creates the check for a new {@link WriterState}. */
+    interface Factory {
+
+        /** Any thread may call {@code resume}, which advances the waiting transfers of a sender. */
+        DuplicateCheck create(TransferJournal journal, AccountLeases leases, Consumer<PublicKey> resume);
+    }
+
+    /** Passes a node's view of an account to the account's queue, which needs a view before it assigns a nonce. */
+    void observe(PublicKey sender, AccountView view);
+
+    /**
+     * Refuses a request if a forgotten transaction has used its idempotency key for other content. This only gives the
+     * client an early answer: {@link #compare} decides before a nonce is assigned.
+     */
+    void requireUnusedKey(List<Transfer> request, boolean hasClient);
+
+    /**
+     * Returns the result of the planner. If the planner refuses, it runs again without needing funds for paid transfers.
+     *
+     * @param planner takes a test for the transfers that are paid already
+     */
+    List<Transfer> planUnlessPaid(
+            List<Transfer> request, AccountView view, Function<Predicate<Transfer>, List<Transfer>> planner);
+
+    /** The positions of the transfers that no forgotten transaction has paid in full. Absent while that is undecided. */
+    Optional<Set<Integer>> unpaid(List<Transfer> request, AccountView view);
+
+    /** The forgotten transactions from a sender to a recipient. Refuses with {@code busy} while some may be missing. */
+    List<Transaction> forgottenPayments(PublicKey sender, PublicKey recipient, AccountView view);
+
+    /** Compares accepted transfers with the forgotten transactions. The result may omit transfers without a match. */
+    Map<TransferId, ForgottenMatch> compare(List<Transfer> accepted);
+
+    /** Whether the lack of a match proves that no forgotten transaction has paid the transfer. */
+    boolean isConclusive(Transfer transfer);
+
+    /** Whether a transfer must wait for its nonce, because the wallet still compares its database with the ledger. */
+    boolean mustWait(Transfer transfer);
+
+    /** The sentence that a waiting transfer shows. */
+    String reasonForWaiting();
+
+    /** Loads the forgotten transactions that any replica has announced since the last call. */
+    void refresh();
+
+    /** Loads the forgotten transactions, also if none was announced. */
+    void reload();
+}
