@@ -10,7 +10,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.transfer.BlockEffects;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.tracking.ForgottenStore;
+import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import jakarta.inject.Singleton;
 import java.sql.JDBCType;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.tracking.LedgerStore;
+import dev.rensa.wallet.transfer.ledgerrestore.LedgerStore;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;

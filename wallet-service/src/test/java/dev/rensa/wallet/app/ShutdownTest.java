@@ -7,7 +7,7 @@ import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeNetwork;
-import dev.rensa.wallet.transfer.tracking.TransferEngine;
+import dev.rensa.wallet.transfer.engine.TransferEngine;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.runtime.shutdown.ShutdownRecorder;
 import io.quarkus.test.common.QuarkusTestResource;

@@ -43,7 +43,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferState;
-import dev.rensa.wallet.transfer.tracking.BackupRestore;
+import dev.rensa.wallet.transfer.dbrestore.BackupRestore;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import dev.rensa.wallet.webhook.HostRule;
 import dev.rensa.wallet.webhook.Webhooks;

@@ -26,6 +26,7 @@ import dev.rensa.wallet.key.WalletName;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.node.OwnNodes;
+import dev.rensa.wallet.transfer.recovery.RecoveryWait;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.tracking.TrackingProblem;
 import dev.rensa.wallet.transfer.writer.WriterReplies;

@@ -16,7 +16,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.transfer.tracking.BackupRestore;
+import dev.rensa.wallet.transfer.dbrestore.BackupRestore;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;

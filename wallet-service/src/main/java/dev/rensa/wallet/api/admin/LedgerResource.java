@@ -2,7 +2,7 @@ package dev.rensa.wallet.api.admin;
 
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.caller.Caller;
-import dev.rensa.wallet.transfer.tracking.LedgerAdoption;
+import dev.rensa.wallet.transfer.ledgerrestore.LedgerAdoption;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;

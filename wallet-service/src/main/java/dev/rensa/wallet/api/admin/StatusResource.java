@@ -12,7 +12,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import io.quarkus.vertx.http.Compressed;

@@ -6,7 +6,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
 import java.util.function.Predicate;
 

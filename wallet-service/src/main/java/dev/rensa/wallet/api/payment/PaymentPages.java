@@ -17,7 +17,7 @@ import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;

@@ -20,7 +20,7 @@ import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;

@@ -10,7 +10,7 @@ import dev.rensa.wallet.shop.lostkey.LostKeyRecovery;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.tracking.ForgottenStore;
+import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import dev.rensa.wallet.transfer.writer.Signer;
 import jakarta.inject.Singleton;
 import java.util.HashSet;

@@ -22,6 +22,7 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.ledgerrestore.Repayments;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;

@@ -14,7 +14,7 @@ import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.RecoveryNeed;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import dev.rensa.wallet.transfer.writer.FailureLog;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import java.math.BigInteger;

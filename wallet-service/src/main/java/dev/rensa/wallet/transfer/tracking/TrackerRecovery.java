@@ -5,7 +5,7 @@ import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.transfer.DivergenceNotice;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import java.util.Optional;
 
 /**

@@ -4,7 +4,7 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.TransferRequest;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.Set;

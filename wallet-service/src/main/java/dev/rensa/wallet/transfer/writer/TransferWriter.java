@@ -20,7 +20,7 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;

@@ -3,7 +3,7 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.wallet.transfer.ChainStore;
 import dev.rensa.wallet.transfer.RequestMatcher;
 import dev.rensa.wallet.transfer.TransferStore;
-import dev.rensa.wallet.transfer.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 
 /** Everything that the writer thread holds in memory for one network. A failed commit discards it as a whole. */
 public record WriterState(

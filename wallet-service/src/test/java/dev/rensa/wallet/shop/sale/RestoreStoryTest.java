@@ -31,7 +31,7 @@ import dev.rensa.wallet.shop.store.JdbcCardStore;
 import dev.rensa.wallet.store.JdbcForgottenStore;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.TransferState;
-import dev.rensa.wallet.transfer.tracking.ForgottenStore;
+import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

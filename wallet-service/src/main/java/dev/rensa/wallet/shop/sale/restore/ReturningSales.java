@@ -16,7 +16,7 @@ import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleStore;
 import dev.rensa.wallet.shop.sale.TillRefunds;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.tracking.ForgottenStore;
+import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.HashMap;

@@ -19,7 +19,7 @@ import dev.rensa.wallet.shop.sale.Earnings;
 import dev.rensa.wallet.shop.sale.ForwardedIssue;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.transfer.Counterparties;
-import dev.rensa.wallet.transfer.tracking.ForgottenStore;
+import dev.rensa.wallet.transfer.dbrestore.ForgottenStore;
 import dev.rensa.wallet.transfer.writer.Signer;
 import jakarta.inject.Singleton;
 import java.util.List;

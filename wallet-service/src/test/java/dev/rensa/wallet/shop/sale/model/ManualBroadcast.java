@@ -1,6 +1,6 @@
 package dev.rensa.wallet.shop.sale.model;
 
-import dev.rensa.wallet.transfer.tracking.TransferEngine;
+import dev.rensa.wallet.transfer.engine.TransferEngine;
 import dev.rensa.wallet.transfer.writer.TransactionBroadcaster;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

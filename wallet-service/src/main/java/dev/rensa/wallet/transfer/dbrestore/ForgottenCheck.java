@@ -1,0 +1,184 @@
+package dev.rensa.wallet.transfer.dbrestore;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.ChainStore;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.fate.Fate;
+import dev.rensa.wallet.transfer.fate.ForgottenMatch;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
+import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
+import dev.rensa.wallet.transfer.recovery.RecoveryWait;
+import dev.rensa.wallet.transfer.writer.AccountLeases;
+import dev.rensa.wallet.transfer.writer.AccountQueue;
+import dev.rensa.wallet.transfer.writer.DuplicateCheck;
+import dev.rensa.wallet.transfer.writer.NonceMismatch;
+import dev.rensa.wallet.transfer.writer.TransferJournal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The writer's {@link DuplicateCheck}. {@link Recognition} compares requests with the stored forgotten transactions, and
+ * this class decides whether that list is complete enough for an answer. Owned by the writer thread.
+ */
+final class ForgottenCheck implements DuplicateCheck {
+
+    private final TransferJournal journal;
+    private final AccountLeases leases;
+    private final Recognition recognition;
+    private final ForgottenIndex index;
+    private final ChainStore chainStore;
+    private final ForgottenStore store;
+    private final RecoveryPhase phase;
+
+    ForgottenCheck(
+            TransferJournal journal,
+            AccountLeases leases,
+            Recognition recognition,
+            ForgottenIndex index,
+            ChainStore chainStore,
+            ForgottenStore store,
+            RecoveryPhase phase) {
+        this.journal = journal;
+        this.leases = leases;
+        this.recognition = recognition;
+        this.index = index;
+        this.chainStore = chainStore;
+        this.store = store;
+        this.phase = phase;
+    }
+
+    @Override
+    public void observe(PublicKey sender, AccountView view) {
+        AccountQueue queue = journal.open().queue(sender);
+        Supplier<NonceMismatch> mismatch = () -> new NonceReconciliation(chainStore, store, index);
+        if (!queue.isKnown()) {
+            queue.begin(chainStore.nonceAfterFinal(journal.network(), sender), view, mismatch);
+        }
+        queue.learn(view, mismatch);
+    }
+
+    @Override
+    public void requireUnusedKey(List<Transfer> request, boolean hasClient) {
+        try {
+            if (recognition.reusesKey(request)) {
+                throw new TransferRefusedException(WalletProblem.IDEMPOTENCY_KEY_REUSED, Fate.KEY_USED);
+            }
+        } catch (ComparisonPendingException e) {
+            if (hasClient) {
+                throw e.refusal();
+            }
+        }
+    }
+
+    /**
+     * The funds may be gone because this very request was paid before the database went back. A refusal would wrongly
+     * tell the client that nothing was paid.
+     */
+    @Override
+    public List<Transfer> planUnlessPaid(
+            List<Transfer> request, AccountView view, Function<Predicate<Transfer>, List<Transfer>> planner) {
+        try {
+            return planner.apply(_ -> false);
+        } catch (TransferRefusedException first) {
+            boolean mayRefuse = mayRefuse(request.getFirst().sender(), view);
+            refresh();
+            Recognition.Matches matches = recognition.search(request);
+            try {
+                return planner.apply(matches::mayBePaid);
+            } catch (TransferRefusedException second) {
+                phase.requireNow(mayRefuse);
+                throw second;
+            }
+        }
+    }
+
+    private boolean mayRefuse(PublicKey sender, AccountView view) {
+        return phase.allows(RecoveryNeed.REFUSAL)
+                && (leases.holds(sender)
+                        ? journal.open().queue(sender).isReconciled()
+                        : !chainStore.isBehind(journal.network(), sender, view));
+    }
+
+    @Override
+    public Optional<Set<Integer>> unpaid(List<Transfer> request, AccountView view) {
+        PublicKey sender = request.getFirst().sender();
+        if (leases.holds(sender)) {
+            observe(sender, view);
+        }
+        boolean mayRefuse = mayRefuse(sender, view);
+        refresh();
+        Recognition.Matches matches = recognition.search(request);
+        return Optional.of(IntStream.range(0, request.size())
+                        .filter(position -> !matches.isPaidInFull(request.get(position)))
+                        .boxed()
+                        .collect(Collectors.toSet()))
+                .filter(unpaid -> matches.undecided().isEmpty() && (mayRefuse || unpaid.isEmpty()));
+    }
+
+    @Override
+    public List<Transaction> forgottenPayments(PublicKey sender, PublicKey recipient, AccountView view) {
+        boolean isServedHere = leases.holds(sender);
+        if (isServedHere) {
+            observe(sender, view);
+        }
+        if (!isServedHere || !journal.open().queue(sender).isReconciled()) {
+            phase.requireNow(!chainStore.isBehind(journal.network(), sender, view));
+            refresh();
+        }
+        return recognition.forgotten(sender, recipient);
+    }
+
+    @Override
+    public Map<TransferId, ForgottenMatch> compare(List<Transfer> accepted) {
+        return recognition.compare(accepted);
+    }
+
+    /** An operator who cancels a held transfer of a backup accepts that an unread transaction may have paid it. */
+    @Override
+    public boolean isConclusive(Transfer transfer) {
+        if (transfer.isHeld()) {
+            return phase.allows(RecoveryNeed.PAST) || phase.state().waits().contains(RecoveryWait.OLD_BLOCKS);
+        }
+        return phase.allows(RecoveryNeed.PAST)
+                && journal.open().queue(transfer.sender()).isReconciled();
+    }
+
+    /** While the wallet may lack the newest blocks, an account signs only the nonce after its last mined nonce. */
+    @Override
+    public boolean mustWait(Transfer transfer) {
+        AccountQueue queue = journal.open().queue(transfer.sender());
+        return !phase.allows(RecoveryNeed.NEXT_NONCE)
+                || (!phase.allows(RecoveryNeed.PAST) && queue.hasUnminedBeforeNext())
+                || phase.state().debtors().contains(transfer.sender())
+                || queue.firstHeld()
+                        .filter(first -> !first.id().equals(transfer.id()))
+                        .isPresent();
+    }
+
+    @Override
+    public String reasonForWaiting() {
+        return phase.explanation();
+    }
+
+    @Override
+    public void refresh() {
+        index.refresh(journal.network());
+    }
+
+    @Override
+    public void reload() {
+        index.reload(journal.network());
+    }
+}

@@ -1,0 +1,117 @@
+package dev.rensa.wallet.transfer.ledgerrestore;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.state.StandingKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.wallet.asset.EmptyReversal;
+import dev.rensa.wallet.asset.OperationList;
+import dev.rensa.wallet.transfer.LostTransfer;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Says which lost transfers must wait for others. Most need not: the ledger refuses a payment that comes too early, and
+ * accepts it later. Only a freeze, a reclaim and a revocation take something from another sender's account. They and the
+ * other operations on that account therefore keep the order of their lost blocks. So do a hand-over and the operations
+ * that need the issuer, because a guardian takes those rights from another sender.
+ */
+public final class ReplayOrder {
+    /** Stands for the issuer's rights, whoever has them. No account has this key. */
+    private static final PublicKey ISSUER = PublicKey.ZERO;
+
+    private static final Set<OperationKind> OF_ANYONE = Set.of(
+            OperationKind.DEFINE,
+            OperationKind.TRANSFER,
+            OperationKind.REDEEM,
+            OperationKind.CLEAR,
+            OperationKind.CERTIFY);
+
+    /** A transfer waits only for lower ranks. Ranks never fall with the nonce, so no transfers wait in a circle. */
+    private final Map<TransferId, Long> ranks = new HashMap<>();
+
+    private final Map<StandingKey, Long> firstControl = new HashMap<>();
+    private final Map<StandingKey, Long> firstUse = new HashMap<>();
+
+    /** The lowest rank of coins, and that of assets. */
+    private final Map<Class<? extends Order>, Long> firstOfKind = new HashMap<>();
+
+    public ReplayOrder(List<LostTransfer> lost) {
+        Map<PublicKey, Long> lastOfSender = new HashMap<>();
+        lost.stream()
+                .filter(each -> !each.transfer().isBeingCancelled())
+                .sorted(Comparator.comparing(
+                        each -> Objects.requireNonNull(each.transfer().nonce())))
+                .forEachOrdered(each -> {
+                    // Requests are checked against earlier blocks, so the others of a block work before its freeze.
+                    boolean controls = controlled(each.transfer()).findAny().isPresent();
+                    long own = 2 * each.height() + (controls ? 1 : 0);
+                    add(each.transfer(), lastOfSender.merge(each.transfer().sender(), own, Math::max));
+                });
+    }
+
+    private void add(Transfer transfer, long rank) {
+        ranks.put(transfer.id(), rank);
+        firstOfKind.merge(transfer.order().getClass(), rank, Math::min);
+        controlled(transfer).forEach(key -> firstControl.merge(key, rank, Math::min));
+        used(transfer).forEach(key -> firstUse.merge(key, rank, Math::min));
+    }
+
+    public Set<TransferId> ids() {
+        return ranks.keySet();
+    }
+
+    /** The accounts from which a lost transfer takes something. */
+    public Set<PublicKey> debtors() {
+        return firstControl.keySet().stream().map(StandingKey::account).collect(Collectors.toSet());
+    }
+
+    boolean mustWait(Transfer transfer) {
+        long rank = rankOf(transfer);
+        return controlled(transfer).anyMatch(key -> firstUse.getOrDefault(key, rank) < rank)
+                || used(transfer).anyMatch(key -> firstControl.getOrDefault(key, rank) < rank);
+    }
+
+    /** Whether no lost transfer is left that could give this one what it lacks. */
+    boolean isFirst(Transfer transfer) {
+        long rank = rankOf(transfer);
+        return firstOfKind.getOrDefault(transfer.order().getClass(), rank) == rank;
+    }
+
+    private long rankOf(Transfer transfer) {
+        return Objects.requireNonNull(ranks.get(transfer.id()), "a lost transfer has a rank");
+    }
+
+    private static Stream<StandingKey> controlled(Transfer transfer) {
+        return transfer.paidOperations().stream().flatMap(each -> switch (each.kind()) {
+            case RECLAIM, REVOKE, FREEZE ->
+                Stream.of(new StandingKey(OperationList.counterparty(each, transfer.sender()), each.asset()));
+            // Later refunds depend on whether a sale came before or after this undoing.
+            case ADMIT -> EmptyReversal.in(each).map(it -> new StandingKey(it.holder(), it.asset())).stream();
+            case HAND_OVER -> Stream.of(new StandingKey(ISSUER, each.asset()));
+            default -> Stream.empty();
+        });
+    }
+
+    private static Stream<StandingKey> used(Transfer transfer) {
+        return transfer.paidOperations().stream()
+                .flatMap(each -> accounts(each, transfer.sender()).map(key -> new StandingKey(key, each.asset())));
+    }
+
+    private static Stream<PublicKey> accounts(AssetOperation operation, PublicKey sender) {
+        Stream<PublicKey> moving = operation instanceof Movement
+                ? Stream.concat(Stream.of(sender), OperationList.counterparties(operation, sender).stream())
+                : Stream.empty();
+        return OF_ANYONE.contains(operation.kind()) ? moving : Stream.concat(moving, Stream.of(ISSUER));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.rensa.wallet.transfer.recovery;
+
+import static dev.rensa.wallet.transfer.recovery.RecoveryWait.BLOCKS;
+import static dev.rensa.wallet.transfer.recovery.RecoveryWait.NEW_BLOCK;
+import static dev.rensa.wallet.transfer.recovery.RecoveryWait.NODE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryWait.OLD_BLOCKS;
+import static dev.rensa.wallet.transfer.recovery.RecoveryWait.REPAYMENTS;
+import static dev.rensa.wallet.transfer.recovery.RecoveryWait.SALES;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Says for each kind of work which parts of the {@link RecoveryPhase} must be over. */
+public enum RecoveryNeed {
+    /** Relying on the stored transactions: for a further nonce, or to end a transfer unpaid. */
+    PAST,
+    /** Sending signed transfers that are not lost ones. */
+    LEDGER,
+    /** Signing an account's next nonce. If a hidden transaction has that nonce, the ledger refuses the new one. */
+    NEXT_NONCE,
+    /** Refusing a request for the state of its account. */
+    REFUSAL,
+    /** Saying that a sale, a refund or a payment does not exist, and answering a request for a sale. */
+    DENIAL,
+
+    /** Planning refunds, debts and promised points. */
+    EVERYTHING;
+
+    boolean isMetDespite(Set<RecoveryWait> waits) {
+        return waits.isEmpty() || Collections.disjoint(waits, obstacles());
+    }
+
+    private Set<RecoveryWait> obstacles() {
+        return switch (this) {
+            case PAST -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK);
+            case LEDGER -> EnumSet.of(NODE, REPAYMENTS);
+            case NEXT_NONCE -> EnumSet.of(BLOCKS, OLD_BLOCKS, NODE, REPAYMENTS);
+            case REFUSAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, NODE, REPAYMENTS);
+            case DENIAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, SALES);
+
+            case EVERYTHING -> EnumSet.allOf(RecoveryWait.class);
+        };
+    }
+}

@@ -1,0 +1,138 @@
+package dev.rensa.wallet.transfer.recovery;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.LeaseStore;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/**
+ * The time in which the wallet does not know its past. It begins at each start, restore and failed commit, because the
+ * database may have gone back. It also lasts while the ledger lacks final payments. Thread-safe.
+ */
+public final class RecoveryPhase {
+
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(25);
+    private static final Logger LOG = Logger.getLogger(RecoveryPhase.class);
+
+    private final LeaseStore leases;
+    private final Duration patience;
+    private final Clock clock;
+    private volatile State state;
+
+    /**
+     * The phase at one moment.
+     *
+     * @param generation counts how often the database may have gone back
+     * @param sinceMillis when the phase began
+     * @param waits empty if it is over
+     * @param debtors accounts from which a lost transfer has yet to take something. They wait also after the phase
+     */
+    public record State(long generation, long sinceMillis, Set<RecoveryWait> waits, Set<PublicKey> debtors) {
+
+        public boolean waitsOnlyForNewBlock() {
+            return waits.size() == 1 && waits.contains(RecoveryWait.NEW_BLOCK);
+        }
+    }
+
+    /**
+     * Begins the first phase.
+     *
+     * @param patience how long a request waits for it
+     */
+    public RecoveryPhase(LeaseStore leases, Duration patience, Clock clock) {
+        this.leases = leases;
+        this.patience = patience;
+        this.clock = clock;
+        this.state = new State(0, clock.millis(), Set.of(RecoveryWait.BLOCKS), Set.of());
+    }
+
+    public State state() {
+        return state;
+    }
+
+    /** Begins again, because the database may have gone back. */
+    public synchronized void begin() {
+        change(new State(state.generation() + 1, clock.millis(), Set.of(RecoveryWait.BLOCKS), state.debtors()));
+    }
+
+    /** Takes the result of a round, unless the phase has begun again during that round. */
+    public synchronized void update(State before, Set<RecoveryWait> waits, Set<PublicKey> debtors) {
+        if (before.generation() == state.generation()) {
+            long since = state.waits().isEmpty() ? clock.millis() : state.sinceMillis();
+            change(new State(state.generation(), since, Set.copyOf(waits), Set.copyOf(debtors)));
+        }
+    }
+
+    private void change(State next) {
+        if (!next.waits().equals(state.waits())) {
+            LOG.info(
+                    next.waits().isEmpty()
+                            ? "the wallet has compared its database with the ledger"
+                            : RecoveryWait.describe(next.waits()));
+        }
+        state = next;
+    }
+
+    public boolean allows(RecoveryNeed need) {
+        return need.isMetDespite(state.waits());
+    }
+
+    /** Waits briefly for the phase, and then refuses with {@code busy}. Never call it on the writer thread. */
+    public void require(RecoveryNeed need) {
+        require(() -> allows(need));
+    }
+
+    /** The same for the past of one account. */
+    public void require(BooleanSupplier isKnown) {
+        requireNow(await(isKnown));
+    }
+
+    /** Looks for something that the database may have lost. The result is empty only after the phase. */
+    public <T> Optional<T> find(Supplier<Optional<T>> lookup) {
+        return lookup.get().or(() -> {
+            require(this::lacksNothing);
+            return lookup.get();
+        });
+    }
+
+    /** Whether something can be denied now. It asks the database too, because the writer may not have noticed a failover. */
+    public boolean lacksNothing() {
+        return leases.hasOwnCommits() && allows(RecoveryNeed.DENIAL);
+    }
+
+    /** Refuses without waiting. */
+    public void requireNow(boolean isKnown) {
+        if (!isKnown) {
+            throw new TransferRefusedException(
+                    WalletProblem.BUSY,
+                    explanation() + ". The ledger may have paid this request already: repeat it later");
+        }
+    }
+
+    /** Why a request or a transfer waits. */
+    public String explanation() {
+        Set<RecoveryWait> waits = state.waits();
+        return waits.isEmpty() ? "the wallet is comparing this account with the ledger" : RecoveryWait.describe(waits);
+    }
+
+    /** Waits briefly, and returns whether the condition holds. */
+    private boolean await(BooleanSupplier condition) {
+        long start = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - start >= patience.toNanos()
+                    || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+        }
+        return true;
+    }
+}
