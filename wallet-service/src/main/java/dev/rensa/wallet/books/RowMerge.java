@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class RowMerge {
 
     /** A read of a book doubles from the first size to the last, because most books have few entries. */
-    private static final int FIRST_READ = 8;
+    private static final int FIRST_PAGE_SIZE = 8;
 
-    private static final int LARGEST_READ = 512;
+    private static final int MAX_PAGE_SIZE = 512;
 
     private final BookReader reader;
     private final BookEnd end;
-    private final Queue<Source> byPlace = new PriorityQueue<>(Comparator.comparingLong(source -> source.nextPlace));
-    private final Queue<Source> byExpiry = new PriorityQueue<>(
-            Comparator.<Source>comparingLong(source -> source.endMillis).thenComparingInt(source -> source.account));
+    private final Queue<BookCursor> byPlace = new PriorityQueue<>(Comparator.comparingLong(cursor -> cursor.nextPlace));
+    private final Queue<BookCursor> byExpiry = new PriorityQueue<>(
+            Comparator.<BookCursor>comparingLong(cursor -> cursor.endMillis).thenComparingInt(cursor -> cursor.account));
     private long balance;
 
     /** @param books at the start, without lots that have expired by then */
@@ -42,16 +42,16 @@ final class RowMerge {
         this.end = end;
         for (OpenBook book : books) {
             Day lastDay = book.key().lastDay();
-            Source source = new Source(
+            BookCursor cursor = new BookCursor(
                     book,
                     Objects.requireNonNull(accounts.get(book.key().account())),
                     asset == null || lastDay.isNever() ? Long.MAX_VALUE : asset.endMillis(lastDay));
             balance = Math.addExact(balance, book.balance());
-            if (source.nextPlace < end.place()) {
-                byPlace.add(source);
+            if (cursor.nextPlace < end.place()) {
+                byPlace.add(cursor);
             }
-            if (source.endMillis <= end.timeMillis()) {
-                byExpiry.add(source);
+            if (cursor.endMillis <= end.timeMillis()) {
+                byExpiry.add(cursor);
             }
         }
     }
@@ -60,50 +60,50 @@ final class RowMerge {
     Optional<StatementRow> next() {
         Optional<StatementRow> row = Optional.empty();
         while (row.isEmpty() && !(byPlace.isEmpty() && byExpiry.isEmpty())) {
-            Source moving = byPlace.peek();
-            Source expiring = byExpiry.peek();
-            boolean expiresFirst = moving == null
-                    || (expiring != null && expiring.endMillis <= moving.head().atMillis());
-            row = expiresFirst ? expire(byExpiry.remove()) : move(byPlace.remove());
+            BookCursor nextEntry = byPlace.peek();
+            BookCursor nextExpiry = byExpiry.peek();
+            boolean expiresFirst = nextEntry == null
+                    || (nextExpiry != null && nextExpiry.endMillis <= nextEntry.head().atMillis());
+            row = expiresFirst ? takeExpiry(byExpiry.remove()) : takeEntry(byPlace.remove());
         }
         return row;
     }
 
-    private Optional<StatementRow> expire(Source lot) {
+    private Optional<StatementRow> takeExpiry(BookCursor lot) {
         long place = StatementRow.EXPIRY_PLACES + lot.account;
         Posting expiry = new Posting(place, lot.book.key(), EntryKind.EXPIRY, -lot.balance, null, null, "");
         return lot.balance == 0 ? Optional.empty() : Optional.of(row(lot, expiry, lot.endMillis - 1));
     }
 
-    private Optional<StatementRow> move(Source source) {
-        BookEntry entry = source.head();
-        if (source.advance()) {
-            byPlace.add(source);
+    private Optional<StatementRow> takeEntry(BookCursor cursor) {
+        BookEntry entry = cursor.head();
+        if (cursor.advance()) {
+            byPlace.add(cursor);
         }
         // A genesis that was copied from another network can contain lots that have expired.
-        return entry.atMillis() >= source.endMillis
+        return entry.atMillis() >= cursor.endMillis
                 ? Optional.empty()
-                : Optional.of(row(source, entry.posting(), entry.atMillis()));
+                : Optional.of(row(cursor, entry.posting(), entry.atMillis()));
     }
 
-    private StatementRow row(Source source, Posting posting, long atMillis) {
-        source.balance += posting.amount();
+    private StatementRow row(BookCursor cursor, Posting posting, long atMillis) {
+        cursor.balance += posting.amount();
         balance = Math.addExact(balance, posting.amount());
-        return new StatementRow(atMillis, source.account, posting, balance);
+        return new StatementRow(atMillis, cursor.account, posting, balance);
     }
 
     /** A book and the entries of it that are read but not merged yet. */
-    private final class Source {
+    private final class BookCursor {
         private final OpenBook book;
         private final int account;
         private final long endMillis;
-        private final Deque<BookEntry> waiting = new ArrayDeque<>();
+        private final Deque<BookEntry> buffer = new ArrayDeque<>();
         private long balance;
         private long nextPlace;
-        private int readSize = FIRST_READ;
+        private int pageSize = FIRST_PAGE_SIZE;
         private boolean mayHaveMore = true;
 
-        Source(OpenBook book, int account, long endMillis) {
+        BookCursor(OpenBook book, int account, long endMillis) {
             this.book = book;
             this.account = account;
             this.endMillis = endMillis;
@@ -113,23 +113,23 @@ final class RowMerge {
 
         BookEntry head() {
             fill(nextPlace);
-            return waiting.getFirst();
+            return buffer.getFirst();
         }
 
         /** Drops the head, and returns whether another entry follows. */
         boolean advance() {
-            fill(waiting.removeFirst().posting().place() + 1);
-            nextPlace = waiting.isEmpty()
+            fill(buffer.removeFirst().posting().place() + 1);
+            nextPlace = buffer.isEmpty()
                     ? Long.MAX_VALUE
-                    : waiting.getFirst().posting().place();
-            return !waiting.isEmpty();
+                    : buffer.getFirst().posting().place();
+            return !buffer.isEmpty();
         }
 
         private void fill(long fromPlace) {
-            if (waiting.isEmpty() && mayHaveMore) {
-                waiting.addAll(reader.entries(book, fromPlace, end.place(), readSize));
-                mayHaveMore = waiting.size() == readSize;
-                readSize = Math.min(2 * readSize, LARGEST_READ);
+            if (buffer.isEmpty() && mayHaveMore) {
+                buffer.addAll(reader.entries(book, fromPlace, end.place(), pageSize));
+                mayHaveMore = buffer.size() == pageSize;
+                pageSize = Math.min(2 * pageSize, MAX_PAGE_SIZE);
             }
         }
     }

@@ -51,20 +51,20 @@ public class SettlementResource {
     private static final String TO = "Last day of the asset. Default: today";
 
     /** A request waits this long for the tracker, which reads blocks once per second. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final WalletLookup wallets;
-    private final AssetLookup lookup;
+    private final AssetLookup assetLookup;
     private final Assets assets;
     private final Settlements settlements;
     private final Presenter presenter;
 
     SettlementResource(
-            WalletLookup wallets, AssetLookup lookup, Assets assets, Settlements settlements, Presenter presenter) {
+            WalletLookup wallets, AssetLookup assetLookup, Assets assets, Settlements settlements, Presenter presenter) {
         this.wallets = wallets;
-        this.lookup = lookup;
+        this.assetLookup = assetLookup;
         this.assets = assets;
         this.settlements = settlements;
         this.presenter = presenter;
@@ -115,7 +115,7 @@ public class SettlementResource {
 
     private SettlementPresenter read(String id, int account, String name, @Nullable String from, @Nullable String to) {
         Account shop = WalletLookup.account(wallets.wallet(id), account);
-        AssetDefinition asset = lookup.definition(name);
+        AssetDefinition asset = assetLookup.definition(name);
         Day last = to == null ? assets.today(asset.id()) : OperationReader.day(to, "to");
         Day first =
                 from == null ? Day.of(last.date().orElseThrow().withDayOfMonth(1)) : OperationReader.day(from, "from");
@@ -123,13 +123,13 @@ public class SettlementResource {
             throw ProblemException.malformed("`from` must not be after `to`");
         }
         String address = presenter.address(shop.key());
-        ShopsPage ofNode = ShopSums.fullestPage(assets.askInTurn(
+        ShopsPage ledgerSums = ShopSums.fullestPage(assets.askInTurn(
                 node -> node.assetShops(asset.id().toHex(), first.toString(), last.toString(), address, null, 1)));
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (settlements.isReading(ofNode) && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(PAUSE.toNanos());
+        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+        while (settlements.isReading(ledgerSums) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         return new SettlementPresenter(
-                presenter, address, asset, first, last, settlements.of(shop, asset, first, last, ofNode), ofNode);
+                presenter, address, asset, first, last, settlements.of(shop, asset, first, last, ledgerSums), ledgerSums);
     }
 }

@@ -78,7 +78,7 @@ public final class CustomerHistory {
     Optional<Past> of(PublicKey account) {
         Network network = nodes.requireNetwork();
         // A stale node would show an earlier customer as a new one.
-        phase.require(RecoveryNeed.PAST);
+        phase.require(RecoveryNeed.COMPLETE_HISTORY);
         CanonicalChain chain = nodes.chain()
                 .orElseThrow(() -> new NodeUnavailableException("no node can tell whether this customer has points"));
         String address = new Address(network.addressPrefix(), account).toString();

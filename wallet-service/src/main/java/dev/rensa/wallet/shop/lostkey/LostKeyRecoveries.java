@@ -19,7 +19,7 @@ import dev.rensa.wallet.payment.CurrentNetwork;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.shop.order.IssuerAccounts;
-import dev.rensa.wallet.shop.order.LaterOrders;
+import dev.rensa.wallet.shop.order.BackgroundOrders;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -167,7 +167,7 @@ public final class LostKeyRecoveries {
         if (!progress.recovery().isOpen() || progress.awaited().isPresent()) {
             return progress;
         }
-        LaterOrders.attempt("recovery " + id, () -> step(progress.recovery(), progress.transfers()))
+        BackgroundOrders.attempt("recovery " + id, () -> step(progress.recovery(), progress.transfers()))
                 .filter(refusal -> !refusal.code().equals(WalletProblem.IDEMPOTENCY_KEY_REUSED.code()))
                 .ifPresent(refusal -> store.end(id, refusal));
         return find(id).orElseThrow();

@@ -7,7 +7,7 @@ import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.payment.TransferEditor;
 import dev.rensa.wallet.shop.order.AssetOrders;
-import dev.rensa.wallet.shop.order.LaterOrders;
+import dev.rensa.wallet.shop.order.BackgroundOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
@@ -101,7 +101,7 @@ public final class Cancellations {
         }
         String id = sale.terms().id();
         Seller wallet = Seller.administrator(sale.terms().shop(), Transition.WALLET);
-        return LaterOrders.refusal(
+        return BackgroundOrders.refusal(
                 "the return of sale " + id, () -> refunds.refund(wallet, id, TillRefunds.Part.WHOLE, null));
     }
 
@@ -114,7 +114,7 @@ public final class Cancellations {
                 // Refunds may name a transfer that the chain has lost, so that one is paid again first.
                 .filter(transfer -> !transfer.isBeingCancelled() && !transfers.wasFinal(transfer.id()))
                 .forEach(transfer -> {
-                    var _ = LaterOrders.refusal(
+                    var _ = BackgroundOrders.refusal(
                             "the cancellation of " + transfer.id(), () -> editor.cancelPromptly(transfer, actor));
                 });
     }

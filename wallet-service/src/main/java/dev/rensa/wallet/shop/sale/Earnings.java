@@ -18,7 +18,7 @@ import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.shop.order.IssuerAccounts;
-import dev.rensa.wallet.shop.order.LaterOrders;
+import dev.rensa.wallet.shop.order.BackgroundOrders;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Transfer;
@@ -182,7 +182,7 @@ public final class Earnings {
             shared.forget(id);
             return orderIfOwed(id);
         }
-        LaterOrders.refusal("the points of sale " + id, () -> give(sale)).ifPresent(refusal -> {
+        BackgroundOrders.refusal("the points of sale " + id, () -> give(sale)).ifPresent(refusal -> {
             if (LASTING.contains(refusal.code())) {
                 store.giveUpEarning(id, refusal);
             } else {
@@ -212,7 +212,7 @@ public final class Earnings {
             found.map(EarningStore.ForgottenLine::transfer).ifPresent(transfer -> earnings.link(terms.id(), transfer));
         } else if (!ledger.isRefunded(sale, !isNew)) {
             giveOrForward(terms);
-        } else if (LaterOrders.refusal("the points of sale " + terms.id(), () -> give(terms, orders::recognise))
+        } else if (BackgroundOrders.refusal("the points of sale " + terms.id(), () -> give(terms, orders::recognise))
                 .isPresent()) {
             store.giveUpEarning(terms.id(), UNDONE);
             var _ = ledger.complete(store.find(terms.id()).orElseThrow(), false);

@@ -9,7 +9,7 @@ import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.shop.order.IssuerAccounts;
-import dev.rensa.wallet.shop.order.LaterOrders;
+import dev.rensa.wallet.shop.order.BackgroundOrders;
 import dev.rensa.wallet.shop.sale.CardPositions.History;
 import dev.rensa.wallet.shop.sale.RefundStore.Addition;
 import dev.rensa.wallet.shop.sale.RefundStore.Holding;
@@ -257,7 +257,7 @@ public final class RefundOrders {
     private static Optional<TransferId> attempt(
             String subject, Supplier<Optional<TransferId>> step, Consumer<Transfer.Reason> giveUp) {
         List<TransferId> awaited = new ArrayList<>();
-        LaterOrders.refusal(subject, () -> step.get().ifPresent(awaited::add))
+        BackgroundOrders.refusal(subject, () -> step.get().ifPresent(awaited::add))
                 .filter(reason -> !SaleRefund.OUTDATED.contains(reason.code())
                         && !reason.code().equals(WalletProblem.SALE_PENDING.code()))
                 .ifPresent(reason -> {

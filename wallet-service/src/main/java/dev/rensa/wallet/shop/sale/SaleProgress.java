@@ -1,7 +1,7 @@
 package dev.rensa.wallet.shop.sale;
 
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.shop.order.LaterOrders;
+import dev.rensa.wallet.shop.order.BackgroundOrders;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
@@ -90,7 +90,7 @@ public final class SaleProgress {
         }
         String id = sale.terms().id();
         Seller wallet = Seller.administrator(sale.terms().shop(), Transition.WALLET);
-        return LaterOrders.refusal(
+        return BackgroundOrders.refusal(
                 "the late points of sale " + id,
                 () -> refunds.refund(wallet, id, new TillRefunds.Part(0L, null), null));
     }

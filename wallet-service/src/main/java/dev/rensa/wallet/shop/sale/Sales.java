@@ -103,7 +103,7 @@ public final class Sales {
     public Charged charge(Charge charge) {
         BlockHash network = nodes.requireNetwork().hash();
         // A stale node hides a forgotten sale, and the forgotten refund of a stored one.
-        trigger.require(RecoveryNeed.DENIAL, () -> knownAccount(charge));
+        trigger.require(RecoveryNeed.NOT_FOUND, () -> knownAccount(charge));
         String id = Sale.id(network, charge.seller().shop(), charge.order());
         return locks.holding(
                 id,
@@ -388,7 +388,7 @@ public final class Sales {
 
     /** Whether any sale may lack refunds that the ledger has. Ask before reading the sales that an answer shows. */
     public boolean isRecovering() {
-        return !phase.lacksNothing();
+        return !phase.mayAnswerNotFound();
     }
 
     /** The same for one sale. */

@@ -10,7 +10,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.shop.order.IssuerAccounts;
-import dev.rensa.wallet.shop.order.LaterOrders;
+import dev.rensa.wallet.shop.order.BackgroundOrders;
 import dev.rensa.wallet.shop.sale.RefundStore.Holding;
 import dev.rensa.wallet.transfer.recovery.RecoveryNeed;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
@@ -141,7 +141,7 @@ final class SharedEarnings {
 
     private void order(Network network, List<AssetOperation> group) {
         if (store.shutOutOlderVersions()) {
-            LaterOrders.refusal("shared earnings", () -> give(network, group))
+            BackgroundOrders.refusal("shared earnings", () -> give(network, group))
                     .ifPresent(refusal -> LOG.debugf("earnings are ordered one by one: %s", refusal.detail()));
         }
     }

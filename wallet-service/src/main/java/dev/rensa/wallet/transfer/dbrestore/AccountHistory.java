@@ -51,12 +51,12 @@ final class AccountHistory implements NonceHistory {
         return state.open()
                 .queue(sender)
                 .mismatch()
-                .map(mismatch -> mismatch.check(state, sender, view, () -> isExcused(sender, chain)))
+                .map(mismatch -> mismatch.check(state, sender, view, () -> mayPayWithoutHistory(sender, chain)))
                 .orElse(OptionalLong.empty());
     }
 
     /** All wallets of a test network pay from the faucet's account. */
-    private boolean isExcused(PublicKey sender, CanonicalChain chain) {
+    private boolean mayPayWithoutHistory(PublicKey sender, CanonicalChain chain) {
         boolean isFaucet = network.development() && sender.equals(DevelopmentGenesis.faucet());
         return isFaucet || (nodes.trusts(chain) && store.isReleased(network.hash(), sender));
     }

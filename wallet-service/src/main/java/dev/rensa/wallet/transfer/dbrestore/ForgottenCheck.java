@@ -149,9 +149,9 @@ final class ForgottenCheck implements DuplicateCheck {
     @Override
     public boolean isConclusive(Transfer transfer) {
         if (transfer.isHeld()) {
-            return phase.allows(RecoveryNeed.PAST) || phase.state().waits().contains(RecoveryWait.OLD_BLOCKS);
+            return phase.allows(RecoveryNeed.COMPLETE_HISTORY) || phase.state().waits().contains(RecoveryWait.OLD_BLOCKS);
         }
-        return phase.allows(RecoveryNeed.PAST)
+        return phase.allows(RecoveryNeed.COMPLETE_HISTORY)
                 && journal.open().queue(transfer.sender()).isReconciled();
     }
 
@@ -160,7 +160,7 @@ final class ForgottenCheck implements DuplicateCheck {
     public boolean mustWait(Transfer transfer) {
         AccountQueue queue = journal.open().queue(transfer.sender());
         return !phase.allows(RecoveryNeed.NEXT_NONCE)
-                || (!phase.allows(RecoveryNeed.PAST) && queue.hasUnminedBeforeNext())
+                || (!phase.allows(RecoveryNeed.COMPLETE_HISTORY) && queue.hasUnminedBeforeNext())
                 || phase.state().debtors().contains(transfer.sender())
                 || queue.firstHeld()
                         .filter(first -> !first.id().equals(transfer.id()))

@@ -97,7 +97,7 @@ final class ForgottenIndex {
         dropped.forEach(ForgottenSignatures::endReport);
         byWallet.forEach((wallet, own) -> wallets.computeIfAbsent(
                         wallet, _ -> new ForgottenSignatures(network, store, signer, executor, task))
-                .outdate(own));
+                .invalidate(own));
         version = next;
     }
 
@@ -122,7 +122,7 @@ final class ForgottenIndex {
 
     /** Reads the nonces of a sender's forgotten transactions: at once if there are few, and otherwise in the background. */
     CompletableFuture<Set<Long>> noncesOf(BlockHash network, PublicKey sender) {
-        int few = ForgottenSignatures.MAX_AT_ONCE;
+        int few = ForgottenSignatures.MAX_INLINE;
         Supplier<Set<Long>> read =
                 () -> Set.copyOf(store.noncesOf(network, sender).keySet());
         return store.idsOf(network, sender, few + 1).size() > few

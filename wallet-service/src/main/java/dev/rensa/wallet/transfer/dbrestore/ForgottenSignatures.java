@@ -41,10 +41,10 @@ import org.jspecify.annotations.Nullable;
 final class ForgottenSignatures {
 
     /** So many trials cost the writer about as much as two signatures. */
-    static final int MAX_AT_ONCE = 256;
+    static final int MAX_INLINE = 256;
 
     /** Results of the background that are kept. The lines of the largest payout must fit. */
-    private static final int MAX_RESULTS = 20_000;
+    private static final int MAX_CACHED_RESULTS = 20_000;
 
     /** Searches that may wait, some seconds of work. In a longer queue, each would end after its request has given up. */
     private static final int MAX_QUEUED = 256;
@@ -81,13 +81,13 @@ final class ForgottenSignatures {
     private CompletableFuture<Boolean> repair = CompletableFuture.completedFuture(true);
 
     /** Of {@link #latest}, oldest first. */
-    private final LinkedHashMap<Question, CompletableFuture<List<Signed>>> results = new LinkedHashMap<>();
+    private final LinkedHashMap<Query, CompletableFuture<List<Signed>>> results = new LinkedHashMap<>();
 
     /** It has only the hash code of its counterparty. */
     private record Signed(TransactionId id, int party, AuxiliaryCheck.Fingerprint fingerprint) {}
 
     /** Without a group, it concerns all signatures. */
-    private record Question(Hash mark, @Nullable Integer group) {}
+    private record Query(Hash mark, @Nullable Integer group) {}
 
     /** The signatures at one moment. It never changes, and keeps those that were recognised since. */
     private static final class Snapshot {
@@ -117,7 +117,7 @@ final class ForgottenSignatures {
     }
 
     /** Transactions may have been added. Every later result is from a read that begins after this call. */
-    void outdate(List<Account> senders) {
+    void invalidate(List<Account> senders) {
         accounts = senders;
         isOutdated = true;
     }
@@ -131,7 +131,7 @@ final class ForgottenSignatures {
             }
             List<Account> senders = accounts;
             Snapshot earlier = latest;
-            loading = later(() -> load(senders, earlier));
+            loading = inBackground(() -> load(senders, earlier));
         } else if (loading.isDone()) {
             endReport();
         }
@@ -144,7 +144,7 @@ final class ForgottenSignatures {
     /** Throws like {@link Signer} if a key is unavailable. */
     List<Transaction> signedWith(Hash mark) throws ComparisonPendingException {
         requireCurrent();
-        return read(answer(new Question(mark, null)).stream());
+        return read(answer(new Query(mark, null)).stream());
     }
 
     /**
@@ -156,7 +156,7 @@ final class ForgottenSignatures {
         requireCurrent();
         int code = party.hashCode();
         Integer group = needsAllLater && isLong(latest.of(groupOf(code))) ? null : groupOf(code);
-        return read(answer(new Question(mark, group)).stream().filter(each -> each.party() == code));
+        return read(answer(new Query(mark, group)).stream().filter(each -> each.party() == code));
     }
 
     private static int groupOf(int party) {
@@ -164,7 +164,7 @@ final class ForgottenSignatures {
     }
 
     private static boolean isLong(Map<Account, List<Signed>> signatures) {
-        return signatures.values().stream().mapToInt(List::size).sum() > MAX_AT_ONCE;
+        return signatures.values().stream().mapToInt(List::size).sum() > MAX_INLINE;
     }
 
     private List<Transaction> read(Stream<Signed> found) {
@@ -172,23 +172,23 @@ final class ForgottenSignatures {
         return ids.isEmpty() ? List.of() : store.byId(network, ids);
     }
 
-    private List<Signed> answer(Question question) throws ComparisonPendingException {
-        Map<Account, List<Signed>> signatures = latest.of(question.group());
+    private List<Signed> answer(Query query) throws ComparisonPendingException {
+        Map<Account, List<Signed>> signatures = latest.of(query.group());
         if (!isLong(signatures)) {
-            return tryMark(question.mark(), signatures);
+            return tryMark(query.mark(), signatures);
         }
-        CompletableFuture<List<Signed>> result = results.get(question);
+        CompletableFuture<List<Signed>> result = results.get(query);
         if (result == null || result.isCompletedExceptionally()) {
             queued.removeIf(CompletableFuture::isDone);
             if (queued.size() >= MAX_QUEUED) {
                 requireDone(queued.getLast());
             }
-            if (results.size() >= MAX_RESULTS) {
+            if (results.size() >= MAX_CACHED_RESULTS) {
                 requireDone(results.firstEntry().getValue());
                 results.pollFirstEntry();
             }
-            result = later(() -> tryMark(question.mark(), signatures));
-            results.put(question, result);
+            result = inBackground(() -> tryMark(query.mark(), signatures));
+            results.put(query, result);
             queued.add(result);
         }
         requireDone(result);
@@ -213,7 +213,7 @@ final class ForgottenSignatures {
             Snapshot earlier = hasFailed ? latest : loading.join();
             List<Account> senders = accounts;
             loading = hasMany()
-                    ? later(() -> load(senders, earlier))
+                    ? inBackground(() -> load(senders, earlier))
                     : CompletableFuture.completedFuture(load(senders, earlier));
             isOutdated = false;
             requireDone(loading);
@@ -227,11 +227,11 @@ final class ForgottenSignatures {
 
     private boolean hasMany() {
         int count = 0;
-        for (int i = 0; i < accounts.size() && count <= MAX_AT_ONCE; i++) {
+        for (int i = 0; i < accounts.size() && count <= MAX_INLINE; i++) {
             count +=
-                    store.idsOf(network, accounts.get(i).key(), MAX_AT_ONCE + 1).size();
+                    store.idsOf(network, accounts.get(i).key(), MAX_INLINE + 1).size();
         }
-        return count > MAX_AT_ONCE;
+        return count > MAX_INLINE;
     }
 
     /** Returns the earlier snapshot if that lacks nothing, so that its results stay. On any thread. */
@@ -259,7 +259,7 @@ final class ForgottenSignatures {
     }
 
     /** The next question repeats work that has failed. */
-    private <T> CompletableFuture<T> later(Supplier<T> work) {
+    private <T> CompletableFuture<T> inBackground(Supplier<T> work) {
         Collections.rotate(background, 1);
         CompletableFuture<T> result = background.getFirst().add(() -> {
             try {

@@ -70,7 +70,7 @@ final class NonceReconciliation implements NonceMismatch {
     }
 
     @Override
-    public OptionalLong check(WriterState state, PublicKey sender, AccountView view, BooleanSupplier isExcused) {
+    public OptionalLong check(WriterState state, PublicKey sender, AccountView view, BooleanSupplier mayPayWithoutHistory) {
         AccountQueue queue = state.open().queue(sender);
         BlockHash network = state.journal().network();
         AccountView covered = chainStore.covers(network, view)
@@ -84,7 +84,7 @@ final class NonceReconciliation implements NonceMismatch {
             missing = unexplained
                     .get()
                     .limit(1)
-                    .filter(_ -> search == Search.RUNNING || !isExcused.getAsBoolean())
+                    .filter(_ -> search == Search.RUNNING || !mayPayWithoutHistory.getAsBoolean())
                     .findFirst();
             searched = missing;
             if (missing.isEmpty() && queue.resolve(covered, view)) {

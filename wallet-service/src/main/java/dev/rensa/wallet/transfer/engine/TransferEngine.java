@@ -72,7 +72,7 @@ public final class TransferEngine implements AutoCloseable {
             Clock clock,
             Progress progress) {
         Outbox outbox = new Outbox();
-        this.phase = new RecoveryPhase(leaseStore, settings.patience(), clock);
+        this.phase = new RecoveryPhase(leaseStore, settings.maxWait(), clock);
         Signer signer = new Signer(wallets);
         DatabaseRecovery database = new DatabaseRecovery(
                 forgottenStore, chainStore, store, signer, matcher, phase, settings.background(), progress);

@@ -89,7 +89,7 @@ final class ChainResetDetector {
     }
 
     /** The chain that is followed was seen. */
-    void forget() {
+    void clear() {
         rounds = 0;
         shorterRounds = 0;
         shorterHeight = Long.MAX_VALUE;

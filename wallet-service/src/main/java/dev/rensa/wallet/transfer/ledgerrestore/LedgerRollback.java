@@ -50,7 +50,7 @@ public final class LedgerRollback implements RollbackCheck {
 
     @Override
     public void sawSameTip() {
-        resetDetector.forget();
+        resetDetector.clear();
     }
 
     @Override
@@ -80,10 +80,10 @@ public final class LedgerRollback implements RollbackCheck {
                 return sharesNothing ? Outcome.OTHER_CHAIN : Outcome.NODE_LAGS;
             }
             recorded.commit(fork, List.of(), List.of(), recorded.bestWork());
-            resetDetector.forget();
+            resetDetector.clear();
             return Outcome.OTHER_CHAIN;
         }
-        resetDetector.forget();
+        resetDetector.clear();
         return Outcome.CONNECT;
     }
 

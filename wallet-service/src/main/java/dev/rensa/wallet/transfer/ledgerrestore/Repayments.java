@@ -61,7 +61,7 @@ public final class Repayments implements LostPayments {
     private static final int VALID_BLOCKS = 10_000;
 
     /** Refusals that no later transaction can remove. */
-    private static final Set<String> LASTING =
+    private static final Set<String> PERMANENT_REFUSALS =
             Set.of(RejectionReason.WRONG_TOTALS.code(), RejectionReason.SYMBOL_TAKEN.code());
 
     private final TransferStore store;
@@ -170,7 +170,7 @@ public final class Repayments implements LostPayments {
             }
         }
         for (Transfer transfer : queue.underWay()) {
-            if (!state.phase().allows(RecoveryNeed.LEDGER) && mayOvertake(transfer)) {
+            if (!state.phase().allows(RecoveryNeed.SUBMISSION) && mayOvertake(transfer)) {
                 deferred.add(transfer.id());
             } else if (!deferred.contains(transfer.id())
                     && Objects.requireNonNull(transfer.nonce()) >= view.pendingNextNonce()) {
@@ -257,7 +257,7 @@ public final class Repayments implements LostPayments {
                         state -> state.open().queue(sender).underWay().stream()
                                 .filter(this::isListed)
                                 .findFirst())
-                .filter(next -> hasWaitedEnough(next) || LASTING.contains(String.valueOf(next.reasonCode())))
+                .filter(next -> hasWaitedEnough(next) || PERMANENT_REFUSALS.contains(String.valueOf(next.reasonCode())))
                 .orElse(null);
         if (seen == null || !(seen.order() instanceof Order.Assets it)) {
             return;

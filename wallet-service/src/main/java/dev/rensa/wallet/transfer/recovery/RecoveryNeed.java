@@ -14,15 +14,15 @@ import java.util.Set;
 /** Says for each kind of work which parts of the {@link RecoveryPhase} must be over. */
 public enum RecoveryNeed {
     /** Relying on the stored transactions: for a further nonce, or to end a transfer unpaid. */
-    PAST,
+    COMPLETE_HISTORY,
     /** Sending signed transfers that are not lost ones. */
-    LEDGER,
+    SUBMISSION,
     /** Signing an account's next nonce. If a hidden transaction has that nonce, the ledger refuses the new one. */
     NEXT_NONCE,
     /** Refusing a request for the state of its account. */
     REFUSAL,
     /** Saying that a sale, a refund or a payment does not exist, and answering a request for a sale. */
-    DENIAL,
+    NOT_FOUND,
 
     /** Planning refunds, debts and promised points. */
     EVERYTHING;
@@ -33,11 +33,11 @@ public enum RecoveryNeed {
 
     private Set<RecoveryWait> obstacles() {
         return switch (this) {
-            case PAST -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK);
-            case LEDGER -> EnumSet.of(NODE, REPAYMENTS);
+            case COMPLETE_HISTORY -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK);
+            case SUBMISSION -> EnumSet.of(NODE, REPAYMENTS);
             case NEXT_NONCE -> EnumSet.of(BLOCKS, OLD_BLOCKS, NODE, REPAYMENTS);
             case REFUSAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, NODE, REPAYMENTS);
-            case DENIAL -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, SALES);
+            case NOT_FOUND -> EnumSet.of(BLOCKS, OLD_BLOCKS, NEW_BLOCK, SALES);
 
             case EVERYTHING -> EnumSet.allOf(RecoveryWait.class);
         };

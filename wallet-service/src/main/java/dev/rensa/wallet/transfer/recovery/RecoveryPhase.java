@@ -19,11 +19,11 @@ import org.jboss.logging.Logger;
  */
 public final class RecoveryPhase {
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(25);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
     private static final Logger LOG = Logger.getLogger(RecoveryPhase.class);
 
     private final LeaseStore leases;
-    private final Duration patience;
+    private final Duration maxWait;
     private final Clock clock;
     private volatile State state;
 
@@ -45,11 +45,11 @@ public final class RecoveryPhase {
     /**
      * Begins the first phase.
      *
-     * @param patience how long a request waits for it
+     * @param maxWait how long a request waits for it
      */
-    public RecoveryPhase(LeaseStore leases, Duration patience, Clock clock) {
+    public RecoveryPhase(LeaseStore leases, Duration maxWait, Clock clock) {
         this.leases = leases;
-        this.patience = patience;
+        this.maxWait = maxWait;
         this.clock = clock;
         this.state = new State(0, clock.millis(), Set.of(RecoveryWait.BLOCKS), Set.of());
     }
@@ -98,14 +98,14 @@ public final class RecoveryPhase {
     /** Looks for something that the database may have lost. The result is empty only after the phase. */
     public <T> Optional<T> find(Supplier<Optional<T>> lookup) {
         return lookup.get().or(() -> {
-            require(this::lacksNothing);
+            require(this::mayAnswerNotFound);
             return lookup.get();
         });
     }
 
     /** Whether something can be denied now. It asks the database too, because the writer may not have noticed a failover. */
-    public boolean lacksNothing() {
-        return leases.hasOwnCommits() && allows(RecoveryNeed.DENIAL);
+    public boolean mayAnswerNotFound() {
+        return leases.hasOwnCommits() && allows(RecoveryNeed.NOT_FOUND);
     }
 
     /** Refuses without waiting. */
@@ -127,11 +127,11 @@ public final class RecoveryPhase {
     private boolean await(BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start >= patience.toNanos()
+            if (System.nanoTime() - start >= maxWait.toNanos()
                     || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         return true;
     }

@@ -330,7 +330,7 @@ public final class ChainFollower {
             return fork == height();
         }
         if (!isTrusted.test(chain)
-                && !writer.call(network, state -> state.phase().allows(RecoveryNeed.PAST))) {
+                && !writer.call(network, state -> state.phase().allows(RecoveryNeed.COMPLETE_HISTORY))) {
             gaps.log("waiting for an own node before skipping blocks above " + fork
                     + ". Name all own nodes in rensa.wallet.own-nodes: " + why.getMessage());
             stopsAtGap = true;

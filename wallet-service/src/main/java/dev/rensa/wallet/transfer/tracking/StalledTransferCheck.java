@@ -158,7 +158,7 @@ final class StalledTransferCheck {
             unblock(network, chain, sender, view);
         }
         if (view.height() >= follower.height()) {
-            if (phase.allows(RecoveryNeed.LEDGER)) {
+            if (phase.allows(RecoveryNeed.SUBMISSION)) {
                 outbox.add(review.review(network.hash(), sender, view, chain::fees));
             }
             lostPayments.review(network.hash(), sender);

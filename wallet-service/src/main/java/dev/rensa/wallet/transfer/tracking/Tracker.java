@@ -102,11 +102,11 @@ public final class Tracker {
      * @param confirmations blocks from the one that holds a transfer to the tip, both included, that make it final
      * @param resubmitInterval time between checks of stalled transfers
      * @param lease how long a process may be silent before another one that shares its database takes its accounts
-     * @param patience how long a request waits for the recovery phase
+     * @param maxWait how long a request waits for the recovery phase
      * @param background runs long searches in the past, for which neither the writer nor a round may wait
      */
     public record Settings(
-            int confirmations, Duration resubmitInterval, Duration lease, Duration patience, Executor background) {}
+            int confirmations, Duration resubmitInterval, Duration lease, Duration maxWait, Executor background) {}
 
     /** Follows the chain and periodically checks stalled transfers. Does nothing without a usable node. */
     public void round() {

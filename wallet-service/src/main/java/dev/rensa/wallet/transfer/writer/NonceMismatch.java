@@ -15,10 +15,10 @@ public interface NonceMismatch {
     /**
      * Ends the mismatch if the wallet has a transaction for each used nonce of a current view. Does not commit.
      *
-     * @param isExcused whether the account may pay without its older transactions
+     * @param mayPayWithoutHistory whether the account may pay without its older transactions
      * @return the lowest nonce whose transaction must be searched in older blocks
      */
-    OptionalLong check(WriterState state, PublicKey sender, AccountView view, BooleanSupplier isExcused);
+    OptionalLong check(WriterState state, PublicKey sender, AccountView view, BooleanSupplier mayPayWithoutHistory);
 
     /** The search has found the transaction with the nonce that {@link #check} returned. */
     void found(long nonce);

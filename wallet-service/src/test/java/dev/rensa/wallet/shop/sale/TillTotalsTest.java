@@ -47,7 +47,7 @@ class TillTotalsTest {
     @Test
     void shouldCountASaleOnTheDayOfItsBlock() {
         Day accepted = cafe.today();
-        moveTo(accepted, Duration.ofDays(1).minusSeconds(30));
+        moveClockTo(accepted, Duration.ofDays(1).minusSeconds(30));
         cafe.charge("1", 100, 5);
         assertThat(orders(day(cafe.till, accepted, 0))).containsExactly("1");
 
@@ -77,16 +77,16 @@ class TillTotalsTest {
     void shouldBeginTheDayAtAChosenHourForATillAndForItsShop() {
         Day evening = cafe.today();
         Seller second = cafe.till(Cafe.BAKERY, "till 2", 100, 0);
-        moveTo(evening, Duration.ofHours(4));
+        moveClockTo(evening, Duration.ofHours(4));
         cafe.sell("early", 1, 0);
-        moveTo(evening, Duration.ofHours(23));
+        moveClockTo(evening, Duration.ofHours(23));
         cafe.sell("a", 70, 0);
         cafe.sell("b", 10, 0);
-        moveTo(evening, Duration.ofHours(28));
+        moveClockTo(evening, Duration.ofHours(28));
         cafe.shop.sales.charge(cafe.request(second, "c", 3, 0));
         cafe.sell("d", 5, 0);
         cafe.undo("b", null, null, null);
-        moveTo(evening, Duration.ofHours(29));
+        moveClockTo(evening, Duration.ofHours(29));
         cafe.sell("late", 2, 0);
 
         assertDay(day(cafe.till, evening, 5), new DayTotals(3, 0, 85, 0, 1, 10, 0), "d", "b", "a");
@@ -98,15 +98,15 @@ class TillTotalsTest {
     void shouldMoveWhatTheLedgerLosesToTheDayThatPaysItAgain() {
         Day lost = cafe.today();
         long height = cafe.chain.height();
-        moveTo(lost, Duration.ofDays(1).minusSeconds(60));
+        moveClockTo(lost, Duration.ofDays(1).minusSeconds(60));
         cafe.sell("1", 100, 0);
-        countAll();
+        awaitHourlySums();
         Packing.finish(cafe.shop.wallet.database());
 
         cafe.chain.goBackTo(height);
         cafe.shop.wallet.lookUntil(() -> cafe.sale("1").isPending());
         assertThat(cafe.totals(cafe.till, lost)).isEqualTo(new DayTotals(0, 1, 0, 0, 0, 0, 0));
-        moveTo(lost, Duration.ofDays(1));
+        moveClockTo(lost, Duration.ofDays(1));
         cafe.settled("1");
 
         assertDay(day(cafe.till, lost, 0), DayTotals.ZERO);
@@ -115,9 +115,9 @@ class TillTotalsTest {
 
     @Test
     void shouldCountPackedSalesOfAnEarlierReleaseOnceForTwoReplicas() {
-        moveTo(cafe.today(), Duration.ofHours(9));
+        moveClockTo(cafe.today(), Duration.ofHours(9));
         cafe.sell("1", 100, 0);
-        countAll();
+        awaitHourlySums();
         Packing.finish(cafe.shop.wallet.database());
         cafe.database.execute("DELETE FROM till_hour");
         cafe.database.execute("UPDATE sale SET changes = 1, counted_changes = 0, counted = NULL, counted_hour = NULL");
@@ -128,7 +128,7 @@ class TillTotalsTest {
         TillDay day = day(cafe.till, cafe.today(), 9);
         DayTotals sold = new DayTotals(1, 0, 100, 0, 0, 0, 0);
 
-        countAll();
+        awaitHourlySums();
         slower.count(Map.of(read, new SaleCount("till 1", day.firstHour(), Map.of(day.firstHour(), sold))));
 
         assertDay(day, sold, "1");
@@ -138,7 +138,7 @@ class TillTotalsTest {
     @Test
     void shouldCountAgainAfterABackupThatLacksTheSums() {
         cafe.sell("1", 100, 0);
-        countAll();
+        awaitHourlySums();
         cafe.database.execute("DELETE FROM till_hour");
 
         cafe.shop.wallet.database().write(new ShopRows()::backupRestored);
@@ -148,7 +148,7 @@ class TillTotalsTest {
 
     /** Checks the sums alone, and then the same with sales that wait to be counted again. */
     private void assertDay(TillDay day, DayTotals totals, String... orders) {
-        countAll();
+        awaitHourlySums();
         for (int pass = 0; pass < 2; pass++) {
             assertThat(cafe.shop.journal.read(day, null, 1).totals()).isEqualTo(totals);
             assertThat(orders(day)).containsExactly(orders);
@@ -157,7 +157,7 @@ class TillTotalsTest {
     }
 
     /** A request then reads only the sales that it lists. */
-    private void countAll() {
+    private void awaitHourlySums() {
         TotalsStore store = new JdbcTotalsStore(cafe.shop.wallet.database());
         cafe.shop.runUntil(() -> store.read(day(cafe.till, cafe.today(), 0), TotalsStore.ListPlace.TOP, 1)
                 .uncounted()
@@ -175,11 +175,11 @@ class TillTotalsTest {
                 .toList();
     }
 
-    private TillDay day(Seller seller, Day day, int begins) {
-        return new TillDay(cafe.chain.network(), seller, cafe.points, day, begins);
+    private TillDay day(Seller seller, Day day, int startHour) {
+        return new TillDay(cafe.chain.network(), seller, cafe.points, day, startHour);
     }
 
-    private void moveTo(Day day, Duration afterMidnight) {
+    private void moveClockTo(Day day, Duration afterMidnight) {
         cafe.chain.moveClockTo(
                 Instant.ofEpochMilli(cafe.points.startMillis(day)).plus(afterMidnight));
     }

@@ -11,7 +11,7 @@ import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.shop.order.LaterOrders;
+import dev.rensa.wallet.shop.order.BackgroundOrders;
 import dev.rensa.wallet.shop.sale.Sale;
 import dev.rensa.wallet.shop.sale.SaleStore;
 import dev.rensa.wallet.shop.sale.TillRefunds;
@@ -107,11 +107,11 @@ public final class ReturningSales {
     /** False if it must be examined again later. */
     private boolean examine(BlockHash network, Transaction transaction, Map<PublicKey, Set<String>> tills) {
         AtomicBoolean isDone = new AtomicBoolean();
-        Optional<Transfer.Reason> refusal = LaterOrders.attempt("the sale of transaction " + transaction.id(), () -> {
+        Optional<Transfer.Reason> refusal = BackgroundOrders.attempt("the sale of transaction " + transaction.id(), () -> {
             Optional<Account> issuer = evidence.issuerOfLines(network, transaction);
             if (issuer.isPresent()) {
                 // Its sales wait for it, so it stays due until a transfer has taken it.
-                var _ = LaterOrders.refusal(
+                var _ = BackgroundOrders.refusal(
                         "the earnings of transaction " + transaction.id(),
                         () -> rebuilder.recogniseLines(network, issuer.get(), (AssetTransaction) transaction));
                 return;

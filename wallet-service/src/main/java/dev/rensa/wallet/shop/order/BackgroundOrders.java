@@ -14,12 +14,12 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jboss.logging.Logger;
 
 /** Orders that the wallet places itself, after it has answered the client. Nobody can repeat them but the wallet. */
-public final class LaterOrders {
+public final class BackgroundOrders {
 
     private static final int SERVER_ERRORS = 500;
-    private static final Logger LOG = Logger.getLogger(LaterOrders.class);
+    private static final Logger LOG = Logger.getLogger(BackgroundOrders.class);
 
-    private LaterOrders() {}
+    private BackgroundOrders() {}
 
     /**
      * Places an order with an idempotency key.
@@ -38,9 +38,9 @@ public final class LaterOrders {
             order.run();
             return Optional.empty();
         } catch (TransferRefusedException e) {
-            return lasting(e.document());
+            return permanent(e.document());
         } catch (ProblemException e) {
-            return lasting(e.problem());
+            return permanent(e.problem());
         } catch (NodeUnavailableException
                 | VaultLockedException
                 | RejectedExecutionException
@@ -52,7 +52,7 @@ public final class LaterOrders {
         }
     }
 
-    private static Optional<Transfer.Reason> lasting(Problem problem) {
+    private static Optional<Transfer.Reason> permanent(Problem problem) {
         if (problem.status() >= SERVER_ERRORS) {
             return Optional.empty();
         }
