@@ -169,6 +169,22 @@ class HouseRulesTest extends PackageRules {
     }
 
     @Test
+    void shouldKeepRecoveryOutOfTheOrdinaryPayment() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(
+                        "..transfer.dbrestore", "..transfer.ledgerrestore", "..transfer.engine", "..wallet.shop..")
+                .and()
+                .haveNameNotMatching(".*\\.(JdbcForgottenStore|JdbcLedgerStore|BackupResource|LedgerResource)")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("..transfer.dbrestore", "..transfer.ledgerrestore")
+                .because(
+                        "writer and tracker reach recovery through the interfaces that transfer/package-info.java names")
+                .check(ours());
+    }
+
+    @Test
     void shouldEndTransfersInOnePlaceAndOnlyByAVerdict() {
         noClasses()
                 .that()

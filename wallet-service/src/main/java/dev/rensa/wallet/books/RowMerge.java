@@ -16,10 +16,14 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** Merges the entries of several books and the expiry of their lots into rows. It reads a book only when it is next. */
+/**
+ * Makes the rows of a statement by a k-way merge of several books. A book has the entries of one account and one expiry
+ * date, ordered by their place in the chain. No block records an expiry, so the merge adds a row when a lot with a
+ * balance expires. Entries are loaded lazily, page by page.
+ */
 final class RowMerge {
 
-    /** A read of a book doubles from the first size to the last, because most books have few entries. */
+    /** The page size doubles with each read of a book, because most books have few entries. */
     private static final int FIRST_PAGE_SIZE = 8;
 
     private static final int MAX_PAGE_SIZE = 512;
@@ -27,11 +31,12 @@ final class RowMerge {
     private final BookReader reader;
     private final BookEnd end;
     private final Queue<BookCursor> byPlace = new PriorityQueue<>(Comparator.comparingLong(cursor -> cursor.nextPlace));
-    private final Queue<BookCursor> byExpiry = new PriorityQueue<>(
-            Comparator.<BookCursor>comparingLong(cursor -> cursor.endMillis).thenComparingInt(cursor -> cursor.account));
+    private final Queue<BookCursor> byExpiry =
+            new PriorityQueue<>(Comparator.<BookCursor>comparingLong(cursor -> cursor.endMillis)
+                    .thenComparingInt(cursor -> cursor.account));
     private long balance;
 
-    /** @param books at the start, without lots that have expired by then */
+    /** Takes the books with their balances at the start of the statement, without lots that have expired by then. */
     RowMerge(
             BookReader reader,
             List<OpenBook> books,
@@ -63,7 +68,8 @@ final class RowMerge {
             BookCursor nextEntry = byPlace.peek();
             BookCursor nextExpiry = byExpiry.peek();
             boolean expiresFirst = nextEntry == null
-                    || (nextExpiry != null && nextExpiry.endMillis <= nextEntry.head().atMillis());
+                    || (nextExpiry != null
+                            && nextExpiry.endMillis <= nextEntry.head().atMillis());
             row = expiresFirst ? takeExpiry(byExpiry.remove()) : takeEntry(byPlace.remove());
         }
         return row;
@@ -92,7 +98,7 @@ final class RowMerge {
         return new StatementRow(atMillis, cursor.account, posting, balance);
     }
 
-    /** A book and the entries of it that are read but not merged yet. */
+    /** The position in one book, with the entries that are loaded but not merged yet. */
     private final class BookCursor {
         private final OpenBook book;
         private final int account;

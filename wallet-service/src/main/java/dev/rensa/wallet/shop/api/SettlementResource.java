@@ -39,7 +39,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The sales and refunds that a shop has received, whichever wallet service has sent them. */
+/**
+ * A shop's settlement with the issuer: the points that customers have spent at the shop in a period, less refunds. The
+ * rows come from the blocks, so they include payments that other wallet services have sent.
+ */
 @Path("/wallets/{id}")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -50,7 +53,7 @@ public class SettlementResource {
     private static final String FROM = "First day of the asset. Default: the first of the month of `to`";
     private static final String TO = "Last day of the asset. Default: today";
 
-    /** A request waits this long for the tracker, which reads blocks once per second. */
+    /** How long a request waits until the wallet has read the blocks that the node's sums include. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -62,7 +65,11 @@ public class SettlementResource {
     private final Presenter presenter;
 
     SettlementResource(
-            WalletLookup wallets, AssetLookup assetLookup, Assets assets, Settlements settlements, Presenter presenter) {
+            WalletLookup wallets,
+            AssetLookup assetLookup,
+            Assets assets,
+            Settlements settlements,
+            Presenter presenter) {
         this.wallets = wallets;
         this.assetLookup = assetLookup;
         this.assets = assets;
@@ -125,11 +132,18 @@ public class SettlementResource {
         String address = presenter.address(shop.key());
         ShopsPage ledgerSums = ShopSums.fullestPage(assets.askInTurn(
                 node -> node.assetShops(asset.id().toHex(), first.toString(), last.toString(), address, null, 1)));
+        // The settlement compares the wallet's rows with the node's sums, so both must include the same blocks.
         long deadline = System.nanoTime() + MAX_WAIT.toNanos();
         while (settlements.isReading(ledgerSums) && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         return new SettlementPresenter(
-                presenter, address, asset, first, last, settlements.of(shop, asset, first, last, ledgerSums), ledgerSums);
+                presenter,
+                address,
+                asset,
+                first,
+                last,
+                settlements.of(shop, asset, first, last, ledgerSums),
+                ledgerSums);
     }
 }

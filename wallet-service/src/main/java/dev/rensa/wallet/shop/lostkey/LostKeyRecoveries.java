@@ -18,8 +18,8 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.CurrentNetwork;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.order.AssetOrders;
-import dev.rensa.wallet.shop.order.IssuerAccounts;
 import dev.rensa.wallet.shop.order.BackgroundOrders;
+import dev.rensa.wallet.shop.order.IssuerAccounts;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -35,11 +35,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Starts recoveries and carries them out. Thread-safe. */
+/** Starts and continues the recoveries of accounts whose keys are lost. Thread-safe. */
 @Singleton
 public final class LostKeyRecoveries {
 
-    /** Lots of one transaction. Each is an operation, and some room stays for clearing expired ones. */
+    /** Lots per transaction. Each lot needs an operation, and some room stays for clearing expired lots. */
     static final int LOTS_AT_ONCE = 50;
 
     /** The freeze, and enough reclaims for a lot on every possible last day. */
@@ -99,7 +99,7 @@ public final class LostKeyRecoveries {
         }
     }
 
-    /** Orders the freeze. While a recovery of the account is open, a repetition returns that one. */
+    /** Orders the freeze. While the account has an open recovery, a repeated request returns that recovery. */
     public Progress start(AssetDefinition asset, PublicKey holder, PublicKey recipient, String actor) {
         BlockHash network = nodes.requireNetwork().hash();
         Optional<LostKeyRecovery> open = store.findOpen(network, asset.id(), holder);
@@ -161,7 +161,7 @@ public final class LostKeyRecoveries {
                         .toList());
     }
 
-    /** Reads a recovery again, and takes its next step if the last one has ended. */
+    /** Reads a recovery again, and takes the next step if the previous step has ended. */
     public Progress advance(String id) {
         Progress progress = find(id).orElseThrow();
         if (!progress.recovery().isOpen() || progress.awaited().isPresent()) {

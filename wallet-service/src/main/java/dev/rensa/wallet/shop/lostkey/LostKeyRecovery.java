@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The order to freeze an account and to move its lots of one asset.
  *
- * @param wallet the issuer's, which has the transfers
- * @param failure why it ended before all lots had moved
+ * @param wallet the issuer's wallet, which has the transfers
+ * @param failure why the recovery ended before all lots had moved
  */
 public record LostKeyRecovery(
         String id,

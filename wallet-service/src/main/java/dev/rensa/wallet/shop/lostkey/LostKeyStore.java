@@ -18,7 +18,7 @@ public interface LostKeyStore {
 
     Optional<LostKeyRecovery> findOpen(BlockHash network, AssetId asset, PublicKey holder);
 
-    /** Ends it unless it has ended. */
+    /** Ends a recovery that is still open. */
     void end(String id, Transfer.@Nullable Reason failure);
 
     /** Returns open recoveries, and hides them from other calls until a time. */

@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Orders operations on assets for other parts of the wallet, such as a sale. They take the same path as the request of
- * a client, but cannot wait for an approval. Thread-safe.
+ * Orders operations on assets for the shop, for example for a sale. The orders take the same path as the request of a
+ * client, but cannot wait for an approval. Thread-safe.
  */
 @Singleton
 public final class AssetOrders {
@@ -60,7 +60,7 @@ public final class AssetOrders {
         return submitter.accept(prepare(from, operations, memo, idempotencyKey, actor));
     }
 
-    /** The same with rows that are committed together with the transfer. */
+    /** Accepts operations, and commits the companion's rows together with the transfer. */
     public Acceptance order(
             Account from,
             List<AssetOperation> operations,
@@ -71,7 +71,7 @@ public final class AssetOrders {
         return order(prepare(from, operations, memo, idempotencyKey, actor), companion);
     }
 
-    /** The same for an order that is prepared already. */
+    /** Accepts a prepared order, and commits the companion's rows together with the transfer. */
     public Acceptance order(PreparedTransfer prepared, Companion companion) {
         return submitter.accept(new PreparedTransfer(prepared.request().with(companion), prepared.sender()));
     }
@@ -85,7 +85,7 @@ public final class AssetOrders {
         return submitter.acceptWithoutPolicy(new PreparedTransfer(request, paid.sender()));
     }
 
-    /** Reads the ledger for issues that share one transaction without a deadline, and succeed separately. */
+    /** Prepares issues that share one transaction without a deadline, and succeed separately. */
     public PreparedTransfer prepareLines(Account from, List<AssetOperation> issues, String key) {
         return preparer.lines(from, assets.definition(issues.getFirst().asset()), issues, key, Transition.WALLET)
                 .withoutDeadline();
@@ -102,7 +102,7 @@ public final class AssetOrders {
         preparer.requireRules(OperationKind.REFUND);
     }
 
-    /** Reads the ledger for operations whose refunds name their lots already. Those are adjacent, and of one sale. */
+    /** Prepares operations whose refunds name their lots already. The refunds must be adjacent, and of one sale. */
     public PreparedTransfer prepareRefund(
             Account from, List<AssetOperation> plan, String memo, String key, String actor) {
         List<AssetOperation> requested = new ArrayList<>();
@@ -139,7 +139,7 @@ public final class AssetOrders {
         return can;
     }
 
-    /** The last answer of {@link #canRefund}. Only the first call for an asset needs a node. */
+    /** The cached result of {@link #canRefund}. Only the first call for an asset needs a node. */
     public boolean couldRefund(AssetId asset) {
         return Optional.ofNullable(refundable.get(asset)).orElseGet(() -> canRefund(asset));
     }
@@ -149,7 +149,7 @@ public final class AssetOrders {
         return assets.issuer(asset).flatMap(wallets::payingAccount);
     }
 
-    /** Reads the ledger for one operation, and accepts nothing yet. The ledger need not have its asset. */
+    /** Prepares one operation, and accepts nothing yet. The ledger need not have the asset. */
     public PreparedTransfer prepare(
             Account from, AssetDefinition asset, AssetOperation operation, String memo, String key, String actor) {
         AssetDraft draft =
@@ -157,7 +157,7 @@ public final class AssetOrders {
         return preparer.transfer(from, draft, key, actor);
     }
 
-    /** The same for several operations on assets that exist. */
+    /** Prepares several operations on assets that exist. */
     public PreparedTransfer prepare(
             Account from, List<AssetOperation> operations, String memo, String key, String actor) {
         Map<AssetId, AssetDefinition> definitions = new HashMap<>();

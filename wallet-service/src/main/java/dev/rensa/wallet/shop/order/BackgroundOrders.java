@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import org.jboss.logging.Logger;
 
-/** Orders that the wallet places itself, after it has answered the client. Nobody can repeat them but the wallet. */
+/** Places orders after the client has its response. No client repeats these orders, so the shop must retry them. */
 public final class BackgroundOrders {
 
     private static final int SERVER_ERRORS = 500;
@@ -24,7 +24,7 @@ public final class BackgroundOrders {
     /**
      * Places an order with an idempotency key.
      *
-     * @return why it is refused for good; empty if it was accepted, or is to be tried again
+     * @return the reason of a permanent refusal; empty if the order was accepted, or needs a retry
      */
     public static Optional<Transfer.Reason> attempt(String subject, Runnable order) {
         Optional<Transfer.Reason> refusal = refusal(subject, order);
@@ -32,7 +32,7 @@ public final class BackgroundOrders {
         return refusal;
     }
 
-    /** The same for an order that the caller does not give up. */
+    /** Like {@link #attempt} without the log line, for an order that the caller does not give up. */
     public static Optional<Transfer.Reason> refusal(String subject, Runnable order) {
         try {
             order.run();

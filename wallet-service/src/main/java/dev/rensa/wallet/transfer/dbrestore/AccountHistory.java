@@ -22,7 +22,10 @@ import org.jboss.logging.Logger;
 /** Finds a transaction for each used nonce of an account, before that account pays. For the tracker thread. */
 final class AccountHistory implements NonceHistory {
 
-    /** Each later request is compared with all of them, so an account with more waits for its release. */
+    /**
+     * The most forgotten transactions to search, because each later request is compared with all of them. An account
+     * with more waits until an operator releases it.
+     */
     private static final long MAX_TRANSACTIONS = 100_000;
 
     private static final Logger LOG = Logger.getLogger(AccountHistory.class);

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Handles the unsigned transfers of a restored backup. They are held, because the original wallet may have paid them
- * since. Thread-safe.
+ * Restores a backup, and later releases its unsigned transfers. Those transfers are held, because the original wallet
+ * may have paid them since the backup. Thread-safe.
  */
 public final class BackupRestore {
 
@@ -109,7 +109,7 @@ public final class BackupRestore {
         });
     }
 
-    /** Lets the accounts pay whose earlier transactions are missing. Returns the number of transfers that waited for that. */
+    /** Lets accounts pay although their earlier transactions are missing. Returns the number of waiting transfers. */
     private int releaseAccounts(WriterState state, BlockHash network) {
         int waiting = store.waitingFor(network, Transfer.UNEXPLAINED_NONCES);
         if (waiting > 0 || state.open().hasUnexplainedNonces()) {

@@ -21,9 +21,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an idle network produce the block that the {@link RecoveryPhase} waits for. A plain payment does that itself. A
- * sale or refund cannot, because a stale node would let it be planned differently from its forgotten transaction.
- * Thread-safe.
+ * Makes an idle network produce the block that the {@link RecoveryPhase} waits for. A plain payment causes a block by
+ * itself. A sale or refund must wait for the block, because a stale node could make its plan differ from its forgotten
+ * transaction. Thread-safe.
  */
 public final class BlockTrigger {
 
@@ -32,7 +32,9 @@ public final class BlockTrigger {
     private final Outbox outbox;
     private final Nodes nodes;
 
-    /** One transaction per phase is enough, because it has no deadline. Written by the writer thread. */
+    /**
+     * One transaction per generation is enough, because the transaction never expires. Written by the writer thread.
+     */
     private volatile @Nullable Sent sent;
 
     private record Sent(long generation, TransferId filler) {}
@@ -48,7 +50,7 @@ public final class BlockTrigger {
      * Like {@link RecoveryPhase#require(RecoveryNeed)}. If only a new block is missing, it first sends a transaction without
      * operations.
      *
-     * @param sender an account that the ledger knows; asked only then
+     * @param sender an account that the ledger knows; called only if the transaction is needed
      */
     public void require(RecoveryNeed need, Supplier<Optional<Account>> sender) {
         phase.require(() -> {
@@ -57,7 +59,7 @@ public final class BlockTrigger {
         });
     }
 
-    /** Sends that transaction if it is needed, and does not wait for its block. */
+    /** Sends an empty transaction if the phase waits only for a new block. Does not wait for the block. */
     public void ask(Supplier<Optional<Account>> sender) {
         RecoveryPhase.State now = phase.state();
         if (now.waitsOnlyForNewBlock()
@@ -67,7 +69,7 @@ public final class BlockTrigger {
         }
     }
 
-    /** The transfer that was sent since a load. Its block is new, whatever the clocks say. */
+    /** The empty transfer that was sent in a generation of the phase. Its block is new, whatever the clocks say. */
     public Optional<TransferId> fillerOf(long generation) {
         return Optional.ofNullable(sent)
                 .filter(it -> it.generation() == generation)

@@ -5,7 +5,7 @@ import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.io.Serial;
 import java.util.concurrent.CompletableFuture;
 
-/** A comparison with forgotten transactions runs in the background. Its caller asks again when it has ended. */
+/** A comparison with forgotten transactions runs in the background. The caller retries after the comparison. */
 final class ComparisonPendingException extends Exception {
 
     @Serial

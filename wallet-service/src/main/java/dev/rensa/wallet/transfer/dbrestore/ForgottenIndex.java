@@ -27,12 +27,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the writer keeps in memory about forgotten transactions. It outlasts a {@link WriterState}, because a refused commit
- * must not cost the time to build it again. Owned by the writer thread.
+ * The writer's cache of forgotten transactions. The cache outlasts a {@link WriterState}, because a refused commit must
+ * not cause an expensive rebuild. Owned by the writer thread.
  */
 final class ForgottenIndex {
 
-    /** So many transactions with one recipient are read and signed again for a request. More are searched by its mark. */
+    /**
+     * Up to this many transactions to one recipient are read from the database for each request. Above that, {@link
+     * ForgottenSignatures} searches in memory.
+     */
     private static final int MAX_READ = 4;
 
     private final ForgottenStore store;
@@ -43,7 +46,7 @@ final class ForgottenIndex {
     private final Task task;
     private final BackgroundQueue nonceReads;
 
-    /** Other threads remove from it. */
+    /** Senders that wait for a background search. The background threads remove them. */
     private final Set<PublicKey> waiting = ConcurrentHashMap.newKeySet();
 
     private final Map<WalletId, ForgottenSignatures> wallets = new HashMap<>();
@@ -130,7 +133,10 @@ final class ForgottenIndex {
                 : CompletableFuture.completedFuture(read.get());
     }
 
-    /** Spares a sender's transfers the wait for the tracker's next round. After a failure they wait for that round. */
+    /**
+     * Resumes a sender's transfers as soon as a search ends. After a failed search they wait for the tracker's next
+     * round.
+     */
     void resumeAfter(ComparisonPendingException pending, PublicKey sender, Consumer<PublicKey> resume) {
         if (waiting.add(sender)) {
             var _ = pending.work().whenComplete((_, failure) -> {

@@ -34,19 +34,19 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the forgotten transactions of one wallet that were signed with a mark. A signature shows its mark only when it is
- * tried, so the work grows with their number. The writer thread owns this object, and leaves all but short work to the
- * wallet's own background queues.
+ * Finds the forgotten transactions of one wallet that were signed with a given mark. A mark cannot be read from a
+ * signature, but only tested against it, so each search tests all candidates. The writer thread owns this object, and
+ * passes long searches to the wallet's own background queues.
  */
 final class ForgottenSignatures {
 
-    /** So many trials cost the writer about as much as two signatures. */
+    /** The most signatures that the writer tests itself. They cost about as much as signing twice. */
     static final int MAX_INLINE = 256;
 
-    /** Results of the background that are kept. The lines of the largest payout must fit. */
+    /** The size of the cache of search results. The lines of the largest payout must fit. */
     private static final int MAX_CACHED_RESULTS = 20_000;
 
-    /** Searches that may wait, some seconds of work. In a longer queue, each would end after its request has given up. */
+    /** The most queued searches, which are some seconds of work. In a longer queue, requests would time out first. */
     private static final int MAX_QUEUED = 256;
 
     private static final Wait SEARCH =
@@ -55,10 +55,10 @@ final class ForgottenSignatures {
     private static final Wait FAILED_LOAD =
             new Wait(Dependency.PROCESS, "the payments that the database has lost cannot be read; the log says why");
 
-    /** Transactions that are in memory together. */
+    /** Transactions that one query loads. */
     private static final int PAGE = 500;
 
-    /** Recipients share so many lists, because a list for each would double the memory. */
+    /** The number of hash buckets for recipients. One list per recipient would double the memory. */
     private static final int GROUPS = 4_096;
 
     private static final RateLimitedLog LOG = new RateLimitedLog(Logger.getLogger(ForgottenSignatures.class), 1);
@@ -77,19 +77,19 @@ final class ForgottenSignatures {
     private Snapshot latest = new Snapshot(Map.of());
     private CompletableFuture<Snapshot> loading = CompletableFuture.completedFuture(latest);
 
-    /** Open from a failed load until a successful one. */
+    /** Incomplete from a failed load until the next successful load. */
     private CompletableFuture<Boolean> repair = CompletableFuture.completedFuture(true);
 
-    /** Of {@link #latest}, oldest first. */
+    /** The cache of results for {@link #latest}, oldest first. */
     private final LinkedHashMap<Query, CompletableFuture<List<Signed>>> results = new LinkedHashMap<>();
 
-    /** It has only the hash code of its counterparty. */
+    /** The signature of a forgotten transaction. {@code party} is only the hash code of the counterparty. */
     private record Signed(TransactionId id, int party, AuxiliaryCheck.Fingerprint fingerprint) {}
 
-    /** Without a group, it concerns all signatures. */
+    /** A search for a mark in one group of recipients, or without a group in all signatures. */
     private record Query(Hash mark, @Nullable Integer group) {}
 
-    /** The signatures at one moment. It never changes, and keeps those that were recognised since. */
+    /** The signatures at one moment. A snapshot is immutable, so it keeps transactions that were recognised since. */
     private static final class Snapshot {
 
         final Map<Account, List<Signed>> all;
@@ -122,7 +122,7 @@ final class ForgottenSignatures {
         isOutdated = true;
     }
 
-    /** Repeats a load that has failed, and reports it until one succeeds. Requests are refused meanwhile. */
+    /** Retries a failed load, and reports the failure until a load succeeds. Requests are refused meanwhile. */
     void repeatFailedLoad() {
         if (loading.isCompletedExceptionally()) {
             if (repair.isDone()) {
@@ -148,7 +148,7 @@ final class ForgottenSignatures {
     }
 
     /**
-     * The same for the transactions with one counterparty.
+     * Searches only the transactions with one counterparty.
      *
      * @param needsAllLater whether the caller will ask for all transactions too, so that one long search serves both
      */
@@ -228,13 +228,12 @@ final class ForgottenSignatures {
     private boolean hasMany() {
         int count = 0;
         for (int i = 0; i < accounts.size() && count <= MAX_INLINE; i++) {
-            count +=
-                    store.idsOf(network, accounts.get(i).key(), MAX_INLINE + 1).size();
+            count += store.idsOf(network, accounts.get(i).key(), MAX_INLINE + 1).size();
         }
         return count > MAX_INLINE;
     }
 
-    /** Returns the earlier snapshot if that lacks nothing, so that its results stay. On any thread. */
+    /** Returns the earlier snapshot if no transaction was added, so that cached results stay valid. On any thread. */
     private Snapshot load(List<Account> senders, Snapshot earlier) {
         Map<Account, List<Signed>> all = new HashMap<>();
         boolean hasGrown = !earlier.all.keySet().equals(Set.copyOf(senders));
@@ -258,7 +257,7 @@ final class ForgottenSignatures {
         return hasGrown ? new Snapshot(all) : earlier;
     }
 
-    /** The next question repeats work that has failed. */
+    /** The next query retries failed work. */
     private <T> CompletableFuture<T> inBackground(Supplier<T> work) {
         Collections.rotate(background, 1);
         CompletableFuture<T> result = background.getFirst().add(() -> {

@@ -14,17 +14,20 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The forgotten transactions as a list of work: each is searched once for a sale. Safe for threads and replicas. */
+/**
+ * Stores the forgotten transactions, and an operator's release of accounts. The shop also uses the transactions as a
+ * work queue: it examines each transaction once for a sale. Safe for threads and replicas.
+ */
 public interface ForgottenStore {
 
-    /** Whether the database has any. Concurrent calls share a query. */
+    /** Whether the database has any forgotten transaction. Concurrent calls share a query. */
     boolean exist(BlockHash network);
 
     long unexamined(BlockHash network);
 
     List<Transaction> listUnexamined(BlockHash network);
 
-    /** Whether one that is not examined yet has this sender or counterparty. */
+    /** Whether an unexamined transaction has this sender or counterparty. */
     boolean hasUnexamined(BlockHash network, PublicKey account);
 
     /** Returns transactions that are not examined yet, and hides them from other calls until a time. */
@@ -64,7 +67,7 @@ public interface ForgottenStore {
     /** Whether the operator has let this account pay although the wallet lacks some of its transactions. */
     boolean isReleased(BlockHash network, PublicKey sender);
 
-    /** Releases the accounts that exist at a time, and customers who return later. Null takes that back. */
+    /** Releases the accounts that exist at a time, and customers who return later. Null revokes the release. */
     void setReleased(BlockHash network, @Nullable Long atMillis);
 
     /** The number of unsigned transfers of all replicas that wait for a reason. */

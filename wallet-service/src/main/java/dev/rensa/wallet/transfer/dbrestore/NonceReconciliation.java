@@ -57,10 +57,10 @@ final class NonceReconciliation implements NonceMismatch {
     /** A search in older blocks has found the transactions of lower nonces. */
     private long foundBelow;
 
-    /** A read of the nonces of the account's forgotten transactions. It serves one check. */
+    /** The pending read of the nonces of the account's forgotten transactions. Each read serves one check. */
     private @Nullable CompletableFuture<Set<Long>> reading;
 
-    /** The result of the last check that did not wait for that read. */
+    /** The nonce to search, from the last check that did not wait for {@link #reading}. */
     private OptionalLong searched = OptionalLong.empty();
 
     NonceReconciliation(ChainStore chainStore, ForgottenStore store, ForgottenIndex index) {
@@ -70,7 +70,8 @@ final class NonceReconciliation implements NonceMismatch {
     }
 
     @Override
-    public OptionalLong check(WriterState state, PublicKey sender, AccountView view, BooleanSupplier mayPayWithoutHistory) {
+    public OptionalLong check(
+            WriterState state, PublicKey sender, AccountView view, BooleanSupplier mayPayWithoutHistory) {
         AccountQueue queue = state.open().queue(sender);
         BlockHash network = state.journal().network();
         AccountView covered = chainStore.covers(network, view)
@@ -126,8 +127,8 @@ final class NonceReconciliation implements NonceMismatch {
     }
 
     /**
-     * Absent while the forgotten transactions are being read. The account paid its last final transfer when all lower nonces
-     * were explained.
+     * The used nonces without a known transaction; absent while the forgotten transactions are being read. Nonces below
+     * the account's last final transfer need no check, because they were explained before that transfer was signed.
      */
     private Optional<LongStream> unexplained(WriterState state, PublicKey sender, AccountView view) {
         BlockHash network = state.journal().network();

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Reads the chain backwards to find the transaction that has used a nonce. The wallet needs that after an import of
- * keys, and after it has skipped blocks. The sender's forgotten transactions on the way are stored.
+ * Reads the chain backwards to find the transaction that has used a nonce. The wallet searches after an import of keys,
+ * and after it has skipped blocks. The search stores each forgotten transaction of the sender that it passes.
  *
  * <p>The blocks are read in the background, so that new blocks do not wait. The tracker thread owns this object and
  * stores the results, so that no write can cross a restore.
@@ -32,16 +32,16 @@ final class NonceSearch {
 
     private static final int BLOCKS_PER_STEP = 200;
 
-    /** After so many steps the next search has its turn, and a failure loses no more. */
+    /** The most steps of one background read. Another search then has its turn, and a failure loses only this read. */
     private static final int STEPS_PER_READ = 50;
 
-    /** Reads that may be under way, and that one check may begin. */
+    /** The most concurrent reads, and the most reads that one check begins. */
     private static final int MAX_READS = 10;
 
-    /** Transactions that one check stores, while payments wait for the database. A read ends when it has as many. */
+    /** The most transactions that one read collects and one check stores, because payments wait for that write. */
     private static final int MAX_STORED = 2_000;
 
-    /** What is in memory together. */
+    /** The most bytes of blocks that a read holds in memory. */
     private static final long MAX_BYTES = 4 * 1024 * 1024;
 
     private record Wanted(PublicKey sender, long nonce) {}
@@ -52,7 +52,7 @@ final class NonceSearch {
      * The result of a read.
      *
      * @param unstored the sender's transactions. The tracker thread removes those that it has stored
-     * @param latest the one with the highest nonce up to the wanted nonce
+     * @param latest the transaction with the highest nonce up to the wanted nonce
      */
     private record Read(long lowest, List<Sent> unstored, Optional<Transaction> latest) {
 
@@ -89,16 +89,16 @@ final class NonceSearch {
         stored = 0;
     }
 
-    /** Forgets all other senders. */
+    /** Ends the searches of all other senders. */
     void retain(List<PublicKey> senders) {
         positions.keySet().removeIf(each -> !senders.contains(each.sender()));
         reads.keySet().removeIf(each -> !senders.contains(each.sender()));
     }
 
     /**
-     * Empty while it is not found.
+     * Continues a search. The result is empty until the transaction is found.
      *
-     * @throws UnknownHistoryException if it may be in a block that no node has
+     * @throws UnknownHistoryException if the transaction may be in a block that no node has
      */
     Optional<Transaction> find(PublicKey sender, long nonce, CanonicalChain chain, long highest) {
         Wanted wanted = new Wanted(sender, nonce);
@@ -133,7 +133,9 @@ final class NonceSearch {
                 && reads.values().stream().filter(each -> !each.isDone()).count() < MAX_READS;
     }
 
-    /** The highest nonces come first. So the wanted nonce stays unexplained until all later ones are stored. */
+    /**
+     * Stores the highest nonces first, so the wanted nonce stays unexplained until all later transactions are stored.
+     */
     private void storeSome(List<Sent> unstored) {
         List<Sent> some = unstored.subList(Math.max(0, unstored.size() - (MAX_STORED - stored)), unstored.size());
         stored += some.size();

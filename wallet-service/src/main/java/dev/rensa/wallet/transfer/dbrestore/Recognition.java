@@ -35,12 +35,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Recognises requests in the forgotten transactions of their accounts: in those that paid them, and in those that ended
- * them unpaid. It costs nothing for an account without such transactions. Owned by the writer thread.
+ * Finds the forgotten transaction that has paid a request, or that has ended the request unpaid. An account without
+ * forgotten transactions causes no work. Owned by the writer thread.
  */
 final class Recognition {
 
-    /** Transfers of a sender that are examined behind one that waits for the background. The rest waits unexamined. */
+    /** The most transfers of a sender that are examined behind a transfer whose background search is pending. */
     private static final int MAX_AHEAD = 1_000;
 
     private final BlockHash network;
@@ -89,7 +89,7 @@ final class Recognition {
         return keys.compare(unmatched) == ForgottenMatch.Other.KEY_USED;
     }
 
-    /** A filler has the mark of the request that it ends. */
+    /** A gap filler is left out, because it has the mark of the request that it ends. */
     private boolean hasKeyToCompare(Transfer transfer) {
         return index.signaturesOf(transfer.wallet()) != null
                 && !transfer.isGapFiller()
@@ -97,7 +97,7 @@ final class Recognition {
                 && !matcher.mayReuseKey(transfer);
     }
 
-    /** A request without a key has a mark of its own. */
+    /** A request without an idempotency key has a mark that no repetition can have. */
     private static boolean isRepeatable(Transfer transfer) {
         return !Marks.of(transfer.wallet(), null, transfer.id())
                 .equals(transfer.request().mark());
@@ -126,7 +126,7 @@ final class Recognition {
             return found.containsKey(transfer.id()) || undecided.contains(transfer.id());
         }
 
-        /** A found transaction may lack some lines of its transfer. */
+        /** The matching transaction may lack some lines of the transfer. */
         boolean isPaidInFull(Transfer transfer) {
             Transaction paid = found.get(transfer.id());
             return (paid instanceof AssetTransaction it && transfer.order() instanceof Order.Assets order)
@@ -170,7 +170,7 @@ final class Recognition {
                 .collect(Collectors.groupingBy(Transfer::sender));
     }
 
-    /** Gives each transfer the first forgotten transaction that fits it, among those with some counterparties. */
+    /** Matches each transfer with the first fitting forgotten transaction to one of the given counterparties. */
     private void match(
             PublicKey sender,
             List<Transfer> own,
@@ -240,7 +240,10 @@ final class Recognition {
                 .signedWith(Objects.requireNonNull(transfer.request().mark()), party, needsAllLater);
     }
 
-    /** A new request names the present id of its sale. One from before a restore may name an id that was renewed since. */
+    /**
+     * A new refund must name the present id of its sale. A refund from before a restore may name an id that has been
+     * renewed since.
+     */
     private boolean hasContent(Transfer transfer, Transaction transaction) {
         if (!transfer.isPaidBy(transaction)) {
             return false;
@@ -255,7 +258,9 @@ final class Recognition {
                 && (signer.isSignedFor(transfer, transaction) || paysUnmarked(transaction, transfer));
     }
 
-    /** A signed transfer can still be paid if another nonce than its own was used up. */
+    /**
+     * Whether a transaction cancels a transfer. For a signed transfer, only a cancellation with the same nonce counts.
+     */
     private boolean ends(Transaction transaction, Transfer transfer) {
         Transaction signed = transfer.transaction();
         return (signed == null || signed.nonce() == transaction.nonce())
@@ -297,7 +302,9 @@ final class Recognition {
         return result;
     }
 
-    /** The lines of a payout share their result. Its earlier lines count too, because they may have left the queue. */
+    /**
+     * The lines of a payout share one result. Earlier lines of the payout count too, also if they have left the queue.
+     */
     private void compareKeys(List<Transfer> unmatched, Map<TransferId, ForgottenMatch> result) {
         Map<TransferId, TransferId> payouts = transfers.payoutsOf(unmatched.stream()
                 .filter(each -> each.request().idempotencyKey() == null)

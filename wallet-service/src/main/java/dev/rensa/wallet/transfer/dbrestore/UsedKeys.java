@@ -15,7 +15,7 @@ import java.util.function.BiPredicate;
  */
 final class UsedKeys {
 
-    /** Lines are signed in their order, so a changed payout differs at one of the first that are not recognised. */
+    /** Lines are signed in their order, so a changed payout differs within its first unrecognised lines. */
     static final int MAX_LINES = 8;
 
     private final ForgottenIndex index;

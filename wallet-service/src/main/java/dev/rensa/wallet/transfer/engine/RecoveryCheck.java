@@ -34,7 +34,7 @@ final class RecoveryCheck {
     private final Backlog unexamined = new Backlog();
     private Generation generation = new Generation(-1, 0);
 
-    /** What is known since the database may have gone back. */
+    /** What the rounds have learned in one generation of the phase, since the database may last have gone back. */
     private static final class Generation {
         final long number;
         final long atMillis;
@@ -42,7 +42,7 @@ final class RecoveryCheck {
         /** The first ledger time that an own node has reported. A test network's time is ahead of the wallet's. */
         long ledgerMillis = UNKNOWN;
 
-        /** No block above this height is older than the load. */
+        /** All blocks above this height were made after the generation began. */
         long lastHeight = UNKNOWN;
 
         boolean hasReachedTip;
@@ -55,7 +55,7 @@ final class RecoveryCheck {
         }
     }
 
-    /** Counts the rounds in which some work has not changed. */
+    /** Counts the rounds in which a backlog has kept its size. */
     private static final class Backlog {
         private long size;
 
@@ -98,7 +98,7 @@ final class RecoveryCheck {
         phase.update(now, waits, now.debtors());
     }
 
-    /** Whether forgotten sales cannot return. */
+    /** Whether the restore of forgotten sales makes no progress. */
     boolean hasStuckSales() {
         return unexamined.isStuck();
     }
@@ -154,7 +154,10 @@ final class RecoveryCheck {
         return EnumSet.of(generation.hasReachedTip ? RecoveryWait.NEW_BLOCK : RecoveryWait.BLOCKS);
     }
 
-    /** The replica that stores the blocks may always be a little behind this one, so the first such height stays. */
+    /**
+     * Notes that the follower has reached the node's tip. The first such height stays the target, because the replica
+     * that stores the blocks may always lag a little behind this replica.
+     */
     private void reach(Round round, StatusView tip) {
         generation.hasReachedTip = true;
         generation.lastHeight = Math.min(generation.lastHeight, currentHeight(round, tip));
@@ -162,7 +165,11 @@ final class RecoveryCheck {
                 && store.covers(round.network().hash(), generation.lastHeight);
     }
 
-    /** A node that went back with the database is ready too. A miner even makes new blocks alone, so those prove nothing. */
+    /**
+     * The height of the whole network, or {@link #UNKNOWN}. Readiness does not prove that a node is current, because a
+     * node that went back with the database is ready too. A miner makes new blocks alone, so on proof of work the
+     * wallet can only take the node's height.
+     */
     private long currentHeight(Round round, StatusView tip) {
         if (!round.network().isQuorum()) {
             return tip.height();

@@ -15,7 +15,7 @@ import org.jboss.logging.Logger;
  */
 final class ChainResetDetector {
 
-    /** A chain that shares nothing with one of fewer blocks than this may just have been reset. */
+    /** Below this height, a chain without a shared block may come from a reorganisation instead of a reset. */
     private static final int MIN_HEIGHT = 10;
 
     /** Number of consecutive rounds, each at least one second, that must see only the new chain to confirm a reset. */
@@ -88,7 +88,7 @@ final class ChainResetDetector {
         return height < MIN_HEIGHT;
     }
 
-    /** The chain that is followed was seen. */
+    /** Restarts all counts, because a node has shown the followed chain. */
     void clear() {
         rounds = 0;
         shorterRounds = 0;

@@ -16,7 +16,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Keeps a wallet with final payments on its ledger. Validators that have lost their volumes can begin a second ledger
- * with the same genesis. A restored ledger shares a block with the wallet, and a second one shares none.
+ * with the same genesis. A restored ledger shares a block with the wallet, and a second ledger shares none.
  * Thread-safe.
  */
 public final class LedgerGuard implements LedgerCheck {
@@ -42,7 +42,7 @@ public final class LedgerGuard implements LedgerCheck {
                         .isPresent();
     }
 
-    /** Idempotency keys count per network, so a repeated request would be paid again on another one. */
+    /** Idempotency keys count per network, so a repeated request would be paid again on another network. */
     @Override
     public boolean admits(BlockHash network) {
         return store.served()
@@ -51,7 +51,9 @@ public final class LedgerGuard implements LedgerCheck {
                 .isEmpty();
     }
 
-    /** Searches by halves between the headers that the node has deleted and those that differ. */
+    /**
+     * Finds a shared block by binary search, above the headers that the node has pruned and below those that differ.
+     */
     @Override
     public Verdict judge(Network network, Node node, long nodeHeight) {
         if (network.development()) {
@@ -89,7 +91,7 @@ public final class LedgerGuard implements LedgerCheck {
         return differs || hasDeleted ? Verdict.OTHER : Verdict.UNPROVEN;
     }
 
-    /** A node never deletes an account's nonce, so it still shows that a final transfer is missing. */
+    /** Pruning keeps an account's nonce, so the nonce still shows whether a final transfer is missing. */
     private boolean hasUsedNonces(Network network, Node node, long nodeHeight) {
         return chainStore.latestNonces(network.hash(), nodeHeight).entrySet().stream()
                 .allMatch(used -> {
@@ -105,7 +107,7 @@ public final class LedgerGuard implements LedgerCheck {
                 .orElse(0L);
     }
 
-    /** The wallet keeps only the first and the latest blocks. Its payments name some between them. */
+    /** The wallet keeps only the first and the latest blocks. Stored payments name some blocks in between. */
     private FollowedBlock knownUpTo(BlockHash network, long height) {
         FollowedBlock followed = chainStore.followedUpTo(network, height).orElse(new FollowedBlock(0, network));
         return followed.height() == height

@@ -14,7 +14,7 @@ public interface LedgerStore {
 
     void setServed(Optional<BlockHash> network);
 
-    /** Whether the nodes had another ledger, and none has shown a block of the wallet's since. */
+    /** Whether the nodes had another ledger, and no node has shown a block of the wallet's ledger since. */
     boolean isDisputed(BlockHash network);
 
     /** Writes only if the value changes. */
@@ -23,6 +23,6 @@ public interface LedgerStore {
     /** Whether another process uses the database. */
     boolean hasReplicaBesides(ReplicaId own);
 
-    /** The final transfers of a former chain that has returned without them. It may read all transfers. */
+    /** The final transfers that are missing on a former chain which has returned. May scan all transfers. */
     List<Transfer> missingAfterReturn(BlockHash network);
 }

@@ -51,7 +51,7 @@ public final class LostTransferCheck {
     }
 
     /**
-     * Checks the senders that need it. A sender that cannot be decided yet is checked again in the next round.
+     * Checks the senders that this replica has taken over. An undecided sender is checked again in the next round.
      *
      * @return whether no lost transfer is known to be still stored as final
      */
@@ -105,7 +105,10 @@ public final class LostTransferCheck {
         return follower.hasFollowed(block.height(), block.hash().toHex()) || chain.has(block);
     }
 
-    /** Goes down from the highest nonce to the first transfer that the chain has. Absent if the node may just lag. */
+    /**
+     * A sender's lost transfers, from the highest nonce down to the first transfer that the chain has. Absent if the
+     * node may only lag.
+     */
     private Optional<List<Transfer>> lostOf(PublicKey sender, CanonicalChain chain, ChainFollower follower) {
         List<Transfer> lost = new ArrayList<>();
         long below = Long.MAX_VALUE;

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks whether the chain has the sales of a lost refund. The ledger does not check that, so a refund without its sale
- * would create points. Thread-safe.
+ * Checks whether the chain has the sales of a lost refund. The ledger accepts a refund without its sale, and such a
+ * refund would create points. Thread-safe.
  */
 public final class RefundedSales {
 
@@ -32,11 +32,11 @@ public final class RefundedSales {
     /**
      * A sale that is not known to be in a block.
      *
-     * @param isGivenUp whether this wallet has ended or cancelled it
+     * @param isGivenUp whether this wallet has ended or cancelled the sale
      */
     record Missing(TransactionId sale, boolean isGivenUp) {}
 
-    /** One of the missing sales that a transfer refunds. One that is given up comes first. */
+    /** A missing sale that a transfer refunds, preferably a sale that is given up. */
     Optional<Missing> missing(Transfer lost, CanonicalChain chain) {
         return lost.paidOperations().stream()
                 .filter(Refund.class::isInstance)

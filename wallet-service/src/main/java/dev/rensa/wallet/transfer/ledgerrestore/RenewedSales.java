@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lets refunds and revocations name the transaction that the ledger has. A lost payment gets another id when it is
- * signed again, and nobody could connect the old id with it. Thread-safe.
+ * Lets refunds and revocations name the transaction that the ledger has. A lost sale gets a new transaction id when it
+ * is signed again, and the old id then leads nowhere. Thread-safe.
  */
 public final class RenewedSales implements SaleRenewal {
 

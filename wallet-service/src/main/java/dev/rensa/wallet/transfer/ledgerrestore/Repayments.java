@@ -52,10 +52,10 @@ import org.jboss.logging.Logger;
 public final class Repayments implements LostPayments {
     private static final Logger LOG = Logger.getLogger(Repayments.class);
 
-    /** How long a refused transfer waits for the lost payments of other programs. Its account waits with it. */
+    /** How long a refused transfer waits for the lost payments of other programs. The whole account waits meanwhile. */
     static final Duration PATIENCE = Duration.ofHours(1);
 
-    /** A new signature is valid for so long, and is then renewed again. */
+    /** How long a new signature is valid before the wallet renews it again. */
     private static final Duration VALID_FOR = Duration.ofHours(1);
 
     private static final int VALID_BLOCKS = 10_000;
@@ -72,7 +72,7 @@ public final class Repayments implements LostPayments {
     private final Nodes nodes;
     private final Clock clock;
 
-    /** When each was first seen lost. A restart only makes the wallet wait longer. */
+    /** When each transfer was first seen to be lost. A restart only makes the wallet wait longer. */
     private final Map<TransferId, Long> sinceMillis = new HashMap<>();
 
     private ReplayOrder order = new ReplayOrder(List.of());
@@ -82,7 +82,7 @@ public final class Repayments implements LostPayments {
     /** Whether all replicas have reopened their lost transfers. The replay order is incomplete before that. */
     private boolean areAllReopened;
 
-    /** Whether this round's figures are an own node's. Other figures give up no transfer. */
+    /** Whether this round's node is an own node. The answers of other nodes never cause a transfer to be given up. */
     private boolean isTrusted;
 
     public Repayments(
@@ -181,7 +181,7 @@ public final class Repayments implements LostPayments {
         return deferred;
     }
 
-    /** A transfer that was never final could spend what a lost one needs. */
+    /** A transfer that was never final could spend the funds that a lost transfer needs. */
     private boolean mayOvertake(Transfer transfer) {
         return !isListed(transfer) && !transfer.isGapFiller() && !transfer.isBeingCancelled();
     }
@@ -205,13 +205,16 @@ public final class Repayments implements LostPayments {
         };
     }
 
-    /** A deadline moves by whole seconds, because its milliseconds can name the requester. */
+    /** A deadline moves by whole seconds, because its milliseconds can identify the till. */
     private static long laterDeadline(Order.Assets order, long ledgerMillis) {
         long latest = ledgerMillis + VALID_FOR.toMillis();
         return latest - Math.floorMod(latest - order.operations().validUntilMillis(), 1_000);
     }
 
-    /** Coins wait while their transaction is valid, because their account cannot pay anything else meanwhile. */
+    /**
+     * Why a transfer can never be paid again. A coin transfer waits while its transaction is valid, because the account
+     * cannot pay anything else meanwhile.
+     */
     private Optional<String> obstacle(Transfer transfer, AccountView view, long ledgerMillis) {
         Transaction transaction = Objects.requireNonNull(transfer.transaction());
         return switch (transfer.order()) {

@@ -21,10 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says which lost transfers must wait for others. Most need not: the ledger refuses a payment that comes too early, and
- * accepts it later. Only a freeze, a reclaim and a revocation take something from another sender's account. They and the
- * other operations on that account therefore keep the order of their lost blocks. So do a hand-over and the operations
- * that need the issuer, because a guardian takes those rights from another sender.
+ * Says which lost transfers must wait for other lost transfers. Most need not wait: the ledger refuses a payment that
+ * comes too early, and accepts the payment later. Only a freeze, a reclaim and a revocation take something from another
+ * sender's account. These operations, and all other operations on that account, therefore keep the order of their lost
+ * blocks. A hand-over and the operations of an issuer keep their order too, because a guardian can take the issuer's
+ * rights from another sender.
  */
 public final class ReplayOrder {
     /** Stands for the issuer's rights, whoever has them. No account has this key. */
@@ -37,13 +38,13 @@ public final class ReplayOrder {
             OperationKind.CLEAR,
             OperationKind.CERTIFY);
 
-    /** A transfer waits only for lower ranks. Ranks never fall with the nonce, so no transfers wait in a circle. */
+    /** A transfer waits only for lower ranks. A higher nonce never has a lower rank, so no deadlock is possible. */
     private final Map<TransferId, Long> ranks = new HashMap<>();
 
     private final Map<StandingKey, Long> firstControl = new HashMap<>();
     private final Map<StandingKey, Long> firstUse = new HashMap<>();
 
-    /** The lowest rank of coins, and that of assets. */
+    /** The lowest rank among coin transfers, and the lowest rank among asset transfers. */
     private final Map<Class<? extends Order>, Long> firstOfKind = new HashMap<>();
 
     public ReplayOrder(List<LostTransfer> lost) {
@@ -82,7 +83,7 @@ public final class ReplayOrder {
                 || used(transfer).anyMatch(key -> firstControl.getOrDefault(key, rank) < rank);
     }
 
-    /** Whether no lost transfer is left that could give this one what it lacks. */
+    /** Whether no earlier lost transfer is left that could supply the funds of this transfer. */
     boolean isFirst(Transfer transfer) {
         long rank = rankOf(transfer);
         return firstOfKind.getOrDefault(transfer.order().getClass(), rank) == rank;

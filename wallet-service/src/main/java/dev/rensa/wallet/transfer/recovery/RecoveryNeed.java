@@ -15,11 +15,13 @@ import java.util.Set;
 public enum RecoveryNeed {
     /** Relying on the stored transactions: for a further nonce, or to end a transfer unpaid. */
     COMPLETE_HISTORY,
-    /** Sending signed transfers that are not lost ones. */
+    /** Submitting signed transfers, except those that the ledger has lost. */
     SUBMISSION,
-    /** Signing an account's next nonce. If a hidden transaction has that nonce, the ledger refuses the new one. */
+    /**
+     * Signing an account's next nonce. If an unread transaction has that nonce, the ledger refuses the new transaction.
+     */
     NEXT_NONCE,
-    /** Refusing a request for the state of its account. */
+    /** Refusing a request because of the state of its account, for example for a lack of funds. */
     REFUSAL,
     /** Saying that a sale, a refund or a payment does not exist, and answering a request for a sale. */
     NOT_FOUND,

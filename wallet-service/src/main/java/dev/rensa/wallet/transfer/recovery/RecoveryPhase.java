@@ -14,8 +14,9 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * The time in which the wallet does not know its past. It begins at each start, restore and failed commit, because the
- * database may have gone back. It also lasts while the ledger lacks final payments. Thread-safe.
+ * The time in which the wallet compares its database with the ledger. The phase begins at each start, restore and
+ * failed commit, because the database may have gone back. The phase also lasts while the ledger lacks final payments.
+ * Thread-safe.
  */
 public final class RecoveryPhase {
 
@@ -32,7 +33,7 @@ public final class RecoveryPhase {
      *
      * @param generation counts how often the database may have gone back
      * @param sinceMillis when the phase began
-     * @param waits empty if it is over
+     * @param waits empty if the phase is over
      * @param debtors accounts from which a lost transfer has yet to take something. They wait also after the phase
      */
     public record State(long generation, long sinceMillis, Set<RecoveryWait> waits, Set<PublicKey> debtors) {
@@ -45,7 +46,7 @@ public final class RecoveryPhase {
     /**
      * Begins the first phase.
      *
-     * @param maxWait how long a request waits for it
+     * @param maxWait how long a request waits for the phase
      */
     public RecoveryPhase(LeaseStore leases, Duration maxWait, Clock clock) {
         this.leases = leases;
@@ -85,17 +86,17 @@ public final class RecoveryPhase {
         return need.isMetDespite(state.waits());
     }
 
-    /** Waits briefly for the phase, and then refuses with {@code busy}. Never call it on the writer thread. */
+    /** Waits briefly until the need is met, and refuses with {@code busy} otherwise. Not for the writer thread. */
     public void require(RecoveryNeed need) {
         require(() -> allows(need));
     }
 
-    /** The same for the past of one account. */
+    /** Waits briefly for a condition about one account, and refuses with {@code busy} otherwise. */
     public void require(BooleanSupplier isKnown) {
         requireNow(await(isKnown));
     }
 
-    /** Looks for something that the database may have lost. The result is empty only after the phase. */
+    /** Looks up a row that the database may have lost. The result is empty only if the row really does not exist. */
     public <T> Optional<T> find(Supplier<Optional<T>> lookup) {
         return lookup.get().or(() -> {
             require(this::mayAnswerNotFound);
@@ -103,12 +104,12 @@ public final class RecoveryPhase {
         });
     }
 
-    /** Whether something can be denied now. It asks the database too, because the writer may not have noticed a failover. */
+    /** Also asks the database, because the writer may not have noticed a failover. */
     public boolean mayAnswerNotFound() {
         return leases.hasOwnCommits() && allows(RecoveryNeed.NOT_FOUND);
     }
 
-    /** Refuses without waiting. */
+    /** Refuses with {@code busy} at once, unless the answer is known. */
     public void requireNow(boolean isKnown) {
         if (!isKnown) {
             throw new TransferRefusedException(

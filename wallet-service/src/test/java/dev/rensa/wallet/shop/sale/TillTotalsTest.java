@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The list and the totals of a till, before and after its sales are added to the hourly sums. */
+/**
+ * A till's daily totals are the stored hourly sums plus the sales that a background job has not added yet. Both sources
+ * must give the same result. A sale's arguments are its order number, the spent points and the earned points.
+ */
 @Tag("slow")
 class TillTotalsTest {
 
@@ -146,7 +149,7 @@ class TillTotalsTest {
         assertDay(day(cafe.till, cafe.today(), 0), new DayTotals(1, 0, 100, 0, 0, 0, 0), "1");
     }
 
-    /** Checks the sums alone, and then the same with sales that wait to be counted again. */
+    /** Checks a day twice: from the hourly sums alone, and after its sales are marked as changed. */
     private void assertDay(TillDay day, DayTotals totals, String... orders) {
         awaitHourlySums();
         for (int pass = 0; pass < 2; pass++) {
@@ -156,7 +159,7 @@ class TillTotalsTest {
         }
     }
 
-    /** A request then reads only the sales that it lists. */
+    /** Runs the background job until the hourly sums contain all sales. */
     private void awaitHourlySums() {
         TotalsStore store = new JdbcTotalsStore(cafe.shop.wallet.database());
         cafe.shop.runUntil(() -> store.read(day(cafe.till, cafe.today(), 0), TotalsStore.ListPlace.TOP, 1)
@@ -164,7 +167,7 @@ class TillTotalsTest {
                 .isEmpty());
     }
 
-    /** Read in pages of one sale. */
+    /** The order numbers of a day, read in pages of one sale. */
     private List<String> orders(TillDay day) {
         TillJournal journal = cafe.shop.journal;
         return Stream.iterate(
