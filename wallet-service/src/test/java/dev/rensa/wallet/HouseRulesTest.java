@@ -103,7 +103,7 @@ class HouseRulesTest extends PackageRules {
                             "books",
                             "store",
                             "api")),
-            Map.entry("web", Set.of("api")),
+            Map.entry("web", Set.of("api", "transfer")),
             Map.entry(
                     "app",
                     Set.of(

@@ -3,6 +3,7 @@ package dev.rensa.wallet.web;
 import dev.rensa.service.page.Messages;
 import dev.rensa.service.page.PagePreferences;
 import dev.rensa.wallet.api.caller.AccessSettings;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.EngineBuilder;
 import io.quarkus.qute.TemplateInstance;
@@ -38,6 +39,7 @@ public class PageResource {
     @PermitAll
     @Produces(MediaType.TEXT_HTML)
     @Operation(hidden = true)
+    @RecoveryNeeds({})
     public Response page(HttpServerRequest request) {
         return render(
                 request,
@@ -49,6 +51,7 @@ public class PageResource {
     @PermitAll
     @Produces(MediaType.TEXT_HTML)
     @Operation(hidden = true)
+    @RecoveryNeeds({})
     public Response tillPage(HttpServerRequest request) {
         return named(
                 "till", request, (lang, theme, texts) -> Templates.till(lang, theme, AccessSettings.KEY_HEADER, texts));
@@ -59,6 +62,7 @@ public class PageResource {
     @PermitAll
     @Produces(MediaType.TEXT_HTML)
     @Operation(hidden = true)
+    @RecoveryNeeds({})
     public Response cardPage(HttpServerRequest request) {
         return named("card", request, Templates::card);
     }

@@ -7,6 +7,7 @@ import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.common.QrCode;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import jakarta.annotation.security.PermitAll;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -44,6 +45,7 @@ public class QrResource {
     @Operation(summary = "Returns any address of this network as a QR code")
     @APIResponse(responseCode = "200", description = "The code")
     @APIResponse(responseCode = "400", description = "invalid-address")
+    @RecoveryNeeds({})
     public Response getAddressCode(
             @PathParam("address")
                     @Schema(description = "An address of this network", minLength = 1, pattern = TextFormats.ADDRESS)

@@ -4,6 +4,7 @@ import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.DefaultValue;
@@ -33,6 +34,7 @@ public class AuditResource {
     @GET
     @RolesAllowed("admin")
     @Operation(summary = "Lists changes to keys, wallets, policies and the vault, newest first")
+    @RecoveryNeeds({})
     public AdminViews.AuditPage listAuditRecords(
             @QueryParam("before") @IdCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {

@@ -1,5 +1,8 @@
 package dev.rensa.wallet.api.admin;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -17,6 +20,7 @@ import dev.rensa.wallet.payment.Faucet;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.dbrestore.BackupRestore;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -105,6 +109,7 @@ public class BackupResource {
     @APIResponse(responseCode = "403", description = "key-export-off")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "busy: another backup is being made or restored")
+    @RecoveryNeeds({})
     public Response createBackup(@NotNull @Valid AdminBodies.NewBackup body) throws IOException {
         if (!export.isAllowed()) {
             throw new ProblemException(
@@ -149,6 +154,7 @@ public class BackupResource {
     @APIResponse(responseCode = "422", description = "backup-damaged, backup-of-other-version")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "busy: another backup is being made or restored")
+    @RecoveryNeeds({})
     public AdminViews.RestoredView restoreBackup(
             @RestForm("file") @NotNull FileUpload file, @RestForm("passphrase") @NotNull String passphrase)
             throws IOException {
@@ -185,6 +191,7 @@ public class BackupResource {
                             + " their missing transactions. A request that one of those has paid is then no longer recognised.")
     @APIResponse(responseCode = "200", description = "The numbers of released and of still held transfers")
     @APIResponse(responseCode = "503", description = "no-node")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE})
     public AdminViews.ReleasedView releaseTransfers() {
         BlockHash network = nodes.requireNetwork().hash();
         List<PublicKey> senders = WriterReplies.await(backupRestore.senders(network));

@@ -15,6 +15,7 @@ import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -72,6 +73,7 @@ public class KeyResource {
             responseCode = "409",
             description = "first-key-must-be-admin, reserved-name, too-many-keys or no-assets")
     @APIResponse(responseCode = "422", description = "unknown-asset")
+    @RecoveryNeeds({})
     public Response createKey(@NotNull @Valid AdminBodies.NewKey body) {
         KeyRing.Created created = create(body);
         return Response.status(Response.Status.CREATED)
@@ -141,6 +143,7 @@ public class KeyResource {
 
     @GET
     @Operation(summary = "Lists active and revoked API keys without their secrets, oldest first")
+    @RecoveryNeeds({})
     public AdminViews.KeyList listKeys() {
         return new AdminViews.KeyList(ring.list().stream()
                 .map(key -> AdminViews.KeyView.of(key, null, publicUrl))
@@ -153,6 +156,7 @@ public class KeyResource {
     @APIResponse(responseCode = "204", description = "The key was revoked")
     @APIResponse(responseCode = "404", description = "unknown-key")
     @APIResponse(responseCode = "409", description = "last-admin-key")
+    @RecoveryNeeds({})
     public Response revokeKey(@PathParam("keyId") String keyId) {
         if (!ring.revoke(keyId, caller.actor())) {
             throw new ProblemException(

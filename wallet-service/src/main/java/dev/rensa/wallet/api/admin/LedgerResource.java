@@ -1,8 +1,11 @@
 package dev.rensa.wallet.api.admin;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.transfer.ledgerrestore.LedgerAdoption;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -40,6 +43,7 @@ public class LedgerResource {
     @Operation(summary = "Follows the nodes' ledger, although it lacks the wallet's final payments")
     @APIResponse(responseCode = "200", description = "Whether the wallet has changed its ledger")
     @APIResponse(responseCode = "503", description = "no-node: a node does not answer; busy: another replica runs")
+    @RecoveryNeeds(COMPLETE_HISTORY)
     public AdminViews.AdoptionView adoptLedger(@NotNull @Valid AdminBodies.NewLedger body) {
         boolean adopted = adoption.adopt(
                 body.payAgain(), () -> audit.add(caller.actor(), "ledger-adopted", "payAgain: " + body.payAgain()));

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.admin;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.EVERYTHING;
+
 import dev.rensa.protocol.api.StalledTaskView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.service.database.DatabaseException;
@@ -12,6 +14,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -80,6 +83,7 @@ public class StatusResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Returns the network, the health of the nodes, and the number of open transfers")
+    @RecoveryNeeds(EVERYTHING)
     public StatusViews.WalletStatusView getStatus() {
         Optional<StatusView.LedgerView> ledger = nodes.ledger();
         boolean isLimited = caller.scope().isLimited();

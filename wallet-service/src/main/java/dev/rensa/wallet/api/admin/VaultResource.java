@@ -7,6 +7,7 @@ import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.WrongSecretException;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -47,6 +48,7 @@ public class VaultResource {
     @Consumes(MediaType.WILDCARD)
     @RolesAllowed("reader")
     @Operation(summary = "Returns the state of the vault")
+    @RecoveryNeeds({})
     public AdminViews.VaultView getVault() {
         OptionalLong lockAt = vault.lockAtMillis();
         return new AdminViews.VaultView(
@@ -60,6 +62,7 @@ public class VaultResource {
     @Operation(
             summary = "Locks the vault and wipes its keys from memory. No transfer is accepted or signed "
                     + "until it is unlocked")
+    @RecoveryNeeds({})
     public AdminViews.VaultView lockVault() {
         vault.lock();
         audit.add(caller.actor(), "vault-locked", "");
@@ -74,6 +77,7 @@ public class VaultResource {
     @APIResponse(responseCode = "403", description = "wrong-secret")
     @APIResponse(responseCode = "423", description = "locked: another request locked the vault meanwhile")
     @APIResponse(responseCode = "429", description = "too-many-guesses")
+    @RecoveryNeeds({})
     public AdminViews.VaultView unlockVault(@NotNull @Valid AdminBodies.Unlock body) {
         Integer seconds = body.seconds();
 
@@ -102,6 +106,7 @@ public class VaultResource {
     @APIResponse(responseCode = "403", description = "wrong-secret")
     @APIResponse(responseCode = "409", description = "changed-meanwhile")
     @APIResponse(responseCode = "429", description = "too-many-guesses")
+    @RecoveryNeeds({})
     public AdminViews.VaultView changePassphrase(@NotNull @Valid AdminBodies.NewPassphrase body) {
         Optional<MasterSecret> former = Optional.ofNullable(body.former()).map(MasterSecret::ofPassphrase);
         MasterSecret next = MasterSecret.ofPassphrase(body.passphrase());

@@ -22,6 +22,7 @@ import dev.rensa.wallet.asset.ValidityStore;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -87,6 +88,7 @@ public class AssetResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Lists the assets of the network with their totals, by symbol")
+    @RecoveryNeeds({})
     public AssetViews.WalletAssetPage listAssets(
             @QueryParam("after")
                     @Pattern(regexp = AssetDefinition.SYMBOL_PATTERN, message = "must be a symbol")
@@ -114,6 +116,7 @@ public class AssetResource {
     @APIResponse(responseCode = "200", description = "The asset")
     @APIResponse(responseCode = "404", description = "unknown-asset")
     @APIResponse(responseCode = "409", description = "no-assets")
+    @RecoveryNeeds({})
     public AssetViews.WalletAssetView getAsset(@PathParam("asset") @NodeParameters.AssetName String asset) {
         return view(lookup.view(asset));
     }
@@ -128,6 +131,7 @@ public class AssetResource {
     @APIResponse(responseCode = "200", description = "The asset")
     @APIResponse(responseCode = "404", description = "unknown-asset")
     @APIResponse(responseCode = "409", description = "no-assets")
+    @RecoveryNeeds({})
     public AssetViews.WalletAssetView setValidity(
             @PathParam("asset") @NodeParameters.AssetName String asset, @NotNull AssetBodies.NewValidity body) {
         Validity validity = body.toValidity();
@@ -150,6 +154,7 @@ public class AssetResource {
     @APIResponse(responseCode = "200", description = "The statement")
     @APIResponse(responseCode = "404", description = "unknown-asset")
     @APIResponse(responseCode = "409", description = "no-assets")
+    @RecoveryNeeds({})
     public StatementView getAssetStatement(
             @PathParam("asset") @NodeParameters.AssetName String asset,
             @QueryParam("from") @NodeParameters.FromDay @Nullable String from,
@@ -166,6 +171,7 @@ public class AssetResource {
     @APIResponse(responseCode = "200", description = "The statement", content = @Content(mediaType = "text/csv"))
     @APIResponse(responseCode = "404", description = "unknown-asset")
     @APIResponse(responseCode = "409", description = "no-assets")
+    @RecoveryNeeds({})
     public Response exportAssetStatement(
             @PathParam("asset") @NodeParameters.AssetName String asset,
             @QueryParam("from") @NodeParameters.FromDay @Nullable String from,
@@ -182,6 +188,7 @@ public class AssetResource {
     @APIResponse(responseCode = "200", description = "A page of the sums")
     @APIResponse(responseCode = "404", description = "unknown-asset")
     @APIResponse(responseCode = "409", description = "no-assets or node-too-old")
+    @RecoveryNeeds({})
     public ShopsPage listAssetShops(
             @PathParam("asset") @NodeParameters.AssetName String asset,
             @QueryParam("from") @NodeParameters.FromDay @Nullable String from,

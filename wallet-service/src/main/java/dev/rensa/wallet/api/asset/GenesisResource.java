@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.asset;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -30,6 +31,7 @@ public class GenesisResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Returns the genesis of the network, against which receipts are verified")
+    @RecoveryNeeds({})
     public GenesisDocument getGenesis() {
         return GenesisDocument.of(nodes.ask(Node::genesis));
     }

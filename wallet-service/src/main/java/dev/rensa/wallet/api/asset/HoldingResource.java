@@ -17,6 +17,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -79,6 +80,7 @@ public class HoldingResource {
     @APIResponse(responseCode = "200", description = "The holdings")
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-asset")
     @APIResponse(responseCode = "409", description = "no-assets")
+    @RecoveryNeeds({})
     public AssetViews.HoldingList listHoldings(
             @PathParam("id") String id,
             @QueryParam("account") @WalletInputs.AccountIndex @Nullable Integer account,

@@ -21,6 +21,7 @@ import dev.rensa.wallet.books.StatementPage;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -83,6 +84,7 @@ public class BookResource {
     @APIResponse(responseCode = "200", description = "The balance")
     @APIResponse(responseCode = "404", description = "unknown-height, " + NOT_FOUND)
     @APIResponse(responseCode = "503", description = NOT_YET)
+    @RecoveryNeeds({})
     public BookViews.WalletBalanceView getBalance(
             @PathParam("id") String id,
             @QueryParam("at") @Schema(description = BookPeriod.AT, minLength = 1) @Nullable String at,
@@ -109,6 +111,7 @@ public class BookResource {
     @APIResponse(responseCode = "404", description = NOT_FOUND)
     @APIResponse(responseCode = "409", description = "chain-changed")
     @APIResponse(responseCode = "503", description = NOT_YET)
+    @RecoveryNeeds({})
     public BookViews.WalletStatementView getWalletStatement(
             @PathParam("id") String id,
             @QueryParam("from") @PeriodFrom @Nullable String from,
@@ -142,6 +145,7 @@ public class BookResource {
     @APIResponse(responseCode = "404", description = NOT_FOUND)
     @APIResponse(responseCode = "422", description = "too-many-rows")
     @APIResponse(responseCode = "503", description = NOT_YET)
+    @RecoveryNeeds({})
     public Response getWalletStatementCsv(
             @PathParam("id") String id,
             @QueryParam("from") @PeriodFrom @Nullable String from,

@@ -1,8 +1,11 @@
 package dev.rensa.wallet.api.event;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NOT_FOUND;
+
 import dev.rensa.service.http.event.SseMessage;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.transfer.TransferFeed;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Multi;
 import jakarta.annotation.security.RolesAllowed;
@@ -67,6 +70,7 @@ public class EventsResource {
                                             })))
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-transfer")
     @APIResponse(responseCode = "503", description = "too-many-listeners")
+    @RecoveryNeeds(NOT_FOUND)
     public Multi<OutboundSseEvent> streamEvents(
             @Context Sse sse,
             @Context HttpHeaders headers,

@@ -9,6 +9,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import dev.rensa.wallet.webhook.Delivery;
 import dev.rensa.wallet.webhook.Dispatcher;
 import dev.rensa.wallet.webhook.Webhook;
@@ -94,6 +95,7 @@ public class WebhookResource {
     @APIResponse(responseCode = "409", description = "too-many-webhooks")
     @APIResponse(responseCode = "422", description = "host-not-allowed")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({})
     public Response createWebhook(@NotNull @Valid WebhookBodies.NewWebhook body) {
         String label = body.label().strip();
         URI url = url(body.url());
@@ -120,6 +122,7 @@ public class WebhookResource {
 
     @GET
     @Operation(summary = "Lists webhooks with the result of their last attempt, oldest first")
+    @RecoveryNeeds({})
     public WebhookViews.WebhookList listWebhooks() {
         return new WebhookViews.WebhookList(
                 webhooks.list().stream().map(webhook -> view(webhook, null)).toList());
@@ -130,6 +133,7 @@ public class WebhookResource {
     @Operation(summary = "Lists the waiting deliveries of a webhook, or with `state` dead the failed ones")
     @APIResponse(responseCode = "200", description = "A page, lowest sequence first")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
+    @RecoveryNeeds({})
     public WebhookViews.DeliveryPage listDeliveries(
             @PathParam("webhookId") String webhookId,
             @QueryParam("state")
@@ -157,6 +161,7 @@ public class WebhookResource {
     @APIResponse(responseCode = "200", description = "The result of the delivery")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({})
     public WebhookViews.TestView testWebhook(@PathParam("webhookId") String webhookId) {
         String result = dispatcher.test(find(webhookId), bodies.test(clock.millis()));
         return new WebhookViews.TestView(result.equals(Webhook.Attempt.TAKEN), result);
@@ -167,6 +172,7 @@ public class WebhookResource {
     @Operation(summary = "Retries all failed deliveries, starting with the first interval")
     @APIResponse(responseCode = "200", description = "The number of deliveries to retry")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
+    @RecoveryNeeds({})
     public WebhookViews.RevivedView retryDeliveries(@PathParam("webhookId") String webhookId) {
         int revived = webhooks.revive(find(webhookId));
         audit.add(caller.actor(), "webhook-retried", "webhook " + webhookId + ", " + revived + " deliveries");
@@ -180,6 +186,7 @@ public class WebhookResource {
     @APIResponse(responseCode = "200", description = "The webhook")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
     @APIResponse(responseCode = "422", description = "host-not-allowed")
+    @RecoveryNeeds({})
     public WebhookViews.WebhookView changeWebhookUrl(
             @PathParam("webhookId") String webhookId, @NotNull @Valid WebhookBodies.NewWebhookUrl body) {
         Webhook webhook = find(webhookId);
@@ -198,6 +205,7 @@ public class WebhookResource {
     @APIResponse(responseCode = "200", description = "The webhook with its new secret")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({})
     public WebhookViews.WebhookView replaceWebhookSecret(@PathParam("webhookId") String webhookId) {
         Webhook webhook = find(webhookId);
         String secret = webhooks.replaceSecret(webhook).text();
@@ -210,6 +218,7 @@ public class WebhookResource {
     @Operation(summary = "Removes a webhook and its waiting deliveries")
     @APIResponse(responseCode = "204", description = "The webhook was removed")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
+    @RecoveryNeeds({})
     public Response deleteWebhook(@PathParam("webhookId") String webhookId) {
         if (!webhooks.remove(webhookId)) {
             throw unknown();

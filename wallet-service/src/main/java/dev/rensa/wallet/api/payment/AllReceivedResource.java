@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NOT_FOUND;
+
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.api.caller.Caller;
@@ -12,6 +14,7 @@ import dev.rensa.wallet.api.common.BookInputs.PeriodTo;
 import dev.rensa.wallet.api.common.BookInputs.PeriodZone;
 import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -51,6 +54,7 @@ public class AllReceivedResource {
     @Operation(summary = "Lists the received payments of all wallets on the current network, highest block first")
     @APIResponse(responseCode = "200", description = "A page")
     @APIResponse(responseCode = "404", description = "unknown-asset or unknown-payment")
+    @RecoveryNeeds(NOT_FOUND)
     public ReceivedViews.ReceivedPage listAllReceived(
             @QueryParam("before") @PageCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("50") @PageLimit int limit,
@@ -74,6 +78,7 @@ public class AllReceivedResource {
     @APIResponse(responseCode = "200", description = "The receipt")
     @APIResponse(responseCode = "404", description = "unknown-payment, or a network that mines")
     @APIResponse(responseCode = "409", description = "no-receipt")
+    @RecoveryNeeds(NOT_FOUND)
     public ReceiptDocument getReceivedReceipt(@PathParam("paymentId") String paymentId) {
         return receipts.of(pages.findReceived(caller.scope().sorted(), paymentId));
     }

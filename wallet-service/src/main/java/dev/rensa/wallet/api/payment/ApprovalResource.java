@@ -1,5 +1,9 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
@@ -10,6 +14,7 @@ import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -70,6 +75,7 @@ public class ApprovalResource {
     @Operation(
             summary = "Lists approvals, newest first. Without `state`, lists those that are waiting, or "
                     + "approved but not yet sent")
+    @RecoveryNeeds({})
     public PaymentViews.ApprovalList listApprovals(
             @QueryParam("state")
                     @Pattern(regexp = Approval.APPROVED + "|" + Approval.WAITING + "|" + Approval.REFUSED)
@@ -93,6 +99,7 @@ public class ApprovalResource {
     @Operation(summary = "Returns an approval")
     @APIResponse(responseCode = "200", description = "The approval")
     @APIResponse(responseCode = "404", description = "unknown-approval")
+    @RecoveryNeeds({})
     public PaymentViews.ApprovalView getApproval(@PathParam("approvalId") String approvalId) {
         return presenter.view(approvals.get(approvalId));
     }
@@ -114,6 +121,7 @@ public class ApprovalResource {
             description =
                     "insufficient-funds, expired, last-day-passed, asset-not-allowed, " + WalletProblem.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public PaymentViews.ApprovalView approveTransfer(
             @PathParam("approvalId") String approvalId,
             @QueryParam("unpaid")
@@ -146,6 +154,7 @@ public class ApprovalResource {
     @APIResponse(responseCode = "200", description = "The refused approval")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     @APIResponse(responseCode = "409", description = "decided")
+    @RecoveryNeeds({})
     public PaymentViews.ApprovalView refuseTransfer(@PathParam("approvalId") String approvalId) {
         return presenter.view(approvals.refuse(approvalId, caller.actor()));
     }
@@ -158,6 +167,7 @@ public class ApprovalResource {
     @APIResponse(responseCode = "403", description = "other-person")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     @APIResponse(responseCode = "409", description = "decided")
+    @RecoveryNeeds({})
     public PaymentViews.ApprovalView withdrawTransfer(@PathParam("approvalId") String approvalId) {
         return presenter.view(approvals.withdraw(approvalId, caller.actor()));
     }

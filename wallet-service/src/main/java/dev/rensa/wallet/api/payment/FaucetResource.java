@@ -1,5 +1,9 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.api.caller.Caller;
@@ -10,6 +14,7 @@ import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.NotNull;
@@ -62,6 +67,7 @@ public class FaucetResource {
             description = "insufficient-funds, transfer-limit, day-limit, approval-needed, idempotency-key-reused")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "429", description = "faucet-client-limit or faucet-recipient-limit")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public Response requestCoins(
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @Nullable String key,
             @NotNull PaymentBodies.NewDrip body) {

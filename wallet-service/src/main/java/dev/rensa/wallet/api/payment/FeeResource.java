@@ -5,6 +5,7 @@ import dev.rensa.protocol.api.FeesView.FeeEstimateView;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -40,6 +41,7 @@ public class FeeResource {
             summary = "Returns the fee rate and the expected time until mining for each urgency, fastest first",
             description = "The fee in mon is `feePerKib` * (`transferBytes` + bytes of the memo) / 1024, rounded up,"
                     + " and at least `minimumFee`.")
+    @RecoveryNeeds({})
     public FeeRateList getFees() {
         long spacingMillis = nodes.requireNetwork().spacingMillis();
         FeesView current = fees.current();

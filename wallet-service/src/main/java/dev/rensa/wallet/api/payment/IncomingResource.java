@@ -28,6 +28,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.PendingTransactions;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -106,6 +107,7 @@ public class IncomingResource {
                             + " may be more.")
     @APIResponse(responseCode = "200", description = "The pending payments")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @RecoveryNeeds({})
     public IncomingList listIncoming(
             @PathParam("id") String id, @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset) {
         Wallet wallet = lookup.wallet(id);

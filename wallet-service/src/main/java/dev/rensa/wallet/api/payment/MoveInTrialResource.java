@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.asset.AssetId;
@@ -23,6 +25,7 @@ import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.NotNull;
@@ -104,6 +107,7 @@ public class MoveInTrialResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(hidden = true)
+    @RecoveryNeeds(REFUSAL)
     public MoveInTrial tryMoveIn(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull String key,

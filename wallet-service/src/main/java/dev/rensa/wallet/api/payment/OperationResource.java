@@ -1,5 +1,9 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
 import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.asset.AssetBodies;
@@ -12,6 +16,7 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.NotNull;
@@ -86,6 +91,7 @@ public class OperationResource {
                     + "last-day-passed, symbol-taken, not-guardian, not-a-sale, refund-above-sale, idempotency-key-reused, asset-not-allowed, "
                     + WalletProblem.LIMIT_CODES + ", …")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public Response createOperations(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,

@@ -8,6 +8,7 @@ import dev.rensa.wallet.sheet.Columns;
 import dev.rensa.wallet.sheet.TableForm;
 import dev.rensa.wallet.sheet.TableForm.Sender;
 import dev.rensa.wallet.sheet.TableKind;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.annotation.security.RolesAllowed;
@@ -53,6 +54,7 @@ public class PayoutPreviewResource {
     @Consumes(MediaType.APPLICATION_OCTET_STREAM)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(hidden = true)
+    @RecoveryNeeds({})
     public TablePreview previewPayout(
             @PathParam("id") String id,
             @QueryParam("asset") @Nullable String asset,

@@ -1,5 +1,10 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NOT_FOUND;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
 import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.caller.Caller;
@@ -20,6 +25,7 @@ import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import io.quarkus.vertx.http.Compressed;
@@ -132,6 +138,7 @@ public class PayoutResource {
                     + ", approval-needed")
     @APIResponse(responseCode = "409", description = "watch-only")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public Response createPayout(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
@@ -177,6 +184,7 @@ public class PayoutResource {
     @RolesAllowed("spender")
     @Consumes(CSV)
     @APIResponseSchema(value = PaymentViews.PayoutView.class, responseCode = "202", responseDescription = "The payout")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public Response createPayoutFromTable(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
@@ -205,6 +213,7 @@ public class PayoutResource {
     @RolesAllowed("spender")
     @Consumes(PayoutReader.XLSX)
     @Operation(hidden = true)
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public Response createFromWorkbook(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
@@ -223,6 +232,7 @@ public class PayoutResource {
     @Operation(summary = "Lists a wallet's payouts on the current network, newest first")
     @APIResponse(responseCode = "200", description = "A page")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @RecoveryNeeds({})
     public PaymentViews.PayoutList listPayouts(
             @PathParam("id") String id,
             @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset,
@@ -252,6 +262,7 @@ public class PayoutResource {
     @Operation(summary = "Returns a payout with a page of its lines")
     @APIResponse(responseCode = "200", description = "The payout and its transfers, in the order of its lines")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-payout")
+    @RecoveryNeeds(NOT_FOUND)
     public PaymentViews.PayoutPage getPayout(
             @PathParam("id") String id,
             @PathParam("payoutId") String payoutId,

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NOT_FOUND;
+
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.api.common.AssetLookup.ListedAssets;
@@ -14,6 +16,7 @@ import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -58,6 +61,7 @@ public class ReceivedResource {
                     + " has the state `orphaned`. It is `mined` again when another block includes it.")
     @APIResponse(responseCode = "200", description = "A page")
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-payment")
+    @RecoveryNeeds(NOT_FOUND)
     public ReceivedViews.ReceivedPage listReceived(
             @PathParam("id") String id,
             @QueryParam("account") @AccountIndex @Nullable Integer account,
@@ -84,6 +88,7 @@ public class ReceivedResource {
     @Operation(summary = "Returns a received payment by transaction id, or a reward by block hash")
     @APIResponse(responseCode = "200", description = "The payment")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-payment")
+    @RecoveryNeeds(NOT_FOUND)
     public ReceivedViews.ReceivedView getReceived(
             @PathParam("id") String id, @PathParam("paymentId") String paymentId) {
         Wallet wallet = lookup.wallet(id);

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.payment;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -34,6 +35,7 @@ public class SearchResource {
     @GET
     @RolesAllowed("reader")
     @Operation(summary = "Returns the progress of the search through older blocks")
+    @RecoveryNeeds({})
     public ReceivedViews.SearchView getSearch() {
         return view(nodes.requireNetwork().hash());
     }
@@ -50,6 +52,7 @@ public class SearchResource {
             responseCode = "202",
             responseDescription = "The search has started")
     @APIResponse(responseCode = "503", description = "no-node")
+    @RecoveryNeeds({})
     public Response startSearch() {
         BlockHash network = nodes.requireNetwork().hash();
         store.requestSearch(network);

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NOT_FOUND;
+
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.api.caller.Caller;
@@ -18,6 +20,7 @@ import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.load.Admitted;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -63,6 +66,7 @@ public class TransferResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Lists the transfers of all wallets on the current network, newest first")
+    @RecoveryNeeds(NOT_FOUND)
     public PaymentViews.TransferPage listAllTransfers(
             @QueryParam("before") @IdCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("50") @PageLimit int limit,
@@ -88,6 +92,7 @@ public class TransferResource {
     @Operation(summary = "Returns a transfer with its audit log")
     @APIResponse(responseCode = "200", description = "The transfer")
     @APIResponse(responseCode = "404", description = "unknown-transfer")
+    @RecoveryNeeds(NOT_FOUND)
     public PaymentViews.TransferView getTransfer(@PathParam("transferId") String transferId) {
         Transfer transfer = lookup.transfer(transferId);
         return pages.transfer(transfer, store.history(transfer.id()));
@@ -101,6 +106,7 @@ public class TransferResource {
     @APIResponse(responseCode = "200", description = "The receipt")
     @APIResponse(responseCode = "404", description = "unknown-transfer, or a network that mines")
     @APIResponse(responseCode = "409", description = "no-receipt")
+    @RecoveryNeeds(NOT_FOUND)
     public ReceiptDocument getReceipt(@PathParam("transferId") String transferId) {
         return receipts.of(lookup.transfer(transferId));
     }

@@ -1,5 +1,10 @@
 package dev.rensa.wallet.api.payment;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NOT_FOUND;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup.ListedAssets;
@@ -26,6 +31,7 @@ import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -117,6 +123,7 @@ public class WalletTransferResource {
             description = "insufficient-funds, fee-below-minimum, idempotency-key-reused, " + WalletProblem.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "no-node or busy")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public Response createTransfer(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @Nullable String key,
@@ -130,6 +137,7 @@ public class WalletTransferResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Lists a wallet's transfers on the current network, newest first")
+    @RecoveryNeeds(NOT_FOUND)
     public PaymentViews.TransferPage listTransfers(
             @PathParam("id") String id,
             @QueryParam("before") @IdCursor @Nullable String before,
@@ -156,6 +164,7 @@ public class WalletTransferResource {
     @Operation(summary = "Returns a transfer of a wallet with its audit log")
     @APIResponse(responseCode = "200", description = "The transfer")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-transfer")
+    @RecoveryNeeds(NOT_FOUND)
     public PaymentViews.TransferView getWalletTransfer(
             @PathParam("id") String id, @PathParam("transferId") String transferId) {
         Transfer transfer = find(id, transferId);
@@ -176,6 +185,7 @@ public class WalletTransferResource {
     @APIResponse(
             responseCode = "422",
             description = "fee-not-raised, insufficient-funds, approval-needed, transfer-limit, day-limit")
+    @RecoveryNeeds(NOT_FOUND)
     public Response raiseFee(
             @PathParam("id") String id,
             @PathParam("transferId") String transferId,
@@ -197,6 +207,7 @@ public class WalletTransferResource {
             responseDescription = "The updated transfer")
     @APIResponse(responseCode = "409", description = "not-changeable or other-network")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NOT_FOUND})
     public Response cancelTransfer(@PathParam("id") String id, @PathParam("transferId") String transferId) {
         return changed(editor.cancel(find(id, transferId), caller.actor()));
     }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.payment;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.sheet.SheetException;
 import dev.rensa.wallet.sheet.Workbook;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.NotNull;
@@ -26,6 +27,7 @@ public class WorkbookResource {
     @Consumes(PayoutReader.XLSX)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(hidden = true)
+    @RecoveryNeeds({})
     public Table read(@NotNull byte[] body) {
         try {
             return new Table(Workbook.text(body));

@@ -13,6 +13,7 @@ import dev.rensa.wallet.api.common.WalletInputs.DisplayName;
 import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
@@ -78,6 +79,7 @@ public class ContactResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Lists contacts, sorted by name")
+    @RecoveryNeeds({})
     public WalletViews.ContactList listContacts() {
         // The address book is shared by all wallets.
         List<Contact> visible = caller.scope().isLimited() ? List.of() : contacts.list();
@@ -91,6 +93,7 @@ public class ContactResource {
     @Operation(summary = "Creates or replaces a contact")
     @APIResponse(responseCode = "200", description = "The entry")
     @APIResponse(responseCode = "409", description = "too-many-contacts or name-taken")
+    @RecoveryNeeds({})
     public WalletViews.ContactView putContact(
             @PathParam("name") @DisplayName @ContactName String name,
             @NotNull @Valid WalletBodies.NewContact body,
@@ -105,6 +108,7 @@ public class ContactResource {
     @Operation(summary = "Creates or replaces a contact, whose name may have characters that proxies change in a path")
     @APIResponse(responseCode = "200", description = "The entry")
     @APIResponse(responseCode = "409", description = "too-many-contacts or name-taken")
+    @RecoveryNeeds({})
     public WalletViews.ContactView putNamedContact(
             @QueryParam("name") @NotNull @DisplayName @ContactName String name,
             @NotNull @Valid WalletBodies.NewContact body,
@@ -140,6 +144,7 @@ public class ContactResource {
     @Operation(summary = "Removes an entry of the address book")
     @APIResponse(responseCode = "204", description = "The contact was removed")
     @APIResponse(responseCode = "404", description = "unknown-contact")
+    @RecoveryNeeds({})
     public Response deleteContact(@PathParam("name") @ContactName String name, @Context HttpServerRequest request) {
         requireWholeName(request);
         return deleteNamedContact(name);
@@ -150,6 +155,7 @@ public class ContactResource {
     @Operation(summary = "Removes an entry, whose name may have characters that proxies change in a path")
     @APIResponse(responseCode = "204", description = "The contact was removed")
     @APIResponse(responseCode = "404", description = "unknown-contact")
+    @RecoveryNeeds({})
     public Response deleteNamedContact(@QueryParam("name") @NotNull @ContactName String name) {
         if (!audit.apply(caller.actor(), "contact-removed", name, () -> contacts.remove(name))) {
             throw new ProblemException(WalletProblem.UNKNOWN_CONTACT, "no contact has this name");

@@ -8,6 +8,7 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -54,6 +55,7 @@ public class NameResource {
             summary = "Finds the wallets of up to 100 addresses and 100 names",
             description = "Line feeds separate the values. A name is a reference, or a label in any case of its"
                     + " ASCII letters. A label finds up to 10 wallets.")
+    @RecoveryNeeds({})
     public WalletViews.WalletPage findWallets(
             @QueryParam("addresses") @Schema(description = "One per line", minLength = 1) @Nullable String addresses,
             @QueryParam("names") @Schema(description = "One per line", minLength = 1) @Nullable String names) {

@@ -15,6 +15,7 @@ import dev.rensa.wallet.policy.AssetLimits;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -75,6 +76,7 @@ public class PolicyResource {
     @Operation(summary = "Returns the policy of a wallet")
     @APIResponse(responseCode = "200", description = "The policy")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @RecoveryNeeds({})
     public PolicyViews.PolicyView getPolicy(@PathParam("id") String id) {
         return view(current(lookup.wallet(id)));
     }
@@ -87,6 +89,7 @@ public class PolicyResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "permits-everybody or no-assets")
     @APIResponse(responseCode = "422", description = "unknown-asset")
+    @RecoveryNeeds({})
     public PolicyViews.PolicyView putPolicy(
             @PathParam("id") String id,
             @QueryParam("unlimited")

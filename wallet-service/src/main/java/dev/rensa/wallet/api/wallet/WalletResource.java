@@ -1,5 +1,9 @@
 package dev.rensa.wallet.api.wallet;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.access.AuditLog;
@@ -19,6 +23,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
@@ -106,6 +111,7 @@ public class WalletResource {
     @APIResponse(responseCode = "400", description = "invalid-mnemonic or malformed-request")
     @APIResponse(responseCode = "409", description = "wallet-exists, reference-taken or name-taken")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public Response createWallet(
             @QueryParam("customer")
                     @DefaultValue("false")
@@ -145,6 +151,7 @@ public class WalletResource {
             summary = "Lists wallets, oldest first",
             description = "With `q`, matches of the label come first, in the order of the labels, then matches of"
                     + " the reference. `after` is fast on every page, while `offset` reads what it skips.")
+    @RecoveryNeeds({})
     public WalletViews.WalletPage listWallets(
             @QueryParam("offset")
                     @DefaultValue("0")
@@ -187,6 +194,7 @@ public class WalletResource {
     @Operation(summary = "Returns a wallet with its balance")
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @RecoveryNeeds({})
     public WalletViews.WalletView getWallet(@PathParam("id") String id, @Context UriInfo uri) {
         // Today's balance would look like an answer to these parameters.
         if (Stream.of("at", "height").anyMatch(uri.getQueryParameters()::containsKey)) {
@@ -211,6 +219,7 @@ public class WalletResource {
     @APIResponse(responseCode = "409", description = "name-taken")
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @RecoveryNeeds({})
     public WalletViews.WalletView renameWallet(
             @PathParam("id") String id,
             @NotNull @Valid WalletBodies.NewLabel body,
@@ -232,6 +241,7 @@ public class WalletResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "too-many-accounts, watch-only or wallet-exists")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({})
     public Response createAccount(@PathParam("id") String id) {
         Wallet wallet = lookup.wallet(id);
         if (wallet.accounts().size() >= Wallet.MAX_ACCOUNTS) {
@@ -249,6 +259,7 @@ public class WalletResource {
     @Operation(summary = "Renames an account")
     @APIResponse(responseCode = "200", description = "The account")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-account")
+    @RecoveryNeeds({})
     public WalletViews.WalletAccountView renameAccount(
             @PathParam("id") String id,
             @PathParam("index") @Min(0) @Max(Wallet.MAX_ACCOUNTS - 1) @Schema(description = "Index of an account")

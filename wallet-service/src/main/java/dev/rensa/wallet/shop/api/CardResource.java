@@ -9,6 +9,7 @@ import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.shop.card.CardSecret;
 import dev.rensa.wallet.shop.card.Cards;
 import dev.rensa.wallet.shop.sale.Seller;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
@@ -56,6 +57,7 @@ public class CardResource {
     @APIResponse(responseCode = "410", description = "card-revoked")
     @APIResponse(responseCode = "422", description = "asset-not-allowed")
     @APIResponse(responseCode = "429", description = "too-many-guesses or too-many-requests")
+    @RecoveryNeeds({})
     public CardViews.CardBalances getCardBalance(@NotNull @Valid TillBodies.NewCardLook body) {
         List<AssetDefinition> assets = sellers.till()
                 .filter(_ -> body.asset() == null)
@@ -76,6 +78,7 @@ public class CardResource {
     @APIResponse(responseCode = "200", description = "What the card's page shows")
     @APIResponse(responseCode = "404", description = "unknown-card")
     @APIResponse(responseCode = "410", description = "card-revoked")
+    @RecoveryNeeds({})
     public CardViews.CardPage viewCard(@NotNull @Valid TillBodies.NewCardVisit body) {
         CardSecret secret = new CardSecret(body.secret());
         return presenter.page(cards.linked(secret), secret.code());

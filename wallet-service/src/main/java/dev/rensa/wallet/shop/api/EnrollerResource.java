@@ -9,6 +9,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.card.CardStore;
 import dev.rensa.wallet.shop.customer.BusinessWallets;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.DELETE;
@@ -46,6 +47,7 @@ public class EnrollerResource {
     @APIResponse(responseCode = "204", description = "Enrollers are permitted")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "not-a-customer")
+    @RecoveryNeeds({})
     public Response permitEnrollers(@PathParam("id") String id) {
         Wallet wallet = lookup.wallet(id);
         if (businesses.contains(wallet)) {
@@ -60,6 +62,7 @@ public class EnrollerResource {
     @Operation(summary = "Withdraws the permission for enrollers. A wallet that one has created stays open to them")
     @APIResponse(responseCode = "204", description = "The permission is withdrawn")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
+    @RecoveryNeeds({})
     public Response excludeEnrollers(@PathParam("id") String id) {
         return set(id, "enrollers-excluded", false);
     }

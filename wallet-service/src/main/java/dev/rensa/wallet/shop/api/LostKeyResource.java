@@ -1,5 +1,9 @@
 package dev.rensa.wallet.shop.api;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
 import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.service.http.ProblemException;
@@ -12,6 +16,7 @@ import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.lostkey.LostKeyRecoveries;
 import dev.rensa.wallet.shop.lostkey.LostKeyRecovery;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.annotation.security.RolesAllowed;
@@ -59,6 +64,7 @@ public class LostKeyResource {
     @APIResponse(responseCode = "409", description = "issuer-elsewhere, recovery-open or no-assets")
     @APIResponse(responseCode = "422", description = "not-controllable, account-frozen or not-member")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public Response createRecovery(
             @PathParam("asset") @NodeParameters.AssetName String asset,
             @NotNull TillBodies.NewRecovery body,
@@ -78,6 +84,7 @@ public class LostKeyResource {
     @Operation(summary = "Returns the progress of a recovery")
     @APIResponse(responseCode = "200", description = "The recovery")
     @APIResponse(responseCode = "404", description = "unknown-asset or unknown-recovery")
+    @RecoveryNeeds({COMPLETE_HISTORY, NEXT_NONCE, REFUSAL})
     public SaleViews.RecoveryView getRecovery(
             @PathParam("asset") @NodeParameters.AssetName String asset,
             @PathParam("recoveryId") String recoveryId,

@@ -1,5 +1,11 @@
 package dev.rensa.wallet.shop.api;
 
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.COMPLETE_HISTORY;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.EVERYTHING;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NEXT_NONCE;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.NOT_FOUND;
+import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.REFUSAL;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.protocol.asset.AssetDefinition;
@@ -28,6 +34,7 @@ import dev.rensa.wallet.shop.sale.Seller;
 import dev.rensa.wallet.shop.sale.TillRefunds;
 import dev.rensa.wallet.shop.sale.totals.TillDay;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
@@ -133,6 +140,7 @@ public class SaleResource {
             description = "no-node or busy: an earlier attempt may be paid, so repeat the request."
                     + " standstill: this attempt charged nothing, so take another payment. If an earlier attempt got"
                     + " no answer, repeat the sale until it is accepted, and then cancel it")
+    @RecoveryNeeds({COMPLETE_HISTORY, EVERYTHING, NEXT_NONCE, NOT_FOUND, REFUSAL})
     public Response createSale(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @NotNull @Valid TillBodies.NewSale body,
@@ -156,6 +164,7 @@ public class SaleResource {
     @APIResponse(responseCode = "200", description = "The sales")
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-asset, or unknown-order for `before`")
     @APIResponse(responseCode = "422", description = "asset-not-allowed")
+    @RecoveryNeeds(NOT_FOUND)
     public SaleViews.SalePage listSales(
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
             @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
@@ -189,6 +198,7 @@ public class SaleResource {
     @APIResponse(responseCode = "200", description = "The sale")
     @APIResponse(responseCode = "403", description = "other-till, other-shop or role-missing")
     @APIResponse(responseCode = "404", description = "unknown-order or unknown-wallet")
+    @RecoveryNeeds({COMPLETE_HISTORY, EVERYTHING, NEXT_NONCE, NOT_FOUND, REFUSAL})
     public SaleViews.SaleView getSale(
             @PathParam("order") String order,
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,
@@ -209,6 +219,7 @@ public class SaleResource {
     @APIResponse(responseCode = "403", description = "other-till, other-shop or role-missing")
     @APIResponse(responseCode = "404", description = "unknown-order or unknown-wallet")
     @APIResponse(responseCode = "409", description = "no-receipt")
+    @RecoveryNeeds(NOT_FOUND)
     public ReceiptDocument getSaleReceipt(
             @PathParam("order") String order, @QueryParam("shop") @SellerLookup.Shop @Nullable String shop) {
         SaleStep outcome = sales.find(sellers.reader(shop), order).result();
@@ -239,6 +250,7 @@ public class SaleResource {
             responseCode = "422",
             description = "refund-above-sale, till-limit, idempotency-key-reused, account-frozen, …")
     @APIResponse(responseCode = "423", description = "locked")
+    @RecoveryNeeds({COMPLETE_HISTORY, EVERYTHING, NEXT_NONCE, NOT_FOUND, REFUSAL})
     public Response refundSale(
             @PathParam("order") String order,
             @QueryParam("shop") @SellerLookup.Shop @Nullable String shop,

@@ -15,6 +15,7 @@ import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.shop.settlement.Settlements;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -85,6 +86,7 @@ public class SettlementResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-asset")
     @APIResponse(responseCode = "409", description = "shop-is-issuer, no-assets or node-too-old")
     @APIResponse(responseCode = "422", description = "too-many-rows")
+    @RecoveryNeeds({})
     public SettlementViews.SettlementView getSettlement(
             @PathParam("id") String id,
             @QueryParam("asset") @NotNull @NodeParameters.AssetName String asset,
@@ -107,6 +109,7 @@ public class SettlementResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-asset")
     @APIResponse(responseCode = "409", description = "shop-is-issuer, no-assets or node-too-old")
     @APIResponse(responseCode = "422", description = "too-many-rows")
+    @RecoveryNeeds({})
     public Response getSettlementCsv(
             @PathParam("id") String id,
             @QueryParam("asset") @NotNull @NodeParameters.AssetName String asset,

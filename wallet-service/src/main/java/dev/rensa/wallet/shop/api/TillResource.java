@@ -3,6 +3,7 @@ package dev.rensa.wallet.shop.api;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.common.TillAssetView;
 import dev.rensa.wallet.shop.sale.Seller;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -32,6 +33,7 @@ public class TillResource {
     @GET
     @RolesAllowed("till")
     @Operation(summary = "Returns the shop, the assets and the daily limits of the calling till")
+    @RecoveryNeeds({})
     public SaleViews.TillView getTill() {
         Seller till = sellers.till().orElseThrow(SellerLookup::needsTillKey);
         String shop = presenter.address(till.shop());

@@ -10,6 +10,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.card.CardStore;
 import dev.rensa.wallet.shop.card.Cards;
+import dev.rensa.wallet.transfer.recovery.RecoveryNeeds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.DELETE;
@@ -51,6 +52,7 @@ public class WalletCardResource {
     @Operation(summary = "Creates a card, and returns its code and its link once")
     @APIResponseSchema(value = CardViews.IssuedCard.class, responseCode = "201", responseDescription = "The card")
     @APIResponse(responseCode = "409", description = "watch-only")
+    @RecoveryNeeds({})
     public Response createCard(@PathParam("id") String id) {
         return created(cards.create(payer(id), caller.actor()));
     }
@@ -61,6 +63,7 @@ public class WalletCardResource {
     @Operation(summary = "Revokes all cards of a wallet at once, and creates a new one that has the same points")
     @APIResponseSchema(value = CardViews.IssuedCard.class, responseCode = "201", responseDescription = "The new card")
     @APIResponse(responseCode = "409", description = "watch-only")
+    @RecoveryNeeds({})
     public Response replaceLostCard(@PathParam("id") String id) {
         return created(cards.replaceAll(payer(id), caller.actor()));
     }
@@ -68,6 +71,7 @@ public class WalletCardResource {
     @GET
     @RolesAllowed({"reader", "enroller"})
     @Operation(summary = "Lists up to 100 cards of a wallet without their codes, the valid ones first")
+    @RecoveryNeeds({})
     public CardViews.CardList listCards(@PathParam("id") String id) {
         return new CardViews.CardList(cards.list(wallet(id, Role.READER).id()).stream()
                 .map(CardViews.CardView::of)
@@ -80,6 +84,7 @@ public class WalletCardResource {
     @Operation(summary = "Permanently revokes a card and its link")
     @APIResponse(responseCode = "204", description = "The card was revoked")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-card")
+    @RecoveryNeeds({})
     public Response revokeCard(@PathParam("id") String id, @PathParam("cardId") String cardId) {
         cards.revoke(wallet(id, Role.ADMIN).id(), cardId, caller.actor());
         return Response.noContent().build();
