@@ -96,7 +96,7 @@ class WalletMetrics {
                         tracker,
                         each -> each.reconciliation().heldTransfers())
                 .baseUnit("transfers")
-                .description("Transfers that wait because an unknown transaction may pay them")
+                .description("Transfers that wait because a forgotten transaction may pay them")
                 .register(registry);
         Gauge.builder(
                         "rensa.wallet.chain.missing",

@@ -57,7 +57,7 @@ record Restores(Town town, Cashiers cashiers, ShopDays days, Office office) {
         long start = town.chain.height();
         int known = office.payments.size();
         trade.run();
-        long height = Math.max(start, heightOfFoundRefunds());
+        long height = Math.max(start, heightOfForgottenRefunds());
         List<String> lost = town.ledger.above(height).stream()
                 .map(LedgerOracle.Entry::request)
                 .toList();
@@ -87,7 +87,7 @@ record Restores(Town town, Cashiers cashiers, ShopDays days, Office office) {
      * The ledger keeps the blocks up to this one. That is a known limit of the wallet: a refund that it has only found
      * in a block has no transfer, so it ends as {@code payment-lost} and is not paid again.
      */
-    private long heightOfFoundRefunds() {
+    private long heightOfForgottenRefunds() {
         return cashiers.purchases.values().stream()
                 .filter(purchase -> purchase.hasReturns)
                 .flatMap(purchase -> town.service.find(purchase).stream())
