@@ -46,9 +46,6 @@ public interface ChainQueries {
      */
     List<IndexedTransaction> transactionsOf(PublicKey key, @Nullable IndexedTransaction after, int limit);
 
-    /** Blocks of which an account received the reward, below a height, newest first. */
-    List<IndexedBlock> blocksMinedBy(PublicKey key, long belowHeight, int limit);
-
     /** Who mined the blocks from a height on, most blocks first; block 0 has no miner. */
     List<IndexedMiner> miners(long fromHeight, int limit);
 

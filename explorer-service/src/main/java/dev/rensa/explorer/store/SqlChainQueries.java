@@ -146,16 +146,6 @@ public final class SqlChainQueries implements ChainQueries {
     }
 
     @Override
-    public List<IndexedBlock> blocksMinedBy(PublicKey key, long belowHeight, int limit) {
-        return database.query(
-                BLOCKS + "WHERE miner = ? AND height > 0 AND height < ? ORDER BY height DESC LIMIT ?",
-                Rows::block,
-                key.toBytes(),
-                belowHeight,
-                limit);
-    }
-
-    @Override
     public List<IndexedMiner> miners(long fromHeight, int limit) {
         return database.query(MINERS, Rows::miner, fromHeight, limit);
     }

@@ -312,8 +312,6 @@ class ChainIndexerTest {
                         new IndexedMiner(BOB.publicKey(), 4, BigInteger.valueOf(4 * coin), 9));
         assertThat(queries.miners(7, 1))
                 .containsExactly(new IndexedMiner(BOB.publicKey(), 3, BigInteger.valueOf(3 * coin), 9));
-        assertThat(queries.blocksMinedBy(BOB.publicKey(), 8, 10).stream().map(IndexedBlock::height))
-                .containsExactly(7L, 6L);
     }
 
     private static long nonce(IndexedTransaction mined) {

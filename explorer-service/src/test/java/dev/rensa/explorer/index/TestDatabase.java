@@ -9,7 +9,6 @@ import dev.rensa.explorer.store.SqlAssetLookups;
 import dev.rensa.explorer.store.SqlChainQueries;
 import dev.rensa.explorer.store.SqlHistoryStore;
 import dev.rensa.explorer.store.SqlIndexStore;
-import dev.rensa.explorer.store.SqlReorganisationStore;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.tree.ReorganisationStore;
 import dev.rensa.fixture.TestSqlite;
@@ -136,7 +135,7 @@ public final class TestDatabase {
     }
 
     ReorganisationStore reorganisations() {
-        return new SqlReorganisationStore(new ExplorerDatabase(dataSource));
+        return new ReorganisationStore(new ExplorerDatabase(dataSource));
     }
 
     /** Damages a row, as no code of ours does. */

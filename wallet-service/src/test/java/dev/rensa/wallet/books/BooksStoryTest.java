@@ -30,7 +30,6 @@ import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcReceivedStore;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
@@ -294,7 +293,7 @@ class BooksStoryTest {
         node.joinFromSnapshot();
         chain.mine();
         bench.lookUntil(() -> bench.engine().tracker().height() == chain.height());
-        BookStore store = new JdbcBookStore(bench.database());
+        BookStore store = new BookStore(bench.database());
 
         // As after a restart, the blocks that the tracker has read are not in memory.
         Nodes nodes = new Nodes(List.of(node, full), new NodesPolicy(false, null), Clock.systemUTC());
@@ -318,7 +317,7 @@ class BooksStoryTest {
         PublicKey booked = bench.faucet().key();
         bench.wallets().watch("unused", List.of(OTHER));
         catchUp();
-        BookStore store = new JdbcBookStore(bench.database());
+        BookStore store = new BookStore(bench.database());
         store.skipTo(
                 store.progress(chain.network()).orElseThrow(),
                 store.blockUpTo(0).then(chain.mine()));
@@ -362,7 +361,7 @@ class BooksStoryTest {
 
     private void open(Path home, FakeNode... nodes) {
         bench = new WalletBench(database(home), home, chain, List.of(nodes));
-        BookStore store = new JdbcBookStore(bench.database());
+        BookStore store = new BookStore(bench.database());
         bookkeeper = new Bookkeeper(bench.nodes(), store, Progress.monotonic());
         books = new Books(
                 store,

@@ -17,7 +17,6 @@ import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.fixture.TestDatabase;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ class LotBooksTest {
     @Test
     void shouldAddUpEveryPeriodPageByPage(@TempDir Path directory) {
         System.out.println("the movements are chosen with -Dseed=" + seed);
-        BookStore store = new JdbcBookStore(TestDatabase.sqlite(directory).open());
+        BookStore store = new BookStore(TestDatabase.sqlite(directory).open());
         store.startOver(NETWORK);
         write(store);
 
@@ -74,7 +73,7 @@ class LotBooksTest {
 
     @Test
     void shouldWriteNothingAfterAnotherReplicaHasWritten(@TempDir Path directory) {
-        BookStore store = new JdbcBookStore(TestDatabase.sqlite(directory).open());
+        BookStore store = new BookStore(TestDatabase.sqlite(directory).open());
         store.startOver(NETWORK);
         BookProgress seenByBoth = store.progress(NETWORK).orElseThrow();
         BookBlock first = new BookBlock(0, NETWORK, START);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.store.JdbcValidityStore;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,7 @@ class ForgottenUndoTest {
     }
 
     private static void keepBooks(Cafe cafe) {
-        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database()), Progress.monotonic())
+        new Bookkeeper(cafe.shop.wallet.nodes(), new BookStore(cafe.shop.wallet.database()), Progress.monotonic())
                 .round();
     }
 }

@@ -10,13 +10,13 @@ import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.store.JdbcValidityStore;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -193,7 +193,7 @@ class ForwardedEarningsTest {
             cafe.shop.carryOut(fresh, new Redeem(cafe.points.id(), Cafe.BAKERY, Placeholders.NO_LOT, spent, ""));
         }
         cafe.passDays(40);
-        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database()), Progress.monotonic())
+        new Bookkeeper(cafe.shop.wallet.nodes(), new BookStore(cafe.shop.wallet.database()), Progress.monotonic())
                 .round();
 
         assertThat(cafe.undo("1", null, null, null).takenBack()).isEqualTo(spent);

@@ -10,6 +10,7 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.service.progress.Progress;
+import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -23,7 +24,6 @@ import dev.rensa.wallet.policy.AssetLimits;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.store.JdbcPolicyStore;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import dev.rensa.wallet.transfer.TransferId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,8 +94,8 @@ class SaleCostTest {
         try (ShopBench shop = withStoppedClock(calls.countedOn(database.source()), directory, chain)) {
             shop.node.setHearsQuorum(true);
             shop.wallet.round();
-            Bookkeeper books = new Bookkeeper(
-                    shop.wallet.nodes(), new JdbcBookStore(shop.wallet.database()), Progress.monotonic());
+            Bookkeeper books =
+                    new Bookkeeper(shop.wallet.nodes(), new BookStore(shop.wallet.database()), Progress.monotonic());
             // An account's first payment also takes its lease.
             sell(
                     shop,
@@ -174,8 +174,8 @@ class SaleCostTest {
         }
         try (CountingDatabase database = new CountingDatabase(directory);
                 ShopBench shop = withStoppedClock(database.database(), directory, chain)) {
-            Bookkeeper books = new Bookkeeper(
-                    shop.wallet.nodes(), new JdbcBookStore(shop.wallet.database()), Progress.monotonic());
+            Bookkeeper books =
+                    new Bookkeeper(shop.wallet.nodes(), new BookStore(shop.wallet.database()), Progress.monotonic());
             shop.node.setHearsQuorum(true);
             shop.wallet.round();
             sell(shop, chain, books, charges.subList(0, 1));

@@ -6,13 +6,13 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.service.progress.Progress;
+import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.Packing;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.store.WalletDatabase;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,8 +112,7 @@ class SaleSizeTest {
     /** The size after books, totals and packing have caught up. */
     private long settledBytes(Cafe cafe) throws SQLException {
         WalletDatabase database = cafe.shop.wallet.database();
-        Bookkeeper bookkeeper =
-                new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(database), Progress.monotonic());
+        Bookkeeper bookkeeper = new Bookkeeper(cafe.shop.wallet.nodes(), new BookStore(database), Progress.monotonic());
         cafe.shop.wallet.lookUntil(() -> {
             cafe.shop.runJobs();
             bookkeeper.round();

@@ -22,6 +22,7 @@ import dev.rensa.service.progress.Progress;
 import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.asset.Placeholders;
 import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
@@ -30,7 +31,6 @@ import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.shop.order.AssetOrders;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import dev.rensa.wallet.transfer.Transfer;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -336,7 +336,7 @@ class UndoStoryTest {
         cafe.sell("scarf", 140, 0);
         cafe.passDays(40);
         cafe.sell("tea", 1, 0);
-        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database()), Progress.monotonic())
+        new Bookkeeper(cafe.shop.wallet.nodes(), new BookStore(cafe.shop.wallet.database()), Progress.monotonic())
                 .round();
 
         assertThat(undo("coat"))
@@ -362,7 +362,7 @@ class UndoStoryTest {
             cafe.shop.carryOut(fresh, new Redeem(cafe.points.id(), Cafe.BAKERY, Placeholders.NO_LOT, 3, ""));
         }
         cafe.passDays(40);
-        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database()), Progress.monotonic())
+        new Bookkeeper(cafe.shop.wallet.nodes(), new BookStore(cafe.shop.wallet.database()), Progress.monotonic())
                 .round();
 
         assertThat(undo("coat"))
@@ -380,7 +380,7 @@ class UndoStoryTest {
         cafe.sell("scarf", 50, 0);
         recoverTo(fresh.key());
         cafe.passDays(40);
-        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database()), Progress.monotonic())
+        new Bookkeeper(cafe.shop.wallet.nodes(), new BookStore(cafe.shop.wallet.database()), Progress.monotonic())
                 .round();
 
         assertThat(undo("coat").takenBack()).isEqualTo(50);
@@ -398,7 +398,7 @@ class UndoStoryTest {
         cafe.shop.carryOut(second, new Redeem(cafe.points.id(), Cafe.BAKERY, Placeholders.NO_LOT, 3, ""));
         cafe.passDays(40);
         recoverTo(second.key());
-        new Bookkeeper(cafe.shop.wallet.nodes(), new JdbcBookStore(cafe.shop.wallet.database()), Progress.monotonic())
+        new Bookkeeper(cafe.shop.wallet.nodes(), new BookStore(cafe.shop.wallet.database()), Progress.monotonic())
                 .round();
 
         assertThat(undo("coat").takenBack()).isZero();

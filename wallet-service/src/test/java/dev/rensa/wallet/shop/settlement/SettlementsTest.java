@@ -11,6 +11,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.wallet.books.BookStore;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.OutsideIssuer;
@@ -22,7 +23,6 @@ import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcReceivedStore;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -152,7 +152,7 @@ class SettlementsTest {
 
     private void readAll() {
         chain.mine(WalletBench.CONFIRMATIONS);
-        bench.lookUntil(() -> new JdbcBookStore(bench.database())
+        bench.lookUntil(() -> new BookStore(bench.database())
                 .followedTip(chain.network())
                 .filter(tip -> tip.height() == chain.height())
                 .isPresent());
@@ -163,7 +163,7 @@ class SettlementsTest {
         var sums = List.of(new StatementView.ShopView("", owed, refunded));
         var ofNode = new ShopsPage("", null, "", "", false, true, sums, null, chain.height(), true);
         var assets = new Assets(bench.nodes());
-        var books = new JdbcBookStore(bench.database());
+        var books = new BookStore(bench.database());
         var lists = new JdbcPaymentLists(bench.database());
         var settlements = new Settlements(lists, received, books, bench.nodes(), assets);
         AssetDefinition asset = assets.definition(issuer.asset());

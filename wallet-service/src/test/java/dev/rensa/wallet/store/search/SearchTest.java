@@ -23,7 +23,6 @@ import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.store.WalletDatabase;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import dev.rensa.wallet.store.packed.PackedPayment;
 import dev.rensa.wallet.store.packed.PaymentKind;
 import dev.rensa.wallet.store.packed.Segments;
@@ -183,7 +182,7 @@ class SearchTest {
 
     @Test
     void shouldFindABalanceAndRowsAmongManyEntries() {
-        BookStore store = new JdbcBookStore(database);
+        BookStore store = new BookStore(database);
         List<PublicKey> keys = List.of(SearchRows.key(0), SearchRows.key(10));
 
         List<BookReader.OpenBook> books =

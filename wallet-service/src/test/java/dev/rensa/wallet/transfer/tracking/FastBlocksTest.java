@@ -16,7 +16,6 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.node.AccountViews;
-import dev.rensa.wallet.store.books.JdbcBookStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import java.nio.file.Path;
@@ -124,7 +123,7 @@ class FastBlocksTest {
 
     @Test
     void shouldWriteTheBooksWithoutFetchingBlocksAgain() {
-        BookStore store = new JdbcBookStore(bench.database());
+        BookStore store = new BookStore(bench.database());
         Bookkeeper bookkeeper = new Bookkeeper(bench.nodes(), store, Progress.monotonic());
         bookkeeper.round();
         chain.mine(3);

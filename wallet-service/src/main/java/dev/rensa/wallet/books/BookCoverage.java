@@ -1,4 +1,4 @@
-package dev.rensa.wallet.store.books;
+package dev.rensa.wallet.books;
 
 /** The values of {@code account.coverage}. Null means that nobody has asked yet whether the account has a past. */
 public final class BookCoverage {

@@ -1,13 +1,10 @@
-package dev.rensa.wallet.store.books;
+package dev.rensa.wallet.books;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.books.BookBlock;
-import dev.rensa.wallet.books.BookKey;
-import dev.rensa.wallet.books.BookReader;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.sql.ResultSet;
 import java.sql.SQLException;

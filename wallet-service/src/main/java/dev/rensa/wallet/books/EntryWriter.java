@@ -1,15 +1,10 @@
-package dev.rensa.wallet.store.books;
+package dev.rensa.wallet.books;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.books.BookKey;
-import dev.rensa.wallet.books.BookReader;
-import dev.rensa.wallet.books.EntryKind;
-import dev.rensa.wallet.books.OpeningBalances;
-import dev.rensa.wallet.books.Posting;
 import java.sql.JDBCType;
 import java.sql.SQLException;
 import java.util.ArrayList;
