@@ -25,7 +25,7 @@
 /// | `recovery` | the phase in which the wallet compares its database with the ledger |
 /// | `dbrestore`, `ledgerrestore` | recovery from a database that went back, and from a ledger that did |
 ///
-/// An ordinary payment needs neither of the last two rows. The writer reaches recovery through `DuplicateCheck`,
+/// An ordinary payment needs neither of the last two rows. The writer reaches recovery through `ForgottenPayments`,
 /// `NonceMismatch` and `SaleRenewal`, and the tracker through `TrackerRecovery` and its three parts. Normally these
 /// interfaces find nothing, and `RecoveryPhase.allows` is true.
 @NullMarked

@@ -92,7 +92,7 @@ public final class BackupRestore {
             });
             List<Transfer> checked =
                     held.stream().filter(each -> quiet.contains(each.sender())).toList();
-            state.duplicates().refresh();
+            state.forgottenPayments().refresh();
             List<Transfer> released = new ArrayList<>();
             for (Transfer transfer : state.verdicts().signable(checked)) {
                 released.add(state.journal()
@@ -120,7 +120,7 @@ public final class BackupRestore {
 
     private boolean isExplained(WriterState state, PublicKey sender, AccountView view) {
         AccountQueue queue = state.open().queue(sender);
-        state.duplicates().observe(sender, view);
+        state.forgottenPayments().observe(sender, view);
         return chainStore.covers(state.journal().network(), view) && !queue.hasForeignPending(view);
     }
 }

@@ -90,11 +90,11 @@ public final class BlockTrigger {
             Transfer filler = Transfer.requested(journal.nextId(), request, Transfer.GAP_FILLER, journal.now());
             state.loader().claim(List.of(from.key()));
             if (state.leases().holds(from.key())) {
-                state.duplicates().observe(from.key(), view);
+                state.forgottenPayments().observe(from.key(), view);
                 state.open().add(filler);
             }
             outbox.add(state.sequencer()
-                    .commitRequested(List.of(
+                    .acceptAndSign(List.of(
                             new Transition(filler, Transition.WALLET, "makes an idle network produce a block", null))));
             sent = new Sent(generation, filler.id());
         });

@@ -11,7 +11,7 @@ import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.tracking.NonceHistory;
 import dev.rensa.wallet.transfer.writer.AccountLeases;
-import dev.rensa.wallet.transfer.writer.DuplicateCheck;
+import dev.rensa.wallet.transfer.writer.ForgottenPayments;
 import dev.rensa.wallet.transfer.writer.Signer;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Creates the parts of this package for the writer and the tracker. */
-public final class DatabaseRecovery implements DuplicateCheck.Factory {
+public final class DatabaseRecovery implements ForgottenPayments.Factory {
 
     private final ForgottenStore store;
     private final ChainStore chainStore;
@@ -52,7 +52,7 @@ public final class DatabaseRecovery implements DuplicateCheck.Factory {
     }
 
     @Override
-    public DuplicateCheck create(TransferJournal journal, AccountLeases leases, Consumer<PublicKey> resume) {
+    public ForgottenPayments create(TransferJournal journal, AccountLeases leases, Consumer<PublicKey> resume) {
         Recognition recognition = new Recognition(journal.network(), store, transfers, signer, matcher, index, resume);
         return new ForgottenCheck(journal, leases, recognition, index, chainStore, store, phase);
     }

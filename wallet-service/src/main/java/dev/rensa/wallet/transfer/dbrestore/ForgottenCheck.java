@@ -15,7 +15,7 @@ import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.recovery.RecoveryWait;
 import dev.rensa.wallet.transfer.writer.AccountLeases;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
-import dev.rensa.wallet.transfer.writer.DuplicateCheck;
+import dev.rensa.wallet.transfer.writer.ForgottenPayments;
 import dev.rensa.wallet.transfer.writer.NonceMismatch;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import java.util.List;
@@ -29,10 +29,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The writer's {@link DuplicateCheck}. {@link Recognition} compares requests with the stored forgotten transactions, and
+ * The writer's {@link ForgottenPayments}. {@link Recognition} compares requests with the stored forgotten transactions, and
  * this class decides whether that list is complete enough for an answer. Owned by the writer thread.
  */
-final class ForgottenCheck implements DuplicateCheck {
+final class ForgottenCheck implements ForgottenPayments {
 
     private final TransferJournal journal;
     private final AccountLeases leases;
@@ -128,7 +128,7 @@ final class ForgottenCheck implements DuplicateCheck {
     }
 
     @Override
-    public List<Transaction> forgottenPayments(PublicKey sender, PublicKey recipient, AccountView view) {
+    public List<Transaction> between(PublicKey sender, PublicKey recipient, AccountView view) {
         boolean isServedHere = leases.holds(sender);
         if (isServedHere) {
             observe(sender, view);

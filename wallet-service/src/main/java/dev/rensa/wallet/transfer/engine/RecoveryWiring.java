@@ -56,7 +56,7 @@ record RecoveryWiring(
                 before,
                 round,
                 () -> writer.run(
-                        round.network().hash(), state -> state.duplicates().refresh()));
+                        round.network().hash(), state -> state.forgottenPayments().refresh()));
     }
 
     @Override

@@ -24,7 +24,7 @@ public final class BlockApplier {
     private BlockApplier() {}
 
     /** Updates the transfers in a block, including those that had already ended. */
-    static void mine(WriterState state, Block block) {
+    static void markMined(WriterState state, Block block) {
         FollowedBlock position = new FollowedBlock(block.height(), block.hash());
         for (Transaction transaction : block.transactions()) {
             Optional<Transfer> transfer = state.open().find(transaction.id());
@@ -94,7 +94,7 @@ public final class BlockApplier {
     }
 
     /** Finalises transfers with enough confirmations, and undoes those whose block was replaced. */
-    static void settle(TransferJournal journal, List<FollowedBlock> applied, int confirmations) {
+    static void finaliseConfirmed(TransferJournal journal, List<FollowedBlock> applied, int confirmations) {
         Map<Long, BlockHash> canonical = new HashMap<>();
         applied.forEach(block -> canonical.put(block.height(), block.hash()));
         long tipHeight = applied.getLast().height();
@@ -109,13 +109,13 @@ public final class BlockApplier {
             if (there != null && !there.equals(transfer.block())) {
                 undoMining(journal, transfer);
             } else {
-                settle(journal, transfer, tipHeight, confirmations);
+                finaliseConfirmed(journal, transfer, tipHeight, confirmations);
             }
         }
     }
 
     /** Finalises a transfer in a block of the followed chain, if it has enough confirmations. */
-    static void settle(TransferJournal journal, Transfer mined, long tipHeight, int confirmations) {
+    static void finaliseConfirmed(TransferJournal journal, Transfer mined, long tipHeight, int confirmations) {
         Long height = mined.height();
         if (height != null && tipHeight - height + 1 >= confirmations) {
             journal.step(

@@ -81,13 +81,13 @@ public final class FollowedChain {
 
     /** Continues from the stored blocks if this process has begun to keep the chain, or has lost its lease. */
     public void resume() {
-        writer.call(network, this::takesOver);
+        writer.call(network, this::reloadAfterTakeover);
     }
 
     /** Begins again at block 0, because the network was reset. Returns the same as {@link #commit}. */
     public boolean reset(BigInteger work, Consumer<WriterState> endOpenTransfers) {
         boolean isApplied = writer.call(network, state -> {
-            if (takesOver(state)) {
+            if (reloadAfterTakeover(state)) {
                 return false;
             }
             endOpenTransfers.accept(state);
@@ -124,16 +124,16 @@ public final class FollowedChain {
         Optional<List<Transaction>> forgotten = notOpenHere.map(each -> chainStore.unrecorded(network, each));
         RequestIds income = new RequestIds(network, bodies, payments, notOpenHere.orElse(List.of()), chainStore);
         boolean isApplied = writer.call(network, state -> {
-            if (takesOver(state) || (state.leases().holdsChain() && forgotten.isEmpty())) {
+            if (reloadAfterTakeover(state) || (state.leases().holdsChain() && forgotten.isEmpty())) {
                 return false;
             }
             if (!followed.isEmpty() && fork.height() < followed.lastKey()) {
                 disconnect(state, fork.height());
             }
             List<ReceivedPayment> received = income.named(state.open());
-            bodies.forEach(block -> BlockApplier.mine(state, block));
+            bodies.forEach(block -> BlockApplier.markMined(state, block));
             if (!applied.isEmpty()) {
-                BlockApplier.settle(state.journal(), applied, confirmations);
+                BlockApplier.finaliseConfirmed(state.journal(), applied, confirmations);
             }
             BlockEffects effects = effects(
                     fork.height(),
@@ -240,7 +240,7 @@ public final class FollowedChain {
      * Only one process records blocks and their payments. A successor continues from the stored blocks, even if it has
      * read further itself. Transfers that it saw in other blocks are checked against the chain again.
      */
-    private boolean takesOver(WriterState state) {
+    private boolean reloadAfterTakeover(WriterState state) {
         if (!state.leases().holdsChain() || state.leases().replica().equals(writtenAs)) {
             return false;
         }
@@ -277,7 +277,7 @@ public final class FollowedChain {
                             effects);
             effects.divergences().forEach(each -> LOG.warn(each.detail()));
             if (!effects.forgotten().isEmpty()) {
-                state.duplicates().reload();
+                state.forgottenPayments().reload();
             }
         } else {
             writtenAs = null;

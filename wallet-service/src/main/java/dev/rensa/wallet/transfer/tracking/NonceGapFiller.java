@@ -179,7 +179,7 @@ final class NonceGapFiller {
                     "fills a nonce gap that blocks later transfers of this account",
                     null));
         }
-        return state.sequencer().commitRequested(fillers);
+        return state.sequencer().acceptAndSign(fillers);
     }
 
     /**
@@ -195,7 +195,7 @@ final class NonceGapFiller {
                     "uses up the nonce of the expired transfer " + ended.id(),
                     null));
         }
-        state.sequencer().commitRequested(fillers);
+        state.sequencer().acceptAndSign(fillers);
     }
 
     /**

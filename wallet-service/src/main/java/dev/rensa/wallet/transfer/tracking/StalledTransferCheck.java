@@ -195,13 +195,13 @@ final class StalledTransferCheck {
             return new Questions(OptionalLong.empty(), List.of(), Set.of());
         }
         AccountQueue queue = state.open().queue(sender);
-        state.duplicates().observe(sender, view);
+        state.forgottenPayments().observe(sender, view);
         OptionalLong unexplained =
                 view.height() >= follower.height() && !state.unchecked().hasSender(sender)
                         ? history.unexplainedNonce(state, sender, view, chain)
                         : OptionalLong.empty();
         List<Transfer> signed =
-                new ArrayList<>(state.sequencer().sign(state.verdicts().signable(queue.reserved())));
+                new ArrayList<>(state.sequencer().signAndCommit(state.verdicts().signable(queue.reserved())));
         List<Transfer> held = state.verdicts()
                 .signable(queue.waiting().stream().filter(Transfer::isHeld).toList());
         signed.addAll(state.sequencer().advance(queue.waiting()));

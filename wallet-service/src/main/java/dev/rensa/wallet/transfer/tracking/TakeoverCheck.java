@@ -93,7 +93,7 @@ final class TakeoverCheck {
                     .mined(current, place.get().transaction(), place.get().block(), "");
         }
         if (current.state() == TransferState.MINED) {
-            BlockApplier.settle(journal, current, follower.height(), follower.confirmations());
+            BlockApplier.finaliseConfirmed(journal, current, follower.height(), follower.confirmations());
         }
     }
 }

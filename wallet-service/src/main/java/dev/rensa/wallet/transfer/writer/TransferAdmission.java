@@ -42,21 +42,21 @@ final class TransferAdmission {
     private final RequestMatcher matcher;
     private final TransferJournal journal;
     private final AccountLeases leases;
-    private final DuplicateCheck duplicates;
+    private final ForgottenPayments forgottenPayments;
     private final RefundLimit refunds;
     private final TransferStore store;
 
     TransferAdmission(
             TransferJournal journal,
             AccountLeases leases,
-            DuplicateCheck duplicates,
+            ForgottenPayments forgottenPayments,
             RefundLimit refunds,
             TransferStore store,
             RequestMatcher matcher) {
         this.matcher = matcher;
         this.journal = journal;
         this.leases = leases;
-        this.duplicates = duplicates;
+        this.forgottenPayments = forgottenPayments;
         this.refunds = refunds;
         this.store = store;
     }
@@ -85,9 +85,9 @@ final class TransferAdmission {
         List<Transfer> offered = (parts.isEmpty() ? Stream.of(request) : parts.stream())
                 .map(this::transferOf)
                 .toList();
-        duplicates.requireUnusedKey(
+        forgottenPayments.requireUnusedKey(
                 offered, request.approval() == null && !request.actor().equals(Transition.WALLET));
-        List<Transfer> planned = plan(offered, view, request.planning(), foreign);
+        List<Transfer> planned = checkFundsAndLots(offered, view, request.planning(), foreign);
         Optional.ofNullable(request.companion()).ifPresent(Companion::check);
         List<Transfer> admitted = add(planned);
         if (parts.isEmpty()) {
@@ -102,7 +102,7 @@ final class TransferAdmission {
 
     /**
      * Divides a sale, or returns no parts. A sale that the database has forgotten must be divided as before, because
-     * the {@link DuplicateCheck} compares amounts.
+     * the {@link ForgottenPayments} compares amounts.
      */
     private List<TransferRequest> partsOf(TransferRequest request, AccountView view, ForeignSpending.Stored foreign) {
         List<TransferRequest> requests = new ArrayList<>();
@@ -119,7 +119,7 @@ final class TransferAdmission {
         }
         PublicKey sender = request.from().key();
         AccountQueue queue = journal.open().queue(sender);
-        Map<Integer, Long> amounts = parts.paidBy(duplicates.forgottenPayments(sender, whole.shop(), view));
+        Map<Integer, Long> amounts = parts.paidBy(forgottenPayments.between(sender, whole.shop(), view));
         if (amounts.isEmpty() && planning.division() == PlanningInput.Division.ALLOWED) {
             amounts = parts.fromLots(list.definition(whole.asset()), reservedLots(queue, planning.state(), foreign));
         }
@@ -144,8 +144,8 @@ final class TransferAdmission {
      */
     List<Transfer> request(PayoutRequest payout, AccountView view) {
         List<Transfer> lines = linesOf(payout);
-        duplicates.requireUnusedKey(lines, true);
-        return add(plan(payout, lines, view));
+        forgottenPayments.requireUnusedKey(lines, true);
+        return add(checkFundsAndLots(payout, lines, view));
     }
 
     private Transfer transferOf(TransferRequest request) {
@@ -160,7 +160,7 @@ final class TransferAdmission {
      * a move-in must pass after a restore, so that the customers get their wallets back.
      */
     List<Transfer> check(PayoutRequest payout, AccountView view) {
-        return plan(payout, linesOf(payout), view);
+        return checkFundsAndLots(payout, linesOf(payout), view);
     }
 
     private List<Transfer> linesOf(PayoutRequest payout) {
@@ -179,12 +179,12 @@ final class TransferAdmission {
         return lines;
     }
 
-    private List<Transfer> plan(PayoutRequest payout, List<Transfer> lines, AccountView view) {
+    private List<Transfer> checkFundsAndLots(PayoutRequest payout, List<Transfer> lines, AccountView view) {
         ForeignSpending.Stored foreign = readForeign(
                 payout.planning() == null
                         ? Stream.empty()
                         : Stream.of(payout.from().key()));
-        return plan(lines, view, payout.planning(), foreign);
+        return checkFundsAndLots(lines, view, payout.planning(), foreign);
     }
 
     private static String kindOf(Order order) {
@@ -194,7 +194,7 @@ final class TransferAdmission {
         };
     }
 
-    private List<Transfer> plan(
+    private List<Transfer> checkFundsAndLots(
             List<Transfer> offered,
             AccountView view,
             @Nullable PlanningInput planning,
@@ -204,7 +204,7 @@ final class TransferAdmission {
         AccountQueue queue = journal.open().queue(sender);
         if (here) {
             queue.use(journal.now());
-            duplicates.observe(sender, view);
+            forgottenPayments.observe(sender, view);
         }
         Funds.requireRoom(
                 journal.open().lines(),
@@ -221,7 +221,7 @@ final class TransferAdmission {
         }
         List<Transfer> requested =
                 planning == null ? offered : affordable(offered, view.balance() - reservedMon, planning.minimumFee());
-        return duplicates.planUnlessPaid(requested, view, isPaid -> {
+        return forgottenPayments.planUnlessPaid(requested, view, isPaid -> {
             long unpaid = cost(requested.stream().filter(isPaid.negate()).toList());
             if (unpaid > 0) {
                 Funds.requirePayable(unpaid, view, reservedMon);
@@ -234,11 +234,11 @@ final class TransferAdmission {
     }
 
     Optional<Set<Integer>> unpaid(TransferRequest request, AccountView view) {
-        return duplicates.unpaid(List.of(transferOf(request)), view);
+        return forgottenPayments.unpaid(List.of(transferOf(request)), view);
     }
 
     Optional<Set<Integer>> unpaid(PayoutRequest payout, AccountView view) {
-        return duplicates.unpaid(linesOf(payout), view);
+        return forgottenPayments.unpaid(linesOf(payout), view);
     }
 
     private List<Transfer> add(List<Transfer> admitted) {

@@ -24,7 +24,7 @@ public final class TransferSequencer {
     private static final Logger LOG = Logger.getLogger(TransferSequencer.class);
 
     private final SaleRenewal saleRenewal;
-    private final DuplicateCheck duplicates;
+    private final ForgottenPayments forgottenPayments;
     private final TransferJournal journal;
     private final AccountLeases leases;
     private final Verdicts verdicts;
@@ -37,10 +37,10 @@ public final class TransferSequencer {
             Verdicts verdicts,
             RefundLimit refunds,
             Signer signer,
-            DuplicateCheck duplicates,
+            ForgottenPayments forgottenPayments,
             SaleRenewal saleRenewal) {
         this.saleRenewal = saleRenewal;
-        this.duplicates = duplicates;
+        this.forgottenPayments = forgottenPayments;
         this.journal = journal;
         this.leases = leases;
         this.verdicts = verdicts;
@@ -49,7 +49,7 @@ public final class TransferSequencer {
     }
 
     /** Writes new transfers with the steps that are possible at once. Returns the signed ones. */
-    public List<Transfer> commitRequested(List<Transition> requested) {
+    public List<Transfer> acceptAndSign(List<Transition> requested) {
         journal.addRequests(requested);
         return advance(requested.stream().map(Transition::after).toList());
     }
@@ -61,12 +61,12 @@ public final class TransferSequencer {
     public List<Transfer> advance(List<Transfer> requested) {
         List<Transfer> ready = requested.stream()
                 .filter(each -> leases.holds(each.sender()) && !each.isHeld())
-                .filter(this::hasNonce)
+                .filter(this::canAssignNonce)
                 .toList();
         List<Transfer> reserved = new ArrayList<>();
         for (Transfer transfer : verdicts.signable(ready)) {
-            if (!transfer.isGapFiller() && duplicates.mustWait(transfer)) {
-                journal.hold(transfer, duplicates.reasonForWaiting());
+            if (!transfer.isGapFiller() && forgottenPayments.mustWait(transfer)) {
+                journal.hold(transfer, forgottenPayments.reasonForWaiting());
                 continue;
             }
             Optional<Problem> excess = refunds.excess(
@@ -84,17 +84,17 @@ public final class TransferSequencer {
             long nonce = journal.open().queue(transfer.sender()).takeNonce();
             reserved.add(journal.step(transfer, transfer.reserved(nonce, journal.now()), "assigned nonce " + nonce));
         }
-        return sign(reserved);
+        return signAndCommit(reserved);
     }
 
     /** A filler pays nobody, so it may take a free nonce also while others are unexplained. */
-    private boolean hasNonce(Transfer transfer) {
+    private boolean canAssignNonce(Transfer transfer) {
         AccountQueue queue = journal.open().queue(transfer.sender());
         return queue.isReconciled() || (transfer.isGapFiller() && queue.hasFreedNonce());
     }
 
     /** Signs transfers that have their nonce; the bytes are durable when this returns. */
-    public List<Transfer> sign(List<Transfer> reserved) {
+    public List<Transfer> signAndCommit(List<Transfer> reserved) {
         List<Transfer> signed = new ArrayList<>(reserved.size());
         long now = journal.now();
         Map<TransferId, Transaction> ready = signer.signAll(reserved, each -> orderAt(each, now));

@@ -77,7 +77,7 @@ public final class TransferWriter implements AutoCloseable {
     private final Clock clock;
     private final Outbox outbox;
     private final RequestMatcher matcher;
-    private final DuplicateCheck.Factory duplicates;
+    private final ForgottenPayments.Factory forgottenPayments;
     private final SaleRenewal saleRenewal;
     private final RecoveryPhase phase;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
@@ -116,7 +116,7 @@ public final class TransferWriter implements AutoCloseable {
             LeaseStore leaseStore,
             Duration lease,
             Signer signer,
-            DuplicateCheck.Factory duplicates,
+            ForgottenPayments.Factory forgottenPayments,
             SaleRenewal saleRenewal,
             SecureRandom random,
             Clock clock,
@@ -129,7 +129,7 @@ public final class TransferWriter implements AutoCloseable {
         this.leaseStore = leaseStore;
         this.lease = lease;
         this.signer = signer;
-        this.duplicates = duplicates;
+        this.forgottenPayments = forgottenPayments;
         this.saleRenewal = saleRenewal;
         this.ids = new TransferId.Source(random);
         this.clock = clock;
@@ -392,7 +392,7 @@ public final class TransferWriter implements AutoCloseable {
                     chainStore,
                     signer,
                     matcher,
-                    duplicates.create(journal, leases, sender -> resume(network, sender)),
+                    forgottenPayments.create(journal, leases, sender -> resume(network, sender)),
                     saleRenewal,
                     phase);
             state = current;
@@ -448,7 +448,7 @@ public final class TransferWriter implements AutoCloseable {
                 refusals.put(accept.answer(), e);
             }
         }
-        List<Transfer> signed = current.sequencer().commitRequested(requested);
+        List<Transfer> signed = current.sequencer().acceptAndSign(requested);
         acceptedCount.add(requested.size());
         answers.forEach(CompletableFuture::complete);
         refusals.forEach(CompletableFuture::completeExceptionally);

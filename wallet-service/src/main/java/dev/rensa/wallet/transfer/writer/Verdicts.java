@@ -23,12 +23,12 @@ import java.util.Optional;
 public final class Verdicts {
 
     private final TransferJournal journal;
-    private final DuplicateCheck duplicates;
+    private final ForgottenPayments forgottenPayments;
     private final TransferStore store;
 
-    Verdicts(TransferJournal journal, DuplicateCheck duplicates, TransferStore store) {
+    Verdicts(TransferJournal journal, ForgottenPayments forgottenPayments, TransferStore store) {
         this.journal = journal;
-        this.duplicates = duplicates;
+        this.forgottenPayments = forgottenPayments;
         this.store = store;
     }
 
@@ -39,7 +39,7 @@ public final class Verdicts {
 
     /** Compares unsigned transfers with the forgotten transactions, and returns those that may be signed. */
     public List<Transfer> signable(List<Transfer> unsigned) {
-        Map<TransferId, ForgottenMatch> matches = duplicates.compare(unsigned);
+        Map<TransferId, ForgottenMatch> matches = forgottenPayments.compare(unsigned);
         List<Transfer> signable = new ArrayList<>();
         for (Transfer transfer : unsigned) {
             ForgottenMatch match = matches.getOrDefault(transfer.id(), ForgottenMatch.Other.NONE);
@@ -47,14 +47,14 @@ public final class Verdicts {
                     transfer,
                     new Finding.Due(),
                     match,
-                    duplicates.isConclusive(transfer),
+                    forgottenPayments.isConclusive(transfer),
                     false,
                     List.of(),
                     journal.now()));
             if (verdict instanceof Verdict.Sign) {
                 signable.add(transfer);
             } else if (verdict instanceof Verdict.Keep) {
-                journal.hold(transfer, duplicates.reasonForWaiting());
+                journal.hold(transfer, forgottenPayments.reasonForWaiting());
             } else {
                 if (match == ForgottenMatch.Other.REGROUPED) {
                     // Its companion must be stored before it ends, or that would not notice the end.
@@ -70,14 +70,14 @@ public final class Verdicts {
     Verdict decide(Transfer transfer, Finding finding) {
         ForgottenMatch match = ForgottenMatch.Other.NONE;
         if (!(finding instanceof Finding.Conclusive)) {
-            duplicates.refresh();
-            match = duplicates.compare(List.of(transfer)).getOrDefault(transfer.id(), match);
+            forgottenPayments.refresh();
+            match = forgottenPayments.compare(List.of(transfer)).getOrDefault(transfer.id(), match);
         }
         boolean wasFinal =
                 !transfer.isGapFiller() && (transfer.state() == TransferState.FINAL || store.wasFinal(transfer.id()));
         List<TransferEvent> steps = wasFinal || transfer.isBeingCancelled() ? store.history(transfer.id()) : List.of();
         return Fate.decide(new Evidence(
-                transfer, finding, match, duplicates.isConclusive(transfer), wasFinal, steps, journal.now()));
+                transfer, finding, match, forgottenPayments.isConclusive(transfer), wasFinal, steps, journal.now()));
     }
 
     Transfer apply(Transfer transfer, Verdict verdict, String actor) {
@@ -110,7 +110,7 @@ public final class Verdicts {
             return journal.adopt(transfer, found);
         }
         if (transfer.state() == TransferState.REQUESTED) {
-            return journal.hold(transfer, duplicates.reasonForWaiting());
+            return journal.hold(transfer, forgottenPayments.reasonForWaiting());
         }
         // It gives up its own nonce, because the rival may be waiting for that one.
         return journal.step(

@@ -10,7 +10,7 @@ public record WriterState(
         TransferJournal journal,
         AccountLeases leases,
         TransferLoader loader,
-        DuplicateCheck duplicates,
+        ForgottenPayments forgottenPayments,
         TransferAdmission admission,
         TransferSequencer sequencer,
         Verdicts verdicts,
@@ -25,10 +25,10 @@ public record WriterState(
             ChainStore chainStore,
             Signer signer,
             RequestMatcher matcher,
-            DuplicateCheck duplicates,
+            ForgottenPayments forgottenPayments,
             SaleRenewal saleRenewal,
             RecoveryPhase phase) {
-        Verdicts verdicts = new Verdicts(journal, duplicates, store);
+        Verdicts verdicts = new Verdicts(journal, forgottenPayments, store);
 
         RefundLimit refunds = new RefundLimit(journal.network(), chainStore);
         TransferLoader loader = new TransferLoader(journal, leases, store);
@@ -37,9 +37,9 @@ public record WriterState(
                 journal,
                 leases,
                 loader,
-                duplicates,
-                new TransferAdmission(journal, leases, duplicates, refunds, store, matcher),
-                new TransferSequencer(journal, leases, verdicts, refunds, signer, duplicates, saleRenewal),
+                forgottenPayments,
+                new TransferAdmission(journal, leases, forgottenPayments, refunds, store, matcher),
+                new TransferSequencer(journal, leases, verdicts, refunds, signer, forgottenPayments, saleRenewal),
                 verdicts,
                 phase);
     }

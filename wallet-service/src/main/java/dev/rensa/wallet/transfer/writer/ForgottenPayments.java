@@ -19,13 +19,13 @@ import java.util.function.Predicate;
  * after a restore of the database or an import of keys. Normally no method finds a payment, and no transfer waits.
  * Owned by the writer thread.
  */
-public interface DuplicateCheck {
+public interface ForgottenPayments {
 
     /** Creates the check for a new {@link WriterState}. */
     interface Factory {
 
         /** Any thread may call {@code resume}, which advances the waiting transfers of a sender. */
-        DuplicateCheck create(TransferJournal journal, AccountLeases leases, Consumer<PublicKey> resume);
+        ForgottenPayments create(TransferJournal journal, AccountLeases leases, Consumer<PublicKey> resume);
     }
 
     /** Passes a node's view of an account to the account's queue, which needs a view before it assigns a nonce. */
@@ -49,7 +49,7 @@ public interface DuplicateCheck {
     Optional<Set<Integer>> unpaid(List<Transfer> request, AccountView view);
 
     /** The forgotten transactions from a sender to a recipient. Refuses with {@code busy} while some may be missing. */
-    List<Transaction> forgottenPayments(PublicKey sender, PublicKey recipient, AccountView view);
+    List<Transaction> between(PublicKey sender, PublicKey recipient, AccountView view);
 
     /** Compares accepted transfers with the forgotten transactions. The result may omit transfers without a match. */
     Map<TransferId, ForgottenMatch> compare(List<Transfer> accepted);
