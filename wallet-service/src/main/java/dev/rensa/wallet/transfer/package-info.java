@@ -3,14 +3,17 @@
 /// 1. **Prepare**, on the request's thread. `WalletTransferResource` reads the request, `CoinPreparer` decides fee and
 ///    deadline, and `TransferSubmitter` applies the policy.
 /// 2. **Accept and sign**, on the thread of `TransferWriter`. `IdempotencyKeys` finds a repeated request, and
-///    `TransferAdmission` checks the funds (`requested`). `TransferSequencer` assigns the nonce (`reserved`) and signs
-///    (`signed`). `TransferJournal` commits these steps at once, and the client gets 202.
-/// 3. **Submit.** `TransactionBroadcaster` takes the transaction from the `Outbox`, and sends it to a node.
+///    `TransferAdmission` checks the funds (`requested`). `NonceSync` finds the used nonces. `TransferSequencer`
+/// assigns
+///    the next one (`reserved`) and signs (`signed`). `TransferJournal` commits these steps at once.
+/// 3. **Submit.** `TransactionBroadcaster` takes the transaction from the `Outbox`, and sends it to the nodes.
 ///    `SubmissionResults` records the node's answer (`submitted`).
 /// 4. **Follow.** A node announces a block to the `BlockListener`, or a round of the `Tracker` finds the block.
-///    `ChainFollower` reads it. `BlockApplier` marks its transfers as `mined`, and with enough confirmations as
-/// `final`.
-///    `FollowedChain` commits the block with these steps. A client that sent `Prefer: wait` gets its response now.
+///    `ChainFollower` reads the block, and `ProvenNode` checks its proof. `BlockApplier` marks its transfers as
+/// `mined`,
+///    and with enough confirmations as `final`. `FollowedChain` commits the block with these steps.
+/// 5. **Respond.** The client gets 202 after step 2. With `Prefer: wait=30`, `WaitFilter` holds that response for up
+///    to 30 s, until the writer's commit tells `EndWatch` that the transfer has ended.
 ///
 /// **The state is stored before the step.** A transfer's next state is on disk before anything leaves the process. Each
 /// step can be repeated, because the bytes of a signed transaction never change, and the chain accepts a nonce only
@@ -25,9 +28,10 @@
 /// | `recovery` | the phase in which the wallet compares its database with the ledger |
 /// | `dbrestore`, `ledgerrestore` | recovery from a database that went back, and from a ledger that did |
 ///
-/// An ordinary payment needs neither of the last two rows. The writer reaches recovery through `ForgottenPayments`,
-/// `NonceMismatch` and `SaleRenewal`, and the tracker through `TrackerRecovery` and its three parts. Normally these
-/// interfaces find nothing, and `RecoveryPhase.allows` is true.
+/// **Skip the last two rows when you read an ordinary payment.** The writer reaches recovery through
+/// `ForgottenPayments`, `NonceMismatch` and `SaleRenewal`, and the tracker through `TrackerRecovery` and its three
+/// parts. Without a restore, these interfaces find nothing, change nothing and make nothing wait, once the wallet has
+/// read the blocks after its start. `@RecoveryNeeds` on a route is a declaration that only a test reads.
 @NullMarked
 package dev.rensa.wallet.transfer;
 

@@ -120,7 +120,7 @@ public final class BackupRestore {
 
     private boolean isExplained(WriterState state, PublicKey sender, AccountView view) {
         AccountQueue queue = state.open().queue(sender);
-        state.forgottenPayments().observe(sender, view);
+        state.nonceSync().apply(sender, view);
         return chainStore.covers(state.journal().network(), view) && !queue.hasForeignPending(view);
     }
 }

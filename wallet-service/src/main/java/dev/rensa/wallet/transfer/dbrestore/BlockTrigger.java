@@ -90,7 +90,7 @@ public final class BlockTrigger {
             Transfer filler = Transfer.requested(journal.nextId(), request, Transfer.GAP_FILLER, journal.now());
             state.loader().claim(List.of(from.key()));
             if (state.leases().holds(from.key())) {
-                state.forgottenPayments().observe(from.key(), view);
+                state.nonceSync().apply(from.key(), view);
                 state.open().add(filler);
             }
             outbox.add(state.sequencer()

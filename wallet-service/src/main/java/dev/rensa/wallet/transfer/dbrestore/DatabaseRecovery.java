@@ -12,6 +12,8 @@ import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 import dev.rensa.wallet.transfer.tracking.NonceHistory;
 import dev.rensa.wallet.transfer.writer.AccountLeases;
 import dev.rensa.wallet.transfer.writer.ForgottenPayments;
+import dev.rensa.wallet.transfer.writer.NonceMismatch;
+import dev.rensa.wallet.transfer.writer.NonceSync;
 import dev.rensa.wallet.transfer.writer.Signer;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -52,9 +54,15 @@ public final class DatabaseRecovery implements ForgottenPayments.Factory {
     }
 
     @Override
-    public ForgottenPayments create(TransferJournal journal, AccountLeases leases, Consumer<PublicKey> resume) {
+    public ForgottenPayments create(
+            TransferJournal journal, AccountLeases leases, NonceSync nonceSync, Consumer<PublicKey> resume) {
         Recognition recognition = new Recognition(journal.network(), store, transfers, signer, matcher, index, resume);
-        return new ForgottenCheck(journal, leases, recognition, index, chainStore, store, phase);
+        return new ForgottenCheck(journal, leases, nonceSync, recognition, index, chainStore, phase);
+    }
+
+    @Override
+    public NonceMismatch newMismatch() {
+        return new NonceReconciliation(chainStore, store, index);
     }
 
     public NonceHistory nonceHistory(Network network, Nodes nodes, TransferWriter writer, Clock clock) {

@@ -16,7 +16,7 @@ import dev.rensa.wallet.transfer.recovery.RecoveryWait;
 import dev.rensa.wallet.transfer.writer.AccountLeases;
 import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.ForgottenPayments;
-import dev.rensa.wallet.transfer.writer.NonceMismatch;
+import dev.rensa.wallet.transfer.writer.NonceSync;
 import dev.rensa.wallet.transfer.writer.TransferJournal;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -36,37 +35,27 @@ final class ForgottenCheck implements ForgottenPayments {
 
     private final TransferJournal journal;
     private final AccountLeases leases;
+    private final NonceSync nonceSync;
     private final Recognition recognition;
     private final ForgottenIndex index;
     private final ChainStore chainStore;
-    private final ForgottenStore store;
     private final RecoveryPhase phase;
 
     ForgottenCheck(
             TransferJournal journal,
             AccountLeases leases,
+            NonceSync nonceSync,
             Recognition recognition,
             ForgottenIndex index,
             ChainStore chainStore,
-            ForgottenStore store,
             RecoveryPhase phase) {
         this.journal = journal;
         this.leases = leases;
+        this.nonceSync = nonceSync;
         this.recognition = recognition;
         this.index = index;
         this.chainStore = chainStore;
-        this.store = store;
         this.phase = phase;
-    }
-
-    @Override
-    public void observe(PublicKey sender, AccountView view) {
-        AccountQueue queue = journal.open().queue(sender);
-        Supplier<NonceMismatch> mismatch = () -> new NonceReconciliation(chainStore, store, index);
-        if (!queue.isKnown()) {
-            queue.begin(chainStore.nonceAfterFinal(journal.network(), sender), view, mismatch);
-        }
-        queue.learn(view, mismatch);
     }
 
     @Override
@@ -87,20 +76,17 @@ final class ForgottenCheck implements ForgottenPayments {
      * tell the client that nothing was paid.
      */
     @Override
-    public List<Transfer> planUnlessPaid(
+    public List<Transfer> planAfterRefusal(
             List<Transfer> request, AccountView view, Function<Predicate<Transfer>, List<Transfer>> planner) {
+
+        boolean mayRefuse = mayRefuse(request.getFirst().sender(), view);
+        refresh();
+        Recognition.Matches matches = recognition.search(request);
         try {
-            return planner.apply(_ -> false);
-        } catch (TransferRefusedException first) {
-            boolean mayRefuse = mayRefuse(request.getFirst().sender(), view);
-            refresh();
-            Recognition.Matches matches = recognition.search(request);
-            try {
-                return planner.apply(matches::mayBePaid);
-            } catch (TransferRefusedException second) {
-                phase.requireNow(mayRefuse);
-                throw second;
-            }
+            return planner.apply(matches::mayBePaid);
+        } catch (TransferRefusedException refusal) {
+            phase.requireNow(mayRefuse);
+            throw refusal;
         }
     }
 
@@ -115,7 +101,7 @@ final class ForgottenCheck implements ForgottenPayments {
     public Optional<Set<Integer>> unpaid(List<Transfer> request, AccountView view) {
         PublicKey sender = request.getFirst().sender();
         if (leases.holds(sender)) {
-            observe(sender, view);
+            nonceSync.apply(sender, view);
         }
         boolean mayRefuse = mayRefuse(sender, view);
         refresh();
@@ -131,7 +117,7 @@ final class ForgottenCheck implements ForgottenPayments {
     public List<Transaction> between(PublicKey sender, PublicKey recipient, AccountView view) {
         boolean isServedHere = leases.holds(sender);
         if (isServedHere) {
-            observe(sender, view);
+            nonceSync.apply(sender, view);
         }
         if (!isServedHere || !journal.open().queue(sender).isReconciled()) {
             phase.requireNow(!chainStore.isBehind(journal.network(), sender, view));
@@ -149,7 +135,8 @@ final class ForgottenCheck implements ForgottenPayments {
     @Override
     public boolean isConclusive(Transfer transfer) {
         if (transfer.isHeld()) {
-            return phase.allows(RecoveryNeed.COMPLETE_HISTORY) || phase.state().waits().contains(RecoveryWait.OLD_BLOCKS);
+            return phase.allows(RecoveryNeed.COMPLETE_HISTORY)
+                    || phase.state().waits().contains(RecoveryWait.OLD_BLOCKS);
         }
         return phase.allows(RecoveryNeed.COMPLETE_HISTORY)
                 && journal.open().queue(transfer.sender()).isReconciled();

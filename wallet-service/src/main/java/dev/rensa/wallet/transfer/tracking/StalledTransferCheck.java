@@ -195,7 +195,7 @@ final class StalledTransferCheck {
             return new Questions(OptionalLong.empty(), List.of(), Set.of());
         }
         AccountQueue queue = state.open().queue(sender);
-        state.forgottenPayments().observe(sender, view);
+        state.nonceSync().apply(sender, view);
         OptionalLong unexplained =
                 view.height() >= follower.height() && !state.unchecked().hasSender(sender)
                         ? history.unexplainedNonce(state, sender, view, chain)

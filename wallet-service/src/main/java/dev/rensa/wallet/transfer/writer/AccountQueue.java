@@ -58,7 +58,7 @@ public final class AccountQueue {
     }
 
     /** Whether a node has reported the account. No nonce is assigned before that. */
-    public boolean isKnown() {
+    boolean isKnown() {
         return known;
     }
 
@@ -130,7 +130,7 @@ public final class AccountQueue {
      * Compares the first view of the account with what the database knows. A view that lacks final transfers is a
      * mismatch too: the node lags, or the chain went back and the wallet has not undone them yet.
      */
-    public void begin(long nonceAfterFinal, AccountView view, Supplier<NonceMismatch> newMismatch) {
+    void begin(long nonceAfterFinal, AccountView view, Supplier<NonceMismatch> newMismatch) {
         known = true;
         explainedBelow = nonceAfterFinal;
         nextNonce = Math.max(nextNonce, nonceAfterFinal);
@@ -153,7 +153,7 @@ public final class AccountQueue {
     }
 
     /** Applies a node's view of the account, which may be stale. A used nonce that is free here is a mismatch. */
-    public void learn(AccountView view, Supplier<NonceMismatch> newMismatch) {
+    void learn(AccountView view, Supplier<NonceMismatch> newMismatch) {
         long used = Math.max(view.nextNonce(), view.pendingNextNonce());
         if (mismatch == null && used > (freed.isEmpty() ? nextNonce : Math.min(nextNonce, freed.first()))) {
             mismatch = newMismatch.get();

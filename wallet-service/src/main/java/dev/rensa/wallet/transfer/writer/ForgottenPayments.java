@@ -21,15 +21,15 @@ import java.util.function.Predicate;
  */
 public interface ForgottenPayments {
 
-    /** Creates the check for a new {@link WriterState}. */
+    /** Creates the parts of a new {@link WriterState} that belong to recovery. */
     interface Factory {
 
         /** Any thread may call {@code resume}, which advances the waiting transfers of a sender. */
-        ForgottenPayments create(TransferJournal journal, AccountLeases leases, Consumer<PublicKey> resume);
-    }
+        ForgottenPayments create(
+                TransferJournal journal, AccountLeases leases, NonceSync nonceSync, Consumer<PublicKey> resume);
 
-    /** Passes a node's view of an account to the account's queue, which needs a view before it assigns a nonce. */
-    void observe(PublicKey sender, AccountView view);
+        NonceMismatch newMismatch();
+    }
 
     /**
      * Refuses a request if a forgotten transaction has used its idempotency key for other content. This only gives the
@@ -38,11 +38,11 @@ public interface ForgottenPayments {
     void requireUnusedKey(List<Transfer> request, boolean hasClient);
 
     /**
-     * Returns the result of the planner. If the planner refuses, it runs again without needing funds for paid transfers.
+     * Runs a planner again that has refused a request. Transfers that are paid already now need no funds.
      *
      * @param planner takes a test for the transfers that are paid already
      */
-    List<Transfer> planUnlessPaid(
+    List<Transfer> planAfterRefusal(
             List<Transfer> request, AccountView view, Function<Predicate<Transfer>, List<Transfer>> planner);
 
     /** The positions of the transfers that no forgotten transaction has paid in full. Absent while that is undecided. */

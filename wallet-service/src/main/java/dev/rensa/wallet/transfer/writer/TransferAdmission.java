@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,6 +44,7 @@ final class TransferAdmission {
     private final RequestMatcher matcher;
     private final TransferJournal journal;
     private final AccountLeases leases;
+    private final NonceSync nonceSync;
     private final ForgottenPayments forgottenPayments;
     private final RefundLimit refunds;
     private final TransferStore store;
@@ -49,6 +52,7 @@ final class TransferAdmission {
     TransferAdmission(
             TransferJournal journal,
             AccountLeases leases,
+            NonceSync nonceSync,
             ForgottenPayments forgottenPayments,
             RefundLimit refunds,
             TransferStore store,
@@ -56,6 +60,7 @@ final class TransferAdmission {
         this.matcher = matcher;
         this.journal = journal;
         this.leases = leases;
+        this.nonceSync = nonceSync;
         this.forgottenPayments = forgottenPayments;
         this.refunds = refunds;
         this.store = store;
@@ -204,7 +209,7 @@ final class TransferAdmission {
         AccountQueue queue = journal.open().queue(sender);
         if (here) {
             queue.use(journal.now());
-            forgottenPayments.observe(sender, view);
+            nonceSync.apply(sender, view);
         }
         Funds.requireRoom(
                 journal.open().lines(),
@@ -221,7 +226,7 @@ final class TransferAdmission {
         }
         List<Transfer> requested =
                 planning == null ? offered : affordable(offered, view.balance() - reservedMon, planning.minimumFee());
-        return forgottenPayments.planUnlessPaid(requested, view, isPaid -> {
+        Function<Predicate<Transfer>, List<Transfer>> planner = isPaid -> {
             long unpaid = cost(requested.stream().filter(isPaid.negate()).toList());
             if (unpaid > 0) {
                 Funds.requirePayable(unpaid, view, reservedMon);
@@ -230,7 +235,12 @@ final class TransferAdmission {
                     ? requested
                     : new AssetAdmission(each -> refunds.excess(each, () -> openOf(sender)))
                             .plan(requested, planning.state(), reservedLots(queue, planning.state(), foreign), isPaid);
-        });
+        };
+        try {
+            return planner.apply(_ -> false);
+        } catch (TransferRefusedException _) {
+            return forgottenPayments.planAfterRefusal(requested, view, planner);
+        }
     }
 
     Optional<Set<Integer>> unpaid(TransferRequest request, AccountView view) {

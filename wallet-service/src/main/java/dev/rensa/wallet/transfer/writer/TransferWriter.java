@@ -385,14 +385,16 @@ public final class TransferWriter implements AutoCloseable {
             replica = fresh;
             AccountLeases leases = AccountLeases.take(network, leaseStore, fresh);
             TransferJournal journal = new TransferJournal(network, store, fresh, ids, clock, listeners);
+            NonceSync nonceSync = new NonceSync(journal, chainStore, forgottenPayments::newMismatch);
             current = WriterState.load(
                     journal,
                     leases,
+                    nonceSync,
                     store,
                     chainStore,
                     signer,
                     matcher,
-                    forgottenPayments.create(journal, leases, sender -> resume(network, sender)),
+                    forgottenPayments.create(journal, leases, nonceSync, sender -> resume(network, sender)),
                     saleRenewal,
                     phase);
             state = current;

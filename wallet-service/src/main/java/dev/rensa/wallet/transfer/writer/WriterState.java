@@ -9,6 +9,7 @@ import dev.rensa.wallet.transfer.recovery.RecoveryPhase;
 public record WriterState(
         TransferJournal journal,
         AccountLeases leases,
+        NonceSync nonceSync,
         TransferLoader loader,
         ForgottenPayments forgottenPayments,
         TransferAdmission admission,
@@ -21,6 +22,7 @@ public record WriterState(
     static WriterState load(
             TransferJournal journal,
             AccountLeases leases,
+            NonceSync nonceSync,
             TransferStore store,
             ChainStore chainStore,
             Signer signer,
@@ -36,9 +38,10 @@ public record WriterState(
         return new WriterState(
                 journal,
                 leases,
+                nonceSync,
                 loader,
                 forgottenPayments,
-                new TransferAdmission(journal, leases, forgottenPayments, refunds, store, matcher),
+                new TransferAdmission(journal, leases, nonceSync, forgottenPayments, refunds, store, matcher),
                 new TransferSequencer(journal, leases, verdicts, refunds, signer, forgottenPayments, saleRenewal),
                 verdicts,
                 phase);
