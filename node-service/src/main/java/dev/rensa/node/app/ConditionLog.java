@@ -15,7 +15,7 @@ final class ConditionLog {
     static final int REPEAT_CHECKS = 60;
 
     private final Supplier<Optional<Condition>> source;
-    private final String over;
+    private final String resolvedMessage;
     private final int graceChecks;
     private final Consumer<String> warnings;
     private final Consumer<String> infos;
@@ -35,17 +35,17 @@ final class ConditionLog {
      * Creates the log.
      *
      * @param graceChecks how many consecutive checks must find a problem before it is logged
-     * @param over called when the problem has ended
+     * @param resolvedMessage the message to log when the problem has ended
      */
     ConditionLog(
             Supplier<Optional<Condition>> source,
             int graceChecks,
-            String over,
+            String resolvedMessage,
             Consumer<String> warnings,
             Consumer<String> infos) {
         this.source = source;
         this.graceChecks = graceChecks;
-        this.over = over;
+        this.resolvedMessage = resolvedMessage;
         this.warnings = warnings;
         this.infos = infos;
     }
@@ -57,7 +57,7 @@ final class ConditionLog {
         failedChecks = now.isPresent() ? failedChecks + 1 : 0;
         if (now.isEmpty()) {
             if (loggedKind != null) {
-                infos.accept(over);
+                infos.accept(resolvedMessage);
             }
             loggedKind = null;
         } else if (failedChecks >= graceChecks

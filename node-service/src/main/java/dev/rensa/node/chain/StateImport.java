@@ -33,9 +33,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Imports the accounts after a block instead of applying all blocks up to it. Buckets arrive in any order. Each batch
- * is stored atomically with the import's progress, so a crash loses nothing. A final batch makes the block the head.
- * During an import the stored accounts match no block, and the head does not move.
+ * Imports a snapshot of the state after a block, instead of replaying the chain up to that block. The state is split by
+ * key into buckets, each with a Merkle root. Buckets arrive in any order. Each batch is stored atomically with the
+ * import's progress, so a crash loses nothing. A final batch makes the block the head. During an import the stored
+ * accounts match no block, and the head does not move.
  *
  * <p>The caller must verify the data first. Writer thread only, except for {@link #isUnderWay}.
  */
@@ -62,11 +63,11 @@ public final class StateImport {
     private volatile @Nullable BlockHash target;
     private long preparedHeight;
 
-    /** The turn of the best branch for which the rows were prepared. */
-    private long preparedBranch;
+    /** The value of {@link BestBranch#switches} when {@link #prepare} last ran. */
+    private long preparedSwitchCount;
 
     /** The number of entries of block 0 restored so far. */
-    private int putBack;
+    private int restoredEntries;
 
     /** Null until {@link #prepare} has begun with the present buckets. After a crash it begins again. */
     private @Nullable IndexRebuild indexing;
@@ -145,7 +146,7 @@ public final class StateImport {
             target = block;
             preparedHeight = 0;
             indexing = null;
-            putBack = 0;
+            restoredEntries = 0;
             return block;
         });
     }
@@ -229,18 +230,19 @@ public final class StateImport {
     }
 
     /**
-     * Restores the accounts of block 0, a few thousand at each call. Their roots were never touched.
+     * Rolls the import back to the accounts of block 0, a few thousand per call. The stored bucket roots need no
+     * rollback, because an import replaces the roots only in {@link #stageInstall}.
      *
      * @return whether all are restored and the import is discarded
      */
     boolean undo(List<StateEntry> entries) {
         StorageBatch batch = new StorageBatch();
-        if (putBack == 0) {
+        if (restoredEntries == 0) {
             batch.deleteRange(Column.ACCOUNTS, Records.bucket(0), AFTER_ALL_KEYS);
             AssetIndex.stageClear(storage, batch);
         }
-        int end = Math.min(putBack + GenesisState.ENTRIES_PER_BATCH, entries.size());
-        GenesisState.stage(entries.subList(putBack, end), batch);
+        int end = Math.min(restoredEntries + GenesisState.ENTRIES_PER_BATCH, entries.size());
+        GenesisState.stage(entries.subList(restoredEntries, end), batch);
         boolean all = end == entries.size();
         if (all) {
             batch.delete(Column.META, TARGET_KEY).delete(Column.META, ROOTS_KEY);
@@ -251,7 +253,7 @@ public final class StateImport {
         storage.commit(batch);
         done.clear();
         indexing = null;
-        putBack = all ? 0 : end;
+        restoredEntries = all ? 0 : end;
         return all;
     }
 
@@ -276,8 +278,8 @@ public final class StateImport {
     public boolean prepare() {
         return guard.writing(() -> {
             HeaderRecord base = headers.require(requireTarget());
-            if (preparedBranch != bestBranch.switches()) {
-                preparedBranch = bestBranch.switches();
+            if (preparedSwitchCount != bestBranch.switches()) {
+                preparedSwitchCount = bestBranch.switches();
                 preparedHeight = 0;
             }
             preparedHeight = Math.max(preparedHeight, headers.lowest() - 1);
@@ -298,7 +300,10 @@ public final class StateImport {
         });
     }
 
-    /** The rules of the imported state count, not those of the later header that commits to it. */
+    /**
+     * Stages the next rows of the asset indexes, and returns whether the indexes are complete. The rules version of the
+     * imported block decides whether assets exist, not the version of the later checkpoint header.
+     */
     private boolean stageIndexes(HeaderRecord base, StorageBatch batch) {
         if (indexing == null) {
             AssetIndex.stageClear(storage, batch);

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * P-31: a validator names the validators to which it has no link, and the others pass on what these send. In a full
- * mesh nobody names any, so nothing is sent twice. Writer thread only.
+ * Routes messages around missing links between validators (rule P-31 in docs/reference/protocol-peers.md). Each
+ * validator announces the validators that it cannot reach, and its peers forward the messages of those validators. In a
+ * full mesh all lists are empty, so nothing is forwarded. Writer thread only.
  */
 final class Detours {
 
@@ -22,10 +23,10 @@ final class Detours {
     private final TransactionRelay relay;
 
     /** The last list from each peer, unless it is empty. */
-    private final Map<PeerLink, List<PublicKey>> theirs = new LinkedHashMap<>();
+    private final Map<PeerLink, List<PublicKey>> unreachedByPeer = new LinkedHashMap<>();
 
     /** The last list that each peer was sent. */
-    private final Map<PeerLink, List<PublicKey>> told = new HashMap<>();
+    private final Map<PeerLink, List<PublicKey>> lastSentToPeer = new HashMap<>();
 
     private List<PublicKey> unreached = List.of();
 
@@ -35,7 +36,7 @@ final class Detours {
         this.relay = relay;
     }
 
-    /** Tells the validators of a change. {@code others} are the working links to them. */
+    /** Recomputes the unreached validators, and announces a change on {@code others}, the working validator links. */
     void update(Validators validators, List<PeerLink> others) {
         unreached = !validators.contains(self) || others.size() + 1 == validators.size()
                 ? List.of()
@@ -45,30 +46,30 @@ final class Detours {
                                         .noneMatch(link -> link.key().key().equals(key)))
                         .toList();
         for (PeerLink link : others) {
-            if (!unreached.equals(told.getOrDefault(link, List.of()))
+            if (!unreached.equals(lastSentToPeer.getOrDefault(link, List.of()))
                     && link.info().knowsLinkRules()
                     && link.send(new QuorumMessage.Unreached(unreached).toMessage())) {
-                told.put(link, unreached);
+                lastSentToPeer.put(link, unreached);
             }
         }
     }
 
-    /** It keeps the list of any peer, because this node may not know yet that the peer has become a validator. */
+    /** Stores the list of any peer, because this node may not know yet that the peer has become a validator. */
     void received(PeerLink link, List<PublicKey> validators) {
-        theirs.compute(link, (_, _) -> validators.isEmpty() ? null : validators);
+        unreachedByPeer.compute(link, (_, _) -> validators.isEmpty() ? null : validators);
         relay.forwardTo(link.key(), validators);
     }
 
     void disconnected(PeerLink link) {
-        theirs.remove(link);
-        told.remove(link);
+        unreachedByPeer.remove(link);
+        lastSentToPeer.remove(link);
     }
 
-    /** The validators that need this node to hear of {@code author}, except the one that has sent the message. */
+    /** The validators to which this node forwards a message of {@code author}, excluding {@code sender}. */
     List<PeerLink> needing(PublicKey author, PublicKey sender) {
-        return theirs.isEmpty()
+        return unreachedByPeer.isEmpty()
                 ? List.of()
-                : theirs.entrySet().stream()
+                : unreachedByPeer.entrySet().stream()
                         .filter(each -> each.getValue().contains(author))
                         .map(Map.Entry::getKey)
                         .filter(link ->
@@ -77,15 +78,16 @@ final class Detours {
     }
 
     /**
-     * Repeats this node's votes, and those whose author has no link to one of the two ends. An author may have lost its
-     * vote, and gets it back only from a validator with a link to it.
+     * Resends to each validator this node's votes, and the votes whose author has no link to this node or to the
+     * recipient. An author may have lost its own vote, and only a linked validator can return the vote. A peer without
+     * support for P-31 gets the votes of all authors.
      */
     void repeat(List<Vote> votes) {
         for (PeerLink link : peers.validators()) {
             List<Vote> needed = votes.stream()
                     .filter(vote -> vote.validator().equals(self)
                             || unreached.contains(vote.validator())
-                            || listOf(link).contains(vote.validator())
+                            || unreachedBy(link).contains(vote.validator())
                             || !link.info().knowsLinkRules())
                     .limit(QuorumMessage.MAX_VOTES)
                     .toList();
@@ -95,22 +97,24 @@ final class Detours {
         }
     }
 
-    /** The linked validators that may reach further than this node. A peer that sends no list is one of them. */
+    /**
+     * The linked validators that may have a link which this node lacks. A peer without a list counts as linked to all.
+     */
     List<PublicKey> relays() {
         return peers.reachedValidators().stream()
-                .filter(link -> !listOf(link).containsAll(unreached))
+                .filter(link -> !unreachedBy(link).containsAll(unreached))
                 .map(link -> link.key().key())
                 .toList();
     }
 
-    private List<PublicKey> listOf(PeerLink link) {
-        return theirs.getOrDefault(link, List.of());
+    private List<PublicKey> unreachedBy(PeerLink link) {
+        return unreachedByPeer.getOrDefault(link, List.of());
     }
 
     /** The validators without a link to this node, to which another validator claims to have one. */
     Stream<PublicKey> behindOthers() {
         return unreached.stream()
-                .filter(key ->
-                        told.keySet().stream().anyMatch(link -> !listOf(link).contains(key)));
+                .filter(key -> lastSentToPeer.keySet().stream()
+                        .anyMatch(link -> !unreachedBy(link).contains(key)));
     }
 }

@@ -3,13 +3,13 @@ package dev.rensa.bench;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The names and letters of the parts. */
+/** Parses the command-line selection of benchmarks (parts). Each part has a name and a letter. */
 final class BenchParts {
 
-    /** The other parts take long even with {@code --quick}, or need gigabytes. They run only when they are named. */
+    /** The parts that "all" selects. The other parts take long even with {@code --quick}, or need gigabytes. */
     static final String USUAL = "abcdefghijklmnpqt";
 
-    /** The name of each part, from a on. A name is never taken for a row of letters. */
+    /** The part names in letter order: a is "throughput". A name takes precedence over a string of part letters. */
     static final List<String> NAMES = List.of(
             "throughput",
             "catch-up",
@@ -37,7 +37,7 @@ final class BenchParts {
     private BenchParts() {}
 
     /**
-     * The letters of a name, or of a row of letters.
+     * Returns the part letters for "all", for a part name, or for a string of letters such as "acd".
      *
      * @throws IllegalArgumentException for any other word
      */
@@ -58,7 +58,10 @@ final class BenchParts {
         return word;
     }
 
-    /** Many words consist of the parts' letters. The rule is stricter where a mistake costs hours or gigabytes. */
+    /**
+     * Whether a string of valid letters looks like a mistyped part name. The check is stricter if a letter selects an
+     * expensive part outside {@link #USUAL}.
+     */
     private static boolean mayBeMisspelt(String word) {
         if (word.length() < 3) {
             return false;

@@ -12,7 +12,7 @@ public record WalletScope(Set<String> ids) {
 
     public static final WalletScope ALL = new WalletScope(Set.of());
 
-    /** Most wallets of one key. They are parameters of queries, and all keys are in memory. */
+    /** The limit per API key. Each wallet id becomes an SQL parameter, and all API keys are kept in memory. */
     public static final int MAX_WALLETS = 100;
 
     public WalletScope {

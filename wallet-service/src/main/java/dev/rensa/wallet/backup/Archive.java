@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** All data of the wallet as rows. Every method can throw {@link dev.rensa.wallet.transfer.DatabaseException}. */
+/**
+ * Exports the wallet's database as rows for a backup, and imports the rows for a restore. Every method can throw
+ * {@link dev.rensa.service.database.DatabaseException}.
+ */
 public interface Archive {
 
-    /** Version of the tables. */
+    /** The version of the database schema. */
     String version();
 
     /** Whether a schema version can be imported: the current one, or an earlier one that only lacks columns. */
@@ -20,7 +23,7 @@ public interface Archive {
     /**
      * Imports all rows atomically.
      *
-     * @param lost ends now
+     * @param lost the period from the backup until now, whose changes the backup lacks
      * @throws BackupException if there are wallets, transfers, names or other processes here already
      */
     Restored restore(Source source, Secrets secrets, LostPeriod lost) throws IOException;
@@ -28,7 +31,7 @@ public interface Archive {
     /** Empty if no backup was restored into this database. */
     Optional<LostPeriod> lastRestore();
 
-    /** Takes rows. */
+    /** A callback that receives each table, followed by the table's rows. */
     interface Reader {
         void table(String name, List<String> columns) throws IOException;
 
@@ -36,14 +39,15 @@ public interface Archive {
         void row(List<@Nullable Object> values) throws IOException;
     }
 
-    /** Hands out rows. */
+    /** The backup to restore. */
     interface Source {
         /** Passes all rows to a reader. Returns only after the end of the backup is verified. */
         void giveTo(Reader reader) throws IOException;
     }
 
-    /** Seals a secret of the backup again for this wallet. */
+    /** Re-encrypts a secret of the backup with this wallet's vault key. */
     interface Secrets {
+        /** The ciphertext is bound to {@code place}, which names the secret's owner, such as {@code wallet/<id>}. */
         String reseal(String sealed, String place);
     }
 

@@ -15,16 +15,20 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the readers and writers of the books share. */
+/**
+ * Shared SQL for the books. A book is the balance history of an account's coins, or of one asset with one expiry date.
+ * The column {@code place} orders all book entries by their position on the chain.
+ */
 final class BookRows {
 
     static final String SELECT_BLOCK = "SELECT height, hash, at FROM book_block";
 
-    private static final byte[] COINS = new byte[0];
+    private static final byte[] COIN_ASSET_ID = new byte[0];
 
     /**
-     * A book with its last entry before a place, and its next one. The subqueries have no equality and sort by both
-     * columns. Otherwise PostgreSQL may read all entries in the order of their places, until it finds one of the book.
+     * Selects each book's balance before a place, and the place of the next entry. The subqueries use ranges instead of
+     * {@code e.book = b.id} and sort by both columns, so that PostgreSQL uses the index on (book, place). Otherwise
+     * PostgreSQL may scan the entries of all books by place.
      */
     private static final String BOOKS = """
         SELECT id, account, asset, last_day,
@@ -60,7 +64,7 @@ final class BookRows {
     }
 
     static byte[] bytes(@Nullable AssetId asset) {
-        return asset == null ? COINS : asset.toBytes();
+        return asset == null ? COIN_ASSET_ID : asset.toBytes();
     }
 
     /** Reads height, hash and time from the first three columns. */
@@ -73,6 +77,7 @@ final class BookRows {
                 .orElse(BookBlock.NONE);
     }
 
+    /** The highest block at or below a height that the wallet's chain tracker has recorded. */
     static Optional<FollowedBlock> followedUpTo(Sql sql, BlockHash network, long height) throws SQLException {
         return sql.first(
                 "SELECT height, hash FROM followed_block WHERE network = ? AND height <= ?"

@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The immutable state of a transfer. Each step creates the next version.
+ * The immutable state of an outgoing payment or asset request. Each state transition creates the next version.
  *
  * @param minedIn the canonical block that holds it, in the states MINED and FINAL
  */
@@ -33,19 +33,22 @@ public record Transfer(
     /** Operations on assets that a client requested. */
     public static final String ASSETS = "assets";
 
-    /** One mon from the sender to itself, or no operations, to fill a nonce that others wait for or to cause a block. */
+    /**
+     * A transfer that fills a nonce gap or triggers a block. The sender pays itself 1 mon (the smallest coin unit), or
+     * sends a transaction without operations.
+     */
     public static final String GAP_FILLER = "mend";
 
     /** Reason code of a transfer that was unsigned in a backup and may have been paid since. */
     public static final String RESTORED = "restored";
 
-    /** Reason of one that waits until the wallet knows the past of its account. */
+    /** Reason code of a transfer that waits until the wallet knows the account's transaction history. */
     public static final String RECONCILING = "reconciling";
 
-    /** Reason of one that waits because the wallet cannot find some transactions of its account. */
+    /** Reason code of a transfer that waits because the wallet cannot find some of the account's transactions. */
     public static final String UNEXPLAINED_NONCES = "unexplained-nonces";
 
-    /** Reason of one that was open when its network was reset. */
+    /** Reason code of a transfer that was open when the network was reset. */
     public static final String NETWORK_RESET = "network-reset";
 
     /**
@@ -61,8 +64,8 @@ public record Transfer(
      *
      * @param kind {@link #PAYMENT}, {@link #ASSETS} or {@link #GAP_FILLER}
      * @param hash SHA-256 of the request, in hexadecimal: distinguishes a repeated request from a different one
-     * @param mark the auxiliary randomness of its signatures, see {@link Marks}; null if it was accepted by a version that
-     *     signed with fresh randomness
+     * @param mark the BIP-340 auxiliary randomness by which the wallet recognises the request's transactions after a
+     *     data loss, see {@link Marks}; null if an older release accepted the request
      */
     public record Request(
             String kind,
@@ -139,7 +142,7 @@ public record Transfer(
         return requested(id, request, Marks.of(request.from().wallet(), request.idempotencyKey(), id), kind, now);
     }
 
-    /** The same for a line of a payout, whose mark follows from the payout's key and the number of the line. */
+    /** Creates a transfer of a payout (a batch of payments). The mark derives from the idempotency key and line. */
     public static Transfer requested(TransferId id, TransferRequest request, Hash mark, String kind, long now) {
         Account from = request.from();
         return requested(
@@ -158,7 +161,7 @@ public record Transfer(
         return requested(id, payer, request);
     }
 
-    /** With the earlier transactions that the store keeps apart. */
+    /** Returns a copy with the replaced transactions, which the store loads from a separate table. */
     public Transfer withFormer(List<Transaction> former) {
         return new Transfer(
                 id, payer, request, status, new Signing(nonce(), transaction(), former, signing.obstacles()), minedIn);
@@ -184,7 +187,7 @@ public record Transfer(
                         request.createdAtMillis()));
     }
 
-    /** Waiting for a nonce, and not held. */
+    /** Returns the transfer to REQUESTED, without a nonce and without a {@linkplain #isHeld hold}. */
     public Transfer released(long now) {
         return unmined(status.next(TransferState.REQUESTED, now), Signing.unsigned(null, transactions()));
     }
@@ -339,7 +342,7 @@ public record Transfer(
         return deadline == 0 || other == 0 ? 0 : Math.max(deadline, other);
     }
 
-    /** The operations of its current transaction, or of its plan before it has one. None for coins. */
+    /** The operations of the current transaction, or the planned operations before signing. Empty for coins. */
     public List<AssetOperation> paidOperations() {
         if (signing.transaction() instanceof AssetTransaction signed) {
             return signed.operations();
@@ -381,7 +384,10 @@ public record Transfer(
                 && !coins.isSelfPaymentOf(sender());
     }
 
-    /** Whether it is one request whose operations succeed separately. The transfers of a payout have no keys. */
+    /**
+     * Whether the transfer is one request whose operations succeed separately. The transfers of a payout are also
+     * separable, but have no idempotency key.
+     */
     public boolean isBundle() {
         return order() instanceof Order.Assets assets
                 && assets.operations().isSeparable()

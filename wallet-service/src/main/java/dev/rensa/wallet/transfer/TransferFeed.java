@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All events in commit order. Once a number is visible, no lower one appears, even with several writers. Every method
- * throws {@link DatabaseException} when the storage fails.
+ * The wallet's event log in commit order. A {@link Notice} is one event. Once a sequence number is visible, no lower
+ * number appears, even with several writers. Every method throws {@link DatabaseException} when the storage fails.
  */
 public interface TransferFeed {
 
@@ -18,9 +18,9 @@ public interface TransferFeed {
     /**
      * An event filter.
      *
-     * @param wallet of this wallet alone
-     * @param transfer of this transfer alone
-     * @param types of one of these alone; if empty, all about transfers and received payments of coins, and all of the one transfer
+     * @param wallet null for all wallets
+     * @param transfer null for all transfers
+     * @param types an empty set selects sent and received coin payments, or all events of {@code transfer} if given
      */
     record Filter(@Nullable WalletId wallet, @Nullable TransferId transfer, Set<NoticeType> types) {
 
@@ -38,7 +38,7 @@ public interface TransferFeed {
      */
     record Page(List<Notice> notices, long upTo) {}
 
-    /** The number of the last step; 0 before the first. */
+    /** The sequence number of the last event; 0 before the first event. */
     long last();
 
     /** The epoch of the log. It changes when a backup is restored, because sequence numbers are then reused. */

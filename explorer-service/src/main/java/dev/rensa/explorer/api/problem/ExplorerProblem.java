@@ -2,9 +2,13 @@ package dev.rensa.explorer.api.problem;
 
 import dev.rensa.service.http.ProblemCode;
 
-/** The explorer's own problem codes with their statuses. It passes on the codes of nodes unchanged. */
+/**
+ * The explorer's own error codes with their HTTP statuses. The explorer forwards the codes of nodes unchanged. The lab
+ * injects faults into a test network, and a story is the lab's step-by-step demonstration of a double spend.
+ */
 public enum ExplorerProblem implements ProblemCode {
     BAD_REQUEST(400),
+    /** Nodes in neither group would connect the two sides of a network partition. */
     BRIDGES(400),
     EMPTY_PARAMETER(400),
     EMPTY_QUERY(400),
@@ -22,6 +26,7 @@ public enum ExplorerProblem implements ProblemCode {
     MALFORMED(400),
     NO_BODY(400),
     NO_NODES(400),
+    /** A node is in both groups of a network partition. */
     NOT_APART(400),
     OUT_OF_RANGE(400),
     QUERY_TOO_LONG(400),
@@ -42,6 +47,7 @@ public enum ExplorerProblem implements ProblemCode {
     LAB_OFF(409),
     /** No call answers with this code. It stays because the released API lists it. */
     NODE_TOO_OLD(409),
+    /** The story has not started, is running a step, or has ended. */
     NO_STEP(409),
     NO_TEST_COINS(409),
     STORY_UNDER_WAY(409),

@@ -26,9 +26,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Sends calls to one wallet service, and repeats them where that is safe. Threads may share it. */
+/** Sends HTTP calls to one wallet service, and retries a failed call where a retry is safe. Thread-safe. */
 public final class WalletConnection implements AutoCloseable {
 
+    /** This Prefer value makes the wallet reject unknown query parameters instead of ignoring them. */
     private static final String STRICT = "handling=strict";
 
     private final URI base;
@@ -130,7 +131,7 @@ public final class WalletConnection implements AutoCloseable {
         return repeat(call, () -> exchange(call, HttpResponse.BodySubscribers.ofByteArray(), headers -> {}));
     }
 
-    /** Opens an endless answer, in one attempt. It fails like {@link #json}. */
+    /** Opens a streaming response, without retries. Throws the same exceptions as {@link #json}. */
     public StreamedLines lines(HttpCall call) {
         StreamedLines lines = http.newStream();
         try {
@@ -169,33 +170,33 @@ public final class WalletConnection implements AutoCloseable {
 
     private <T> T repeat(HttpCall call, Attempt<T> attempt) {
         RetryPauses pauses = null;
-        // A later refusal does not end the doubt: a locked vault or a revoked key says nothing about the first attempt.
-        boolean inDoubt = false;
+        // The flag stays set after a refused retry (locked vault, revoked key): an earlier attempt may have succeeded.
+        boolean outcomeUnknown = false;
         while (true) {
             try {
                 return attempt.run();
             } catch (FailedAttempt failure) {
                 pauses = pauses == null ? new RetryPauses(retryTime) : pauses;
-                inDoubt |= failure.uncertain && !call.onlyReads();
+                outcomeUnknown |= failure.uncertain && !call.onlyReads();
                 boolean safe = call.repeatable || !failure.uncertain;
                 if (!safe || !failure.temporary || !pauses.pause(failure.retryAfter)) {
-                    throw inDoubt
+                    throw outcomeUnknown
                             ? new UnknownOutcomeException(
                                     call + " failed: " + failure.getMessage(), call.key(), failure.getCause())
                             : failure.unchanged(call);
                 }
             } catch (RuntimeException e) {
                 // For example, the supplier of tokens failed before a repetition.
-                throw inDoubt ? new UnknownOutcomeException(call + " could not be repeated", call.key(), e) : e;
+                throw outcomeUnknown ? new UnknownOutcomeException(call + " could not be repeated", call.key(), e) : e;
             }
         }
     }
 
-    /** The JDK's own time limit ends with the headers, so this one waits for the body as well. */
+    /** Sends one attempt. The timeout includes the body, whereas the JDK's request timeout ends at the headers. */
     private <T> T exchange(HttpCall call, HttpResponse.BodySubscriber<T> success, Consumer<HttpHeaders> headers)
             throws FailedAttempt {
-        // The JDK completes its own future in the common pool, which the application may block. The body does not wait
-        // there.
+        // The JDK completes its own future in the common pool, which the application may block. This separate future
+        // receives the body without that pool.
         CompletableFuture<Attempt<T>> answer = new CompletableFuture<>();
         CompletableFuture<HttpResponse<Attempt<T>>> sending = http.client().sendAsync(request(call), head -> {
             headers.accept(head.headers());

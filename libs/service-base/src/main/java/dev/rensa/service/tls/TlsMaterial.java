@@ -18,14 +18,17 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** What the files of one TLS configuration held at one moment. */
+/** A snapshot of the key store and trust store of one TLS configuration, to detect and check a certificate reload. */
 record TlsMaterial(
         Set<Certificate> certificates,
         Set<Certificate> authorities,
         Optional<X509ExtendedKeyManager> keys,
         Optional<X509TrustManager> trust) {
 
-    /** For the types of keys that a PEM file may hold. Other stores have key and certificate in one file. */
+    /**
+     * The signature algorithm per key type for {@link #keysMatch}. Only the key types of PEM files need the check,
+     * because other stores keep key and certificate in one file.
+     */
     private static final Map<String, String> SIGNATURES = Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA");
 
     static TlsMaterial of(TlsConfiguration source, Vertx vertx) throws GeneralSecurityException {
@@ -52,7 +55,7 @@ record TlsMaterial(
         return certificates.equals(other.certificates) && authorities.equals(other.authorities);
     }
 
-    /** False while only one of the files of a certificate and its key has been replaced. */
+    /** Whether each private key matches its certificate. False while a rotation has replaced only one of the files. */
     boolean keysMatch() throws GeneralSecurityException {
         if (keys.isEmpty()) {
             return true;

@@ -28,19 +28,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** (p) How much node, wallet and explorer grow for a payment and for a block. Both databases share one network. */
+/**
+ * Benchmark part p: measures the disk usage of node, wallet and explorer per payment and per block. Wallet and explorer
+ * each run twice on one network, with SQLite and with PostgreSQL. A quiet block holds a single payment.
+ */
 public final class DiskBench {
-    /** More would take most of the time of a run, and only add their signatures to each block. */
+    /** More validators would take most of the run time, and would only add signatures to each block. */
     private static final int VALIDATORS = 1;
 
-    private static final int PAYMENTS_PER_QUIET_BLOCK = 10;
-    private static final Duration BOUND = Duration.ofMinutes(5);
+    /** The ratio of a wallet's payments in one step to the number of quiet blocks. */
+    private static final int QUIET_BLOCK_DIVISOR = 10;
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final List<String> DATABASES = List.of("SQLite", "PostgreSQL");
 
-    /** They have rows of the latest blocks only, so they stop growing. */
-    private static final Set<String> BOUNDED = Set.of("undo", "followed_block", "told", "seen_block", "passport_page");
+    /** These tables hold only the latest blocks and stop growing, so the results exclude these tables. */
+    private static final Set<String> BOUNDED_TABLES =
+            Set.of("undo", "followed_block", "told", "seen_block", "passport_page");
 
-    /** Smaller shares of a figure are not listed. */
+    /** A result's note lists only tables that grow by at least this many bytes per payment or block. */
     private static final int LISTED_BYTES = 20;
 
     private final Report report;
@@ -64,7 +70,7 @@ public final class DiskBench {
                     new TreeMap<>(Objects.requireNonNull(after.stores().get(store)));
             Objects.requireNonNull(before.stores().get(store))
                     .forEach((table, bytes) -> added.merge(table, -bytes, Long::sum));
-            added.keySet().removeAll(BOUNDED);
+            added.keySet().removeAll(BOUNDED_TABLES);
             return added;
         }
 
@@ -78,9 +84,9 @@ public final class DiskBench {
         this.payments = payments;
     }
 
-    /** Runs the part. Each wallet makes a quarter of a round's payments in each step. */
+    /** Runs the benchmark. {@code round} is the option {@code --round}, a number of transfers. */
     public static void run(Report report, Path directory, int round) {
-        new DiskBench(report, Math.max(PAYMENTS_PER_QUIET_BLOCK, round / 4)).run(directory);
+        new DiskBench(report, Math.max(QUIET_BLOCK_DIVISOR, round / 4)).run(directory);
     }
 
     private void run(Path directory) {
@@ -129,18 +135,18 @@ public final class DiskBench {
         inBothShops(MeasuredShop::supplyCustomers);
         inBothShops(shop -> shop.payCoins(payments / 4));
         LocalNetwork network = validators.network();
-        Growth recent = step(network, sizes(network), shop -> shop.payCoins(payments));
+        Growth uncompressed = step(network, sizes(network), shop -> shop.payCoins(payments));
         shops.forEach(MeasuredShop::restartWithPacking);
         shops.forEach(MeasuredShop::awaitReady);
         Growth coins = step(network, sizes(network), shop -> shop.payCoins(payments));
         Growth assets = step(network, coins.after(), shop -> shop.payPoints(payments));
-        int singles = payments / PAYMENTS_PER_QUIET_BLOCK;
+        int singles = payments / QUIET_BLOCK_DIVISOR;
         report.progress(singles + " blocks with one payment each");
         for (int i = 0; i < singles; i++) {
             send(validators, new FundedAccount(1).publicKey(), Amount.ofMon(1));
         }
         Growth quiet = new Growth(assets.after(), sizes(network));
-        // These blocks are too young for the node's other figures, which BlockBytes measures.
+        // BlockBytes measures the node's bytes per block and per coin payment, because both need old blocks.
         addPayment("node", "asset", assets, bytesPerBlock("node", coins, quiet, singles));
         for (String database : DATABASES) {
             String store = "explorer, " + database;
@@ -151,7 +157,12 @@ public final class DiskBench {
         }
         for (String database : DATABASES) {
             String store = "wallet, " + database;
-            add(store + ": coin payment, not packed", (double) recent.bytes(store) / payments, recent, store, payments);
+            add(
+                    store + ": coin payment, not packed",
+                    (double) uncompressed.bytes(store) / payments,
+                    uncompressed,
+                    store,
+                    payments);
             add(store + ": coin payment", (double) coins.bytes(store) / payments, coins, store, payments);
             add(store + ": asset payment", (double) assets.bytes(store) / payments, assets, store, payments);
         }
@@ -159,15 +170,15 @@ public final class DiskBench {
 
     /** Full and quiet blocks give two equations for the bytes of a payment and of a block. */
     private double bytesPerBlock(String store, Growth coins, Growth quiet, int singles) {
-        int both = payments * shops.size();
-        double determinant = (double) both * quiet.blocks() - (double) singles * coins.blocks();
-        return ((double) both * quiet.bytes(store) - (double) singles * coins.bytes(store)) / determinant;
+        int totalPayments = payments * shops.size();
+        double determinant = (double) totalPayments * quiet.blocks() - (double) singles * coins.blocks();
+        return ((double) totalPayments * quiet.bytes(store) - (double) singles * coins.bytes(store)) / determinant;
     }
 
     private void addPayment(String store, String kind, Growth growth, double bytesPerBlock) {
-        int both = payments * shops.size();
-        double bytes = (growth.bytes(store) - bytesPerBlock * growth.blocks()) / both;
-        add(store + ": " + kind + " payment", bytes, growth, store, both);
+        int totalPayments = payments * shops.size();
+        double bytes = (growth.bytes(store) - bytesPerBlock * growth.blocks()) / totalPayments;
+        add(store + ": " + kind + " payment", bytes, growth, store, totalPayments);
     }
 
     private void add(String what, double bytes, Growth growth, String store, long count) {
@@ -199,7 +210,7 @@ public final class DiskBench {
         node.submit(List.of(payer.transfer(validators.genesis().networkHash(), recipient, amount, Amount.ZERO)));
         Await.until(
                 "a transfer is final",
-                BOUND,
+                TIMEOUT,
                 validators.network()::summary,
                 () -> node.account(address).balance() == expected);
     }
@@ -216,7 +227,7 @@ public final class DiskBench {
             LocalExplorer explorer = explorers.get(i);
             Await.until(
                     "the chain is indexed",
-                    BOUND,
+                    TIMEOUT,
                     network::summary,
                     () -> explorer.client().get("/api/index").path("height").asLong() >= height);
             stores.put("explorer, " + DATABASES.get(i), indexes.get(i).bytes());

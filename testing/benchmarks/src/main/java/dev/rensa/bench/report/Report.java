@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What a run measured: each figure is printed at once, all of them are written as a Markdown table at the end. */
+/**
+ * Prints each benchmark result at once, and writes all results as a Markdown table at the end. The signature ceiling is
+ * the machine's rate of signature verifications, which is the upper bound for transaction throughput.
+ */
 public final class Report {
 
-    /** Begins the third line of a table. */
-    private static final String CEILING = "Signature checks a second on all cores when the run began: ";
+    /** The start of a report file's third line, by which {@link #requireReplaceable} recognises an earlier report. */
+    private static final String CEILING_LINE_PREFIX = "Signature checks a second on all cores when the run began: ";
 
     private final List<Figure> figures = new ArrayList<>();
     private final Duration ceilingTime;
     private final double firstCeiling;
     private double lastCeiling;
 
-    /** Measures the ceiling first, so that every figure of the run has the machine of the moment beside it. */
+    /** Measures the signature ceiling for {@code ceilingTime} as a baseline, and prints the table header. */
     public Report(Duration ceilingTime) {
         this.ceilingTime = ceilingTime;
         this.firstCeiling = SignatureCeiling.measure(ceilingTime);
@@ -38,9 +41,9 @@ public final class Report {
     }
 
     /**
-     * Measures the ceiling again: a machine that others share is not the same for long.
+     * Measures the ceiling again, because the speed of a shared machine varies. Call this method after a benchmark.
      *
-     * @return the mean of this measurement and the one before, between which something else was measured
+     * @return the mean of the previous and the new measurement
      */
     public double ceilingAround() {
         double before = lastCeiling;
@@ -61,19 +64,22 @@ public final class Report {
                 figure.note());
     }
 
-    /** Tells how a long part goes on. */
+    /** Prints a progress message, which the report file omits. */
     public void progress(String text) {
         say("   … %s", text);
     }
 
-    /** Throws {@link IllegalArgumentException} if the table would be lost after the run, or would replace another file. */
+    /**
+     * Checks the output path before the run. Throws {@link IllegalArgumentException} for a directory, a missing parent
+     * directory, or a non-empty file that is not an earlier report.
+     */
     public static void requireReplaceable(Path file) throws IOException {
         if (Files.isDirectory(file) || !Files.isDirectory(file.toAbsolutePath().resolveSibling("."))) {
             throw new IllegalArgumentException(file + " cannot be written. Name a file in a folder that exists.");
         }
         if (Files.isRegularFile(file) && Files.size(file) > 0) {
             try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-                if (lines.skip(2).limit(1).noneMatch(line -> line.startsWith(CEILING))) {
+                if (lines.skip(2).limit(1).noneMatch(line -> line.startsWith(CEILING_LINE_PREFIX))) {
                     throw new IllegalArgumentException(
                             file + " exists, and is no table of bench. Choose another name, or delete it.");
                 }
@@ -85,7 +91,7 @@ public final class Report {
     public void writeMarkdown(Path file) throws IOException {
         StringBuilder text = new StringBuilder(1_024);
         text.append(Machine.describe()).append("\n\n");
-        text.append(CEILING).append(String.format(Locale.ROOT, "%,.0f.%n%n", firstCeiling));
+        text.append(CEILING_LINE_PREFIX).append(String.format(Locale.ROOT, "%,.0f.%n%n", firstCeiling));
         text.append("| | what | measured | ceiling | ratio | |\n|---|---|---:|---:|---:|---|\n");
         for (Figure figure : figures) {
             text.append("| ")

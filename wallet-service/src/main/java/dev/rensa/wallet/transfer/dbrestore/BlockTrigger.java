@@ -21,9 +21,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an idle network produce the block that the {@link RecoveryPhase} waits for. A plain payment causes a block by
- * itself. A sale or refund must wait for the block, because a stale node could make its plan differ from its forgotten
- * transaction. Thread-safe.
+ * Makes an idle quorum network produce the block that the {@link RecoveryPhase} waits for, by sending an empty
+ * transaction (the filler). A plain payment causes a block by itself. A sale or refund must wait for the block: with
+ * data from a stale node, the wallet could choose other operations than in a transaction that the database has lost.
+ * Thread-safe.
  */
 public final class BlockTrigger {
 
@@ -33,7 +34,8 @@ public final class BlockTrigger {
     private final Nodes nodes;
 
     /**
-     * One transaction per generation is enough, because the transaction never expires. Written by the writer thread.
+     * The last filler. One filler per generation (one run of the recovery phase) is enough, because a filler never
+     * expires. Written by the writer thread.
      */
     private volatile @Nullable Sent sent;
 
@@ -69,7 +71,7 @@ public final class BlockTrigger {
         }
     }
 
-    /** The empty transfer that was sent in a generation of the phase. Its block is new, whatever the clocks say. */
+    /** The filler of a generation. The filler's block was created after the generation began, despite clock skew. */
     public Optional<TransferId> fillerOf(long generation) {
         return Optional.ofNullable(sent)
                 .filter(it -> it.generation() == generation)

@@ -12,13 +12,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lot after the latest block that a checkpoint header commits to, with the proof. {@link #verify} checks it against a
- * header that the caller trusts. The state keeps an expired lot until somebody clears it.
+ * A lot (an account's balance of one asset with one expiry date) with a Merkle proof against the state root of the
+ * latest checkpoint header. That root covers the state one checkpoint interval earlier. {@link #verify} checks the
+ * proof against a header that the caller trusts. The state keeps an expired lot until a transaction clears the lot.
  *
  * @param lastDay null if the lot never expires
  * @param amount 0 if the lot does not exist
  * @param height of the block after which the lot had this amount
- * @param header 160 bytes in hexadecimal, of the block one checkpoint interval above
+ * @param header the checkpoint header at {@code height} plus one checkpoint interval; 160 bytes in hexadecimal
  */
 public record LotProofView(
         String address,
@@ -29,7 +30,7 @@ public record LotProofView(
         String header,
         StateProofView proof) {
 
-    /** Shows a proof. */
+    /** Converts a proof to the API response. */
     public static LotProofView of(LotKey lot, String addressPrefix, long height, BlockHeader header, StateProof proof) {
         return new LotProofView(
                 new Address(addressPrefix, lot.holder()).toString(),
