@@ -173,12 +173,12 @@ class HouseRulesTest extends PackageRules {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        "..transfer.dbrestore", "..transfer.ledgerrestore", "..transfer.engine", "..wallet.shop..")
+                        "..transfer.dbrestore..", "..transfer.ledgerrestore..", "..transfer.engine", "..wallet.shop..")
                 .and()
                 .haveNameNotMatching(".*\\.(JdbcForgottenStore|JdbcLedgerStore|BackupResource|LedgerResource)")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("..transfer.dbrestore", "..transfer.ledgerrestore")
+                .resideInAnyPackage("..transfer.dbrestore..", "..transfer.ledgerrestore..")
                 .because(
                         "writer and tracker reach recovery through the interfaces that transfer/package-info.java names")
                 .check(ours());

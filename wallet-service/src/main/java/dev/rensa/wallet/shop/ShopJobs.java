@@ -7,10 +7,12 @@ import dev.rensa.wallet.shop.sale.TillRefunds;
 import dev.rensa.wallet.shop.sale.restore.ReturningSales;
 import dev.rensa.wallet.shop.sale.totals.TillJournal;
 import dev.rensa.wallet.shop.store.ShopBacklog;
+import io.quarkus.runtime.Startup;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.inject.Singleton;
 
 /** Runs the periodic jobs of the shop. Each job reports to a task of {@link Progress}. */
+@Startup
 @Singleton
 class ShopJobs {
 

@@ -90,7 +90,7 @@ public final class JdbcChainStore implements ChainStore {
     }
 
     /** Runs in the transaction that writes the steps. */
-    static void forgetRecognised(Sql sql, StoreListener listener, List<Transition> transitions) throws SQLException {
+    static void deleteRecognised(Sql sql, StoreListener listener, List<Transition> transitions) throws SQLException {
         for (Transition transition : transitions) {
             Transaction transaction = transition.after().transaction();
             if (transition.recognises() && transaction != null) {

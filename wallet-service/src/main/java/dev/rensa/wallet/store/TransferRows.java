@@ -144,7 +144,7 @@ final class TransferRows {
      * @param after the transfer after the last
      * @param keepsTransaction whether none of them changed nonce or transaction
      */
-    public record Change(int firstVersion, Transfer after, boolean keepsTransaction) {
+    record Change(int firstVersion, Transfer after, boolean keepsTransaction) {
         /** Whether there is no row of it yet. */
         boolean isNew() {
             return firstVersion == 0;

@@ -48,7 +48,7 @@ final class TransitionWriter {
             RefundRows.follow(sql, database.listener(), change.after());
             database.listener().transferChanged(sql, change.after());
         }
-        JdbcChainStore.forgetRecognised(sql, database.listener(), transitions);
+        JdbcChainStore.deleteRecognised(sql, database.listener(), transitions);
     }
 
     static void writeEvents(Sql sql, List<Transition> transitions) throws SQLException {

@@ -4,20 +4,18 @@
 ///    deadline, and `TransferSubmitter` applies the policy.
 /// 2. **Accept and sign**, on the thread of `TransferWriter`. `IdempotencyKeys` finds a repeated request, and
 ///    `TransferAdmission` checks the funds (`requested`). `NonceSync` finds the used nonces. `TransferSequencer`
-/// assigns
-///    the next one (`reserved`) and signs (`signed`). `TransferJournal` commits these steps at once.
+///    assigns the next one (`reserved`) and signs (`signed`). `TransferJournal` commits these steps at once.
 /// 3. **Submit.** `TransactionBroadcaster` takes the transaction from the `Outbox`, and sends it to the nodes.
 ///    `SubmissionResults` records the node's answer (`submitted`).
 /// 4. **Follow.** A node announces a block to the `BlockListener`, or a round of the `Tracker` finds the block.
 ///    `ChainFollower` reads the block, and `ProvenNode` checks its proof. `BlockApplier` marks its transfers as
-/// `mined`,
-///    and with enough confirmations as `final`. `FollowedChain` commits the block with these steps.
+///    `mined`, and with enough confirmations as `final`. `FollowedChain` commits the block with these steps.
 /// 5. **Respond.** The client gets 202 after step 2. With `Prefer: wait=30`, `WaitFilter` holds that response for up
 ///    to 30 s, until the writer's commit tells `EndWatch` that the transfer has ended.
 ///
-/// **The state is stored before the step.** A transfer's next state is on disk before anything leaves the process. Each
-/// step can be repeated, because the bytes of a signed transaction never change, and the chain accepts a nonce only
-/// once. A kill at any moment therefore neither loses nor doubles a payment.
+/// **The state is stored before the step.** A transfer's next state is on disk before anything leaves the process.
+/// Each step can be repeated, because the bytes of a signed transaction never change, and the chain accepts a nonce
+/// only once. A kill at any moment therefore neither loses nor doubles a payment.
 ///
 /// | package | job |
 /// |---|---|

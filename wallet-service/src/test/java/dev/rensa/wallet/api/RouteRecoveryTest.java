@@ -23,11 +23,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each route declares what it needs from the recovery phase, and its code asks the phase for exactly those needs. */
+/** Each route declares what it needs from the recovery phase, and its code asks the phase for those needs. */
 class RouteRecoveryTest {
 
     private static final List<String> HTTP_METHODS =
             List.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
+
+    /** These classes name needs only to define or to report them. */
+    private static final Set<String> NO_CHECKS = Set.of("RecoveryNeed", "TrackingProgress");
 
     private final JavaClasses wallet = PackageRules.read("target/classes");
 
@@ -57,14 +60,14 @@ class RouteRecoveryTest {
                         .collect(Collectors.toSet()));
     }
 
-    /** The needs that any code names which a route can call. */
+    /** The needs in all code that a route can call. */
     private Set<String> checkedBy(JavaMethod route) {
         Set<String> needs = new TreeSet<>();
         Set<JavaCodeUnit> visited = new HashSet<>();
         Deque<JavaCodeUnit> pending = new ArrayDeque<>(List.of(route));
         while (!pending.isEmpty()) {
             JavaCodeUnit code = pending.remove();
-            if (!code.getOwner().isEquivalentTo(RecoveryNeed.class) && visited.add(code)) {
+            if (!NO_CHECKS.contains(code.getOwner().getSimpleName()) && visited.add(code)) {
                 code.getFieldAccesses().stream()
                         .filter(access -> access.getTargetOwner().isEquivalentTo(RecoveryNeed.class))
                         .map(JavaAccess::getName)

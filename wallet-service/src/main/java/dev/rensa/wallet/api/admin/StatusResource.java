@@ -1,6 +1,5 @@
 package dev.rensa.wallet.api.admin;
 
-import static dev.rensa.wallet.transfer.recovery.RecoveryNeed.EVERYTHING;
 
 import dev.rensa.protocol.api.StalledTaskView;
 import dev.rensa.protocol.api.StatusView;
@@ -83,7 +82,7 @@ public class StatusResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Returns the network, the health of the nodes, and the number of open transfers")
-    @RecoveryNeeds(EVERYTHING)
+    @RecoveryNeeds({})
     public StatusViews.WalletStatusView getStatus() {
         Optional<StatusView.LedgerView> ledger = nodes.ledger();
         boolean isLimited = caller.scope().isLimited();

@@ -43,7 +43,7 @@ public final class StatusViews {
             @Nullable LostPeriodView lastRestore,
             @Nullable List<StalledTaskView> stalledTasks) {}
 
-    /** What the wallet waits for until it knows its past. */
+    /** What the recovery phase waits for. */
     public record RecoveryPhaseView(long sinceMillis, List<String> waitsFor, String detail) {
 
         static @Nullable RecoveryPhaseView of(RecoveryPhase.State state) {

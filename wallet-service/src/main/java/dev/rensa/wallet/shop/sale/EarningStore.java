@@ -37,7 +37,7 @@ public interface EarningStore {
     /** The line with the order number, the holder and the asset of a sale. */
     Optional<ForgottenLine> forgottenLine(Sale.Terms sale);
 
-    /** Gives a sale the transfer of its found line, and lets its refunds be read again. */
+    /** Gives a sale the transfer of its forgotten line, and lets its refunds be read again. */
     void link(String saleId, TransferId transfer);
 
     /** Deletes the lines of a forgotten transaction that was not signed as shared or forwarded earnings. */

@@ -17,8 +17,8 @@ import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.order.AssetOrders;
-import dev.rensa.wallet.shop.order.IssuerAccounts;
 import dev.rensa.wallet.shop.order.BackgroundOrders;
+import dev.rensa.wallet.shop.order.IssuerAccounts;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Companion;
 import dev.rensa.wallet.transfer.Transfer;
@@ -201,15 +201,17 @@ public final class Earnings {
         Sale.Terms terms = sale.terms();
         CurrentNetwork.require(nodes, "the sale", terms.network());
         boolean isNew = terms.atMillis() >= clock.millis() - NEW_FOR_MILLIS;
-        trigger.ask(() -> orders.issuer(terms.asset()));
+        trigger.requestBlock(() -> orders.issuer(terms.asset()));
         if (!phase.allows(RecoveryNeed.EVERYTHING) || !forgotten.areExamined(terms.network(), terms.holder())) {
             return;
         }
         forgotten.requireUngiven(terms, () -> issuers.of(terms.asset()).key());
-        Optional<EarningStore.ForgottenLine> found =
+        Optional<EarningStore.ForgottenLine> forgottenLine =
                 earnings.forgottenLine(terms).filter(line -> line.units() == terms.earned());
-        if (found.isPresent()) {
-            found.map(EarningStore.ForgottenLine::transfer).ifPresent(transfer -> earnings.link(terms.id(), transfer));
+        if (forgottenLine.isPresent()) {
+            forgottenLine
+                    .map(EarningStore.ForgottenLine::transfer)
+                    .ifPresent(transfer -> earnings.link(terms.id(), transfer));
         } else if (!ledger.isRefunded(sale, !isNew)) {
             giveOrForward(terms);
         } else if (BackgroundOrders.refusal("the points of sale " + terms.id(), () -> give(terms, orders::recognise))

@@ -117,17 +117,17 @@ public final class LedgerRefunds {
                 throw new TransferRefusedException(WalletProblem.BUSY, "a transfer of this sale is open: try again");
             }
             Holding holding = Holding.of(terms);
-            ForgottenRefund found = read(sale, own, asset, missing);
+            ForgottenRefund forgottenRefund = read(sale, own, asset, missing);
             // What it has taken back can be read only with the lot of the earning, which has yet to return.
-            phase.requireNow(!(known.owesPoints() && found.undoesEarning(sale)));
-            if (found.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
+            phase.requireNow(!(known.owesPoints() && forgottenRefund.undoesEarning(sale)));
+            if (forgottenRefund.memo(sale, own.ids()).map(RefundMemo::sums).isPresent()) {
                 // These sums may include an earlier empty reversal. Nodes do not list those, so only blocks show them.
                 phase.requireNow(missing.height() <= followed);
             }
             List<PublicKey> accounts = accountsOf(holding);
             Map<String, List<SaleRefund>> bySale = new HashMap<>();
             accounts.forEach(account -> bySale.putAll(store.refunds(holding.in(account))));
-            SaleRefund refund = found.of(sale, own, accounts, shiftFor(bySale, sale, own));
+            SaleRefund refund = forgottenRefund.of(sale, own, accounts, shiftFor(bySale, sale, own));
             if (refund.refunded() > 0 || refund.takenBack() > 0 || refund.kept() > 0) {
                 store.add(holding, null, List.of(new Addition(sale, refund)));
                 sale = sale.with(refund);
@@ -345,19 +345,19 @@ public final class LedgerRefunds {
 
     /** The height of a refund's block. Empty if it names no transaction. */
     Optional<Long> heightOf(String saleId, SaleRefund refund) {
-        TransactionId found = refund.origin().forgottenTransaction();
-        if (found == null) {
+        TransactionId transaction = refund.origin().forgottenTransaction();
+        if (transaction == null) {
             return Optional.ofNullable(refund.step().transfer())
                     .flatMap(transfers::find)
                     .map(Transfer::height);
         }
-        return minedAs(sales.find(saleId).orElseThrow(), found).map(ReversalView::height);
+        return minedAs(sales.find(saleId).orElseThrow(), transaction).map(ReversalView::height);
     }
 
-    private Optional<ReversalView> minedAs(Sale sale, TransactionId found) {
+    private Optional<ReversalView> minedAs(Sale sale, TransactionId transaction) {
         Set<TransactionId> ids = SaleTransfers.of(sale, transfers).ids();
         return chainStore.reversalsOf(sale.terms().network(), sale.terms().asset(), ids).stream()
-                .filter(each -> each.transaction().equals(found.toHex()))
+                .filter(each -> each.transaction().equals(transaction.toHex()))
                 .findFirst();
     }
 

@@ -91,7 +91,7 @@ public record SaleRefund(
      *
      * @param partOf the id of the request that it continues; its own id if it settles a debt
      * @param rest what that request leaves to further transactions. If this one has failed, it includes its amounts
-     * @param forgottenTransaction its transaction, if it was found in the ledger
+     * @param forgottenTransaction the refund's transaction, if the refund was restored from the ledger
      * @param paidTo who got the refunded points, if the card did not
      */
     public record Origin(

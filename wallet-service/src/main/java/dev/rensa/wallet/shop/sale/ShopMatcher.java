@@ -80,13 +80,13 @@ public final class ShopMatcher implements RequestMatcher {
                 .flatMap(each -> each instanceof Issue line
                         ? ForgottenSales.giving(forgotten, earning.network(), line)
                         : Stream.empty())
-                .anyMatch(found -> EarningKeys.isShared(earning)
-                        || !found.sender().equals(earning.sender())
-                        || isShared(found, earning));
+                .anyMatch(transaction -> EarningKeys.isShared(earning)
+                        || !transaction.sender().equals(earning.sender())
+                        || isShared(transaction, earning));
     }
 
-    private boolean isShared(AssetTransaction found, Transfer own) {
+    private boolean isShared(AssetTransaction transaction, Transfer own) {
         Account issuer = new Account(own.wallet(), own.payer().account(), own.sender(), 0, null);
-        return signer.isSignedFor(issuer, EarningKeys.SHARED, found, own.network());
+        return signer.isSignedFor(issuer, EarningKeys.SHARED, transaction, own.network());
     }
 }

@@ -43,13 +43,13 @@ final class ForgottenEarningRows {
     }
 
     /** Notes the transfer that has taken a forgotten transaction. */
-    static void ofRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {
-        Map<String, Issue> lines = lines(transfer.network(), found);
+    static void ofRecognised(Sql sql, Transfer transfer, Transaction forgotten) throws SQLException {
+        Map<String, Issue> lines = lines(transfer.network(), forgotten);
         if (EarningKeys.isShared(transfer)
                 || EarningKeys.isForwarded(transfer.request().idempotencyKey())) {
-            write(sql, found, lines, transfer.id().value());
-        } else if (needsRows(found, lines.size())) {
-            delete(sql, found, lines.keySet());
+            write(sql, forgotten, lines, transfer.id().value());
+        } else if (needsRows(forgotten, lines.size())) {
+            delete(sql, forgotten, lines.keySet());
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** LostKeyRecoveries in one table. */
+/** Lost-key recoveries in one table. */
 @Singleton
 public final class JdbcLostKeyStore implements LostKeyStore {
 

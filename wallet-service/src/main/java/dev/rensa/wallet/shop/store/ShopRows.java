@@ -25,8 +25,8 @@ public final class ShopRows implements StoreListener {
     }
 
     @Override
-    public void transferRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {
-        ForgottenEarningRows.ofRecognised(sql, transfer, found);
+    public void transferRecognised(Sql sql, Transfer transfer, Transaction forgottenTransaction) throws SQLException {
+        ForgottenEarningRows.ofRecognised(sql, transfer, forgottenTransaction);
     }
 
     @Override

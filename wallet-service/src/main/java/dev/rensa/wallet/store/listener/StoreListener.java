@@ -20,7 +20,7 @@ public interface StoreListener {
     default void transferChanged(Sql sql, Transfer after) throws SQLException {}
 
     /** A transfer has taken a forgotten transaction. */
-    default void transferRecognised(Sql sql, Transfer transfer, Transaction found) throws SQLException {}
+    default void transferRecognised(Sql sql, Transfer transfer, Transaction forgottenTransaction) throws SQLException {}
 
     /**
      * Transfers are about to change although they have ended.

@@ -56,13 +56,13 @@ public final class BlockTrigger {
      */
     public void require(RecoveryNeed need, Supplier<Optional<Account>> sender) {
         phase.require(() -> {
-            ask(sender);
+            requestBlock(sender);
             return phase.allows(need);
         });
     }
 
     /** Sends an empty transaction if the phase waits only for a new block. Does not wait for the block. */
-    public void ask(Supplier<Optional<Account>> sender) {
+    public void requestBlock(Supplier<Optional<Account>> sender) {
         RecoveryPhase.State now = phase.state();
         if (now.waitsOnlyForNewBlock()
                 && fillerOf(now.generation()).isEmpty()

@@ -38,7 +38,10 @@ final class NonceSearch {
     /** The most concurrent reads, and the most reads that one check begins. */
     private static final int MAX_READS = 10;
 
-    /** The most transactions that one read collects and one check stores, because payments wait for that write. */
+    /**
+     * The most transactions that one check stores, because payments wait for that write. A read ends when it has as
+     * many.
+     */
     private static final int MAX_STORED = 2_000;
 
     /** The most bytes of blocks that a read holds in memory. */

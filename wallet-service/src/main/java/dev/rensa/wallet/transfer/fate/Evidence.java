@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * All that {@link Fate} needs to know about a transfer.
  *
- * @param knowsPast whether the wallet has stored every transaction of the account
+ * @param hasCompleteHistory whether the wallet has stored every transaction of the account
  * @param wasFinal whether a client may have been told that it is paid
  * @param steps its audit log; needed only if it was final or is being cancelled
  */
@@ -17,7 +17,7 @@ public record Evidence(
         Transfer transfer,
         Finding finding,
         ForgottenMatch forgotten,
-        boolean knowsPast,
+        boolean hasCompleteHistory,
         boolean wasFinal,
         List<TransferEvent> steps,
         long nowMillis) {

@@ -38,8 +38,8 @@ public final class Fate {
 
     public static Verdict decide(Evidence evidence) {
         if (!(evidence.finding() instanceof Finding.Conclusive || evidence.finding() instanceof Finding.InBlock)) {
-            if (evidence.forgotten() instanceof ForgottenMatch.Signed(Transaction found)) {
-                return new Verdict.Adopt(found);
+            if (evidence.forgotten() instanceof ForgottenMatch.Signed(Transaction forgotten)) {
+                return new Verdict.Adopt(forgotten);
             }
             if (evidence.forgotten() == Other.UNDECIDED) {
                 return KEEP;
@@ -54,9 +54,10 @@ public final class Fate {
         return switch (evidence.finding()) {
             case Finding.Due _ -> ofDue(evidence.forgotten());
             case Finding.Cancelled _ ->
-                evidence.knowsPast() ? failed(CANCELLED, "cancelled before anything was signed") : KEEP;
+                evidence.hasCompleteHistory() ? failed(CANCELLED, "cancelled before anything was signed") : KEEP;
             case Finding.InBlock it -> new Verdict.Mined(it.transaction(), it.block());
-            case Finding.NonceUsed it -> it.isOwnCancellation() || evidence.knowsPast() ? ofUsedNonce(evidence) : KEEP;
+            case Finding.NonceUsed it ->
+                it.isOwnCancellation() || evidence.hasCompleteHistory() ? ofUsedNonce(evidence) : KEEP;
             case Finding.NonceHidden _ ->
                 new Verdict.Hold(
                         WalletProblem.HISTORY_MISSING.code(),
@@ -95,7 +96,7 @@ public final class Fate {
     private static Verdict ofDeadline(Evidence evidence, Finding.DeadlinePassed passed) {
         Transfer transfer = evidence.transfer();
         boolean isOwed = evidence.wasFinal() && transfer.state().isUnderWay() && !transfer.isBeingCancelled();
-        boolean isUnpaid = passed.isUnusedAtOwnNode() || (passed.hasSeenAllBlocks() && evidence.knowsPast());
+        boolean isUnpaid = passed.isUnusedAtOwnNode() || (passed.hasSeenAllBlocks() && evidence.hasCompleteHistory());
         if (isOwed || !isUnpaid) {
             return KEEP;
         }

@@ -79,7 +79,7 @@ public final class Repayments implements LostPayments {
     private final Map<TransferId, RefundedSales.Missing> missingSales = new HashMap<>();
     private final FailureLog waiting = new FailureLog(Repayments.class);
 
-    /** Whether all replicas have reopened their lost transfers. The replay order is incomplete before that. */
+    /** The last result of {@link #reopen}. The replay order is incomplete while this is false. */
     private boolean areAllReopened;
 
     /** Whether this round's node is an own node. The answers of other nodes never cause a transfer to be given up. */

@@ -96,7 +96,7 @@ public final class RecoveryPhase {
         requireNow(await(isKnown));
     }
 
-    /** Looks up a row that the database may have lost. The result is empty only if the row really does not exist. */
+    /** Looks up a row that the database may have lost. An empty result waits for {@link RecoveryNeed#NOT_FOUND}. */
     public <T> Optional<T> find(Supplier<Optional<T>> lookup) {
         return lookup.get().or(() -> {
             require(this::mayAnswerNotFound);

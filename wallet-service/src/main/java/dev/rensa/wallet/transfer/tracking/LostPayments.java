@@ -21,7 +21,7 @@ public interface LostPayments {
      * Reopens the lost transfers that another replica has left stored as final.
      *
      * @param isOnChain whether the node is on the followed chain
-     * @return whether all replicas are known to have reopened their lost transfers
+     * @return whether no lost transfer is known to be still stored as final
      */
     boolean reopen(CanonicalChain chain, ChainFollower follower, boolean isOnChain);
 

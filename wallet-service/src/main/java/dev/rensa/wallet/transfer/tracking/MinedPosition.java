@@ -26,7 +26,7 @@ record MinedPosition(Transaction transaction, Node.BlockPosition position) {
      */
     static Optional<MinedPosition> of(Transfer transfer, CanonicalChain chain) {
         Set<Long> usedUp = noncesUsedUp(transfer, chain);
-        @Nullable UnknownHistoryException forgotten = null;
+        @Nullable UnknownHistoryException unknown = null;
         for (Transaction transaction : transfer.transactions()) {
             if (!transfer.isPaidBy(transaction) || usedUp.contains(transaction.nonce())) {
                 continue;
@@ -38,12 +38,12 @@ record MinedPosition(Transaction transaction, Node.BlockPosition position) {
                 }
             } catch (UnknownHistoryException e) {
                 if (!isNonceFree(transaction, chain)) {
-                    forgotten = e;
+                    unknown = e;
                 }
             }
         }
-        if (forgotten != null) {
-            throw forgotten;
+        if (unknown != null) {
+            throw unknown;
         }
         return Optional.empty();
     }

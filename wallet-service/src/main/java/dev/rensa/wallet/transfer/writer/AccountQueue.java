@@ -182,7 +182,7 @@ public final class AccountQueue {
         return explainedBelow;
     }
 
-    /** The oldest request, if it waits for the wallet's past. Later ones must not overtake it. */
+    /** The oldest request, if it waits for the recovery phase. Later ones must not overtake it. */
     public Optional<Transfer> firstHeld() {
         return waiting.values().stream()
                 .filter(each -> !each.isHeld() && !each.isGapFiller())

@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Tells the writer whether the ledger has already paid a request that the database does not know. That happens only
- * after a restore of the database or an import of keys. Normally no method finds a payment, and no transfer waits.
- * Owned by the writer thread.
+ * Tells the writer whether the ledger has already paid a request that the database does not know. That happens only if
+ * the database went back, or if the keys have paid elsewhere. Normally no method finds a payment, and no transfer
+ * waits. Owned by the writer thread.
  */
 public interface ForgottenPayments {
 

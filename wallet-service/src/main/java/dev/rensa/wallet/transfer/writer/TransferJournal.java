@@ -131,18 +131,18 @@ public final class TransferJournal {
     }
 
     /** Gives a transfer a forgotten transaction that was signed for it, uncommitted. The next round finds its block. */
-    Transfer adopt(Transfer transfer, Transaction found) {
+    Transfer adopt(Transfer transfer, Transaction forgotten) {
         LOG.warnf(
                 "transfer %s is not paid again: it was signed as transaction %s, which the database did not know",
-                transfer.id(), found.id());
-        StepKind kind = transfer.isPaidBy(found) ? StepKind.RECOGNISED : StepKind.FOUND_ENDED;
-        String cause = kind.cause(found.id() + ", which the database did not know");
-        Transfer adopted = step(transfer, transfer.signed(found, now()), Transition.WALLET, cause, true);
+                transfer.id(), forgotten.id());
+        StepKind kind = transfer.isPaidBy(forgotten) ? StepKind.RECOGNISED : StepKind.FOUND_ENDED;
+        String cause = kind.cause(forgotten.id() + ", which the database did not know");
+        Transfer adopted = step(transfer, transfer.signed(forgotten, now()), Transition.WALLET, cause, true);
         unchecked.add(adopted);
         return adopted;
     }
 
-    /** Shows that a transfer waits for the wallet's past, unless it has a reason already. Does not commit. */
+    /** Shows that a transfer waits for the recovery phase, unless it has a reason already. Does not commit. */
     public Transfer hold(Transfer transfer, String why) {
         return transfer.reasonCode() == null ? hold(transfer, Transfer.RECONCILING, why) : transfer;
     }

@@ -104,10 +104,10 @@ public final class Verdicts {
                 StepKind.minedIn(block.height(), block.hash()) + remark);
     }
 
-    private Transfer adopt(Transfer transfer, Transaction found) {
-        Optional<Transfer> rival = rivalOf(transfer, found);
+    private Transfer adopt(Transfer transfer, Transaction forgotten) {
+        Optional<Transfer> rival = rivalOf(transfer, forgotten);
         if (rival.isEmpty()) {
-            return journal.adopt(transfer, found);
+            return journal.adopt(transfer, forgotten);
         }
         if (transfer.state() == TransferState.REQUESTED) {
             return journal.hold(transfer, forgottenPayments.reasonForWaiting());
@@ -116,7 +116,7 @@ public final class Verdicts {
         return journal.step(
                 transfer,
                 transfer.released(journal.now()),
-                "its transaction " + found.id() + " has the nonce of transfer "
+                "its transaction " + forgotten.id() + " has the nonce of transfer "
                         + rival.get().id());
     }
 

@@ -2,8 +2,8 @@
 ///
 /// **One thread commits for all requests.** It takes up to 512 waiting requests and writes their transfers, nonces and
 /// signatures in one transaction. Responses and submissions leave only after the commit. If a commit fails because of
-/// one row, each of its requests is tried alone. If companions refuse it, only the requests of their senders are. After
-/// a failed commit the thread reads its state from the store again.
+/// one row, each of its requests is tried alone. If companions refuse it, only the requests of their senders are.
+/// After a failed commit the thread reads its state from the store again.
 ///
 /// **The writer's state has one class per job** (`WriterState`). `AccountLeases` and `TransferLoader` decide which
 /// accounts this replica serves. `TransferAdmission` checks funds. `TransferSequencer` assigns nonces and signs.
@@ -30,10 +30,11 @@
 /// **Requests for an account that another replica serves are stored, not forwarded.** Any replica checks the request,
 /// stores it as `requested` and responds. A notification of PostgreSQL wakes the serving replica. The serving replica
 /// also polls every 200 ms, for payouts and because a pooler passes no notification on. Two replicas may reserve the
-/// same last coin at the same moment. The later transfer then waits for funds, can be cancelled, and expires by itself.
+/// same last coin at the same moment. The later transfer then waits for funds, can be cancelled, and expires by
+/// itself.
 ///
-/// **While the vault is locked, new transfers are rejected.** Transfers that were accepted before keep their nonces and
-/// are signed after the next unlock.
+/// **While the vault is locked, new transfers are rejected.** Transfers that were accepted before keep their nonces
+/// and are signed after the next unlock.
 ///
 /// **An accepted payout is answered before it is signed.** If a replica loses its lease between the two steps, the
 /// response still says that the payout was accepted, so the client does not pay twice.
