@@ -249,7 +249,7 @@ groups:
       - alert: RensaPaymentsStalled
         # The range keeps the alert pending while a task alternates between two causes.
         expr: >-
-          max by (namespace, rensa, pod, waits_for) (max_over_time(rensa_task_stalled{container="wallet", task=~"database|writer|lease|chain|payments|comparisons", waits_for!="restore"}[1m])) > 0
+          max by (namespace, rensa, pod, waits_for) (max_over_time(rensa_task_stalled{container="wallet", task=~"database|writer|lease|takeovers|requests|chain|payments|comparisons", waits_for!="restore"}[1m])) > 0
         for: 90s
         labels:
           severity: critical
@@ -271,7 +271,7 @@ groups:
       - alert: RensaTaskStalled
         expr: >-
           max by (namespace, rensa, pod, task, waits_for) (max_over_time(rensa_task_stalled[1m])) > 0
-          unless on (namespace, rensa, pod, task) rensa_task_stalled{container="wallet", task=~"database|writer|lease|chain|payments|comparisons|webhooks", waits_for!="restore"}
+          unless on (namespace, rensa, pod, task) rensa_task_stalled{container="wallet", task=~"database|writer|lease|takeovers|requests|chain|payments|comparisons|webhooks", waits_for!="restore"}
         for: 5m
         labels:
           severity: warning

@@ -189,7 +189,10 @@ public final class ChainIndexer {
         }
         requireNextBlock(report, cursor);
         String source = "blocks are fetched from " + report.status().name();
-        report(State.CATCHING_UP, cursor.height(), head.height(), source);
+        // A failure of the database stays visible until a write succeeds.
+        if (progress.state() != State.FAILED) {
+            report(State.CATCHING_UP, cursor.height(), head.height(), source);
+        }
         long keep = cursor.height();
         List<Block> page = keep < head.height() ? run.page(client, keep + 1) : List.of();
         if (page.isEmpty() || !page.getFirst().header().parent().equals(cursor.hash())) {

@@ -12,6 +12,7 @@ import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.index.IndexProgress.State;
+import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.CoinTransaction;
@@ -21,6 +22,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
@@ -156,6 +158,31 @@ class ChainIndexerTest {
         run(indexer(watch, database.forAnotherProcess()));
 
         assertThat(database.dump()).isEqualTo(fromNothing(chain));
+    }
+
+    @Test
+    void shouldStayFailedWhileItRetriesAWrite() {
+        List<Runnable> onFetch = new CopyOnWriteArrayList<>();
+        FakeNode node = new FakeNode(1, TRUNK) {
+            @Override
+            public List<Block> blocksFrom(long height, int limit) {
+                onFetch.forEach(Runnable::run);
+                return super.blocksFrom(height, limit);
+            }
+        };
+        TestWatch watch = new TestWatch(node);
+        ChainIndexer indexer = indexer(watch, database);
+        run(indexer);
+        node.have(TRUNK.withEmpty(1));
+        watch.tick();
+        database.failCommits(true);
+        assertThatThrownBy(indexer::step).isInstanceOf(DatabaseException.class);
+        List<State> duringRetry = new CopyOnWriteArrayList<>();
+        onFetch.add(() -> duringRetry.add(indexer.progress().state()));
+
+        assertThatThrownBy(indexer::step).isInstanceOf(DatabaseException.class);
+
+        assertThat(duringRetry).containsOnly(State.FAILED);
     }
 
     @Test

@@ -11,7 +11,9 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -84,6 +86,18 @@ public final class JdbcLeaseStore implements LeaseStore {
     @Override
     public void removeExpired() {
         database.update(deleteExpired());
+    }
+
+    @Override
+    public Map<ReplicaId, Long> expiredHolders() {
+        String now = database.dialect().nowMillis();
+        Map<ReplicaId, Long> overdueMillis = new LinkedHashMap<>();
+        database.query(
+                        "SELECT id, " + now + " - expires_at FROM replica WHERE expires_at < " + now
+                                + " AND EXISTS (SELECT 1 FROM lane WHERE holder = replica.id) ORDER BY expires_at",
+                        row -> Map.entry(new ReplicaId(row.getString(1)), row.getLong(2)))
+                .forEach(each -> overdueMillis.put(each.getKey(), each.getValue()));
+        return overdueMillis;
     }
 
     @Override

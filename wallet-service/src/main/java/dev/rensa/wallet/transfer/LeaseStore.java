@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.DatabaseException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -35,6 +36,9 @@ public interface LeaseStore {
 
     /** Frees the accounts of all whose lease has run out. */
     void removeExpired();
+
+    /** The expired replicas that still hold accounts, each with the milliseconds since its lease ended. Oldest first. */
+    Map<ReplicaId, Long> expiredHolders();
 
     /** Takes every free account that has open transfers. */
     void adopt(BlockHash network, ReplicaId replica);

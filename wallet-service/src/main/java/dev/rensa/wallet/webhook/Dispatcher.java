@@ -62,7 +62,8 @@ public final class Dispatcher {
     private final LongAdder failed = new LongAdder();
     private final LongAdder dead = new LongAdder();
 
-    private volatile boolean isVaultLocked;
+    /** The webhooks whose last batch has failed in the wallet, and not at the receiver. */
+    private final Map<String, Wait> ownFailures = new ConcurrentHashMap<>();
 
     /** For each webhook, an event that waited at some moment. Its age shows a receiver that works, but falls behind. */
     private Map<String, Long> watched = Map.of();
@@ -115,16 +116,19 @@ public final class Dispatcher {
                 }
             }
             watched = events;
+            ownFailures.keySet().retainAll(events.keySet());
             task.setBacklog(oldest);
         });
     }
 
     /** The result of an attempt can name a URL, which only administrators may read. */
     private Wait waitOf(Webhook webhook, Delivery delivery) {
-        return new Wait(
-                isVaultLocked ? Dependency.VAULT : Dependency.RECEIVER,
-                "event " + delivery.sequence() + " has not reached webhook " + webhook.id()
-                        + "; GET /webhooks has the last result");
+        return ownFailures.getOrDefault(
+                webhook.id(),
+                new Wait(
+                        Dependency.RECEIVER,
+                        "event " + delivery.sequence() + " has not reached webhook " + webhook.id()
+                                + "; GET /webhooks has the last result"));
     }
 
     /** Sends a message immediately, without retries, and returns the result. */
@@ -196,8 +200,9 @@ public final class Dispatcher {
                     target = current.flatMap(this::targetOf);
                 }
             } catch (VaultLockedException e) {
-                isVaultLocked = true;
+                noteFailure(webhook, e);
             } catch (DatabaseException | VaultException e) {
+                noteFailure(webhook, e);
                 LOG.warn("could not process webhook " + webhook.id() + "; retrying later", e);
                 target.ifPresent(it -> backoff(webhook, it, MAX_FAILURES));
             } catch (InterruptedException e) {
@@ -209,11 +214,16 @@ public final class Dispatcher {
         });
     }
 
+    private void noteFailure(Webhook webhook, RuntimeException e) {
+        Dependency dependency = e instanceof DatabaseException ? Dependency.DATABASE : Dependency.VAULT;
+        ownFailures.put(webhook.id(), new Wait(dependency, "webhook " + webhook.id() + " waits: " + e.getMessage()));
+    }
+
     /** Whether there may be more to deliver at once. */
     private boolean deliver(Webhook webhook, Target target) throws InterruptedException {
         long began = clock.millis();
         WebhookSecret secret = secret(webhook, target);
-        isVaultLocked = false;
+        ownFailures.computeIfPresent(webhook.id(), (_, wait) -> wait.dependency() == Dependency.VAULT ? null : wait);
         long leased = began + BATCH_MILLIS + 2 * sender.timeout().toMillis();
         List<Delivery> claimed = store.claim(webhook.id(), began, leased, BATCH);
         if (claimed.isEmpty()) {
@@ -242,6 +252,7 @@ public final class Dispatcher {
             }
         }
         store.settle(webhook.id(), leased, delivered, others, last);
+        ownFailures.remove(webhook.id());
         backoff(webhook, target, failures);
         return failures == 0 && (delivered.size() == BATCH || !others.isEmpty());
     }

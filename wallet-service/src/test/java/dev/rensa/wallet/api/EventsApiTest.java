@@ -259,7 +259,8 @@ class EventsApiTest {
                     .statusCode(422)
                     .body("code", equalTo("host-not-allowed"));
         }
-        for (String url : List.of("file:///etc/passwd", "http://user@127.0.0.1/", "127.0.0.1", "http:///x")) {
+        for (String url : List.of(
+                "file:///etc/passwd", "http://user@127.0.0.1/", "127.0.0.1", "http:///x", "http://127.0.0.1/\\ud800")) {
             given().contentType(ContentType.JSON)
                     .body("{\"label\":\"x\",\"url\":\"" + url + "\"}")
                     .post("/webhooks")

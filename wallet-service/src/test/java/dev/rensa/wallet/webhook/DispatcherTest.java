@@ -390,6 +390,21 @@ class DispatcherTest {
                 progress);
     }
 
+    @Test
+    void shouldNotBlameTheReceiverForAFailureOfTheDatabase() {
+        create(EnumSet.of(NoticeType.TRANSFER_FINAL));
+        pay(1);
+        Dispatcher dispatcher = dispatcher(dyingBeforeItSettles());
+        tellUntil(dispatcher, () -> receiver.messages().size() == 1);
+
+        clock.pass(Progress.PATIENCE);
+
+        tellUntil(
+                dispatcher,
+                () -> progress.stalled().stream()
+                        .anyMatch(stalled -> stalled.waitsFor().equals("database")));
+    }
+
     /** A process that is killed when it would write how its requests went. */
     private WebhookStore dyingBeforeItSettles() {
         return (WebhookStore) Proxy.newProxyInstance(

@@ -340,16 +340,22 @@ public class Database {
 
     /** Classifies and remembers the failure of a write. */
     public DatabaseException writeFailed(SQLException e) {
-        String message = name + " cannot be written: " + e.getMessage();
+        String message = name + " cannot be written: " + summaryOf(e);
         if (dialect.isRejectedRow(e)) {
             return new RejectedRowException(message, e);
         }
-        lastWriteFailure = String.valueOf(e.getMessage());
+        lastWriteFailure = summaryOf(e);
         return new DatabaseException(message, e);
     }
 
     private DatabaseException readFailed(SQLException e) {
-        return new DatabaseException(name + " does not answer: " + e.getMessage(), e);
+        return new DatabaseException(name + " does not answer: " + summaryOf(e), e);
+    }
+
+    /** Probes show this text. The message of a batch, and the further lines of a server's message, can quote rows. */
+    private static String summaryOf(SQLException e) {
+        SQLException cause = Objects.requireNonNullElse(e.getNextException(), e);
+        return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
     }
 
     private <T> T commit(Call<T> call, DatabaseTransaction.Step begin) throws SQLException {

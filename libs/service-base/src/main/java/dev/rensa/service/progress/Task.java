@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToLongFunction;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -129,14 +130,20 @@ public final class Task {
     }
 
     /** Takes the items that wait now. An item's age counts from the first call that names the item. */
-    public synchronized void setBacklog(Map<?, Wait> items) {
+    public void setBacklog(Map<?, Wait> items) {
+        setBacklog(items, _ -> 0);
+    }
+
+    /** Takes items that may have waited before this task learns of them. Only the first age of each item counts. */
+    public synchronized <K> void setBacklog(Map<K, Wait> items, ToLongFunction<K> ageMillis) {
         long now = progress.nowMillis();
         boolean hasFinishedAny = backlog.keySet().retainAll(items.keySet());
         if (!expectsSuccess && (hasFinishedAny || items.isEmpty())) {
             succeededMillis = now;
         }
-        items.forEach((key, cause) ->
-                backlog.compute(key, (_, known) -> new Item(known == null ? now : known.sinceMillis(), cause)));
+        items.forEach((key, cause) -> backlog.compute(
+                key,
+                (_, known) -> new Item(known == null ? now - ageMillis.applyAsLong(key) : known.sinceMillis(), cause)));
     }
 
     /** Has asynchronous work in the backlog until that work ends. */

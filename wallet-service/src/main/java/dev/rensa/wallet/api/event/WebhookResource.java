@@ -35,6 +35,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -251,7 +252,7 @@ public class WebhookResource {
                     || url.getUserInfo() != null
                     || url.getPort() > Webhook.MAX_PORT
                     || url.toString().length() > Webhook.MAX_URL_LENGTH
-                    || !url.toString().equals(url.toASCIIString())) {
+                    || !StandardCharsets.US_ASCII.newEncoder().canEncode(url.toString())) {
                 throw malformedUrl();
             }
             if (!webhooks.allows(url)) {

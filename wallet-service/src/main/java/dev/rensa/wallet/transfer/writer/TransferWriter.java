@@ -286,6 +286,7 @@ public final class TransferWriter implements AutoCloseable {
             guarded(List.of(), () -> {
                 current.loader().renewLease();
                 progress.renewed();
+                progress.setExpiredHolders(leaseStore.expiredHolders());
                 advanceForeignRequests(current);
             });
         } else if (hasSignal || now - polledMillis >= FOREIGN_POLL_MILLIS) {
@@ -363,7 +364,7 @@ public final class TransferWriter implements AutoCloseable {
             // this thread, on which every request waits.
             state = null;
             phase.begin();
-            progress.failed(e, commands.stream().anyMatch(WriterCommand.Accept.class::isInstance));
+            progress.failed(e);
             LOG.error("could not write transfers; reloading them from the database", e);
             RuntimeException failure = e instanceof RuntimeException already
                     ? already

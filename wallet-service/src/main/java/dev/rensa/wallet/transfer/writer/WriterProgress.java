@@ -1,14 +1,15 @@
 package dev.rensa.wallet.transfer.writer;
 
-import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.progress.Dependency;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
 import dev.rensa.service.progress.Wait;
-import dev.rensa.wallet.transfer.LostLeaseException;
+import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transition;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The tasks of the {@link TransferWriter}. The writer thread reports, and any thread reads. */
@@ -17,8 +18,8 @@ public final class WriterProgress {
     /** A failed write that nobody repeats within this time no longer waits. */
     private static final long GIVEN_UP_MILLIS = 15_000;
 
-    /** The same for requests that fail again and again although the database takes other writes. Requests can be rare. */
-    private static final long REQUESTS_GIVEN_UP_MILLIS = 3_600_000;
+    private static final Wait LOCKED_HOLDER = new Wait(
+            Dependency.DATABASE, "no replica serves some accounts, because a session locks a row of the table replica");
 
     private final Progress progress;
     private final Task writing;
@@ -27,12 +28,6 @@ public final class WriterProgress {
     private final Optional<Task> lease;
 
     private long failedMillis;
-
-    /** Whether the lease was written after the last failure. An outage of the whole database does not permit that. */
-    private boolean hasRenewed;
-
-    /** Failed commits of requests that each followed a renewal, since the last stored transfer. */
-    private int failedRequests;
 
     WriterProgress(Progress progress, boolean isShared, Duration betweenRenewals) {
         this.progress = progress;
@@ -62,11 +57,7 @@ public final class WriterProgress {
 
     /** The thread is free. After a failure that is no success, because most commands write nothing. */
     void turned() {
-        long quietMillis = nowMillis() - failedMillis;
-        if (quietMillis >= REQUESTS_GIVEN_UP_MILLIS) {
-            failedRequests = 0;
-        }
-        if (writing.failure().isEmpty() || (failedRequests < 2 && quietMillis >= GIVEN_UP_MILLIS)) {
+        if (writing.failure().isEmpty() || nowMillis() - failedMillis >= GIVEN_UP_MILLIS) {
             writing.succeeded();
         } else {
             writing.alive();
@@ -77,27 +68,28 @@ public final class WriterProgress {
     void committed(List<Transition> steps) {
         renewed();
         if (!steps.isEmpty()) {
-            failedRequests = 0;
+
             writing.succeeded();
         }
     }
 
     void renewed() {
-        hasRenewed = true;
+
         lease.ifPresent(Task::succeeded);
     }
 
-    void failed(Throwable cause, boolean hadRequests) {
-        boolean isFailover =
-                cause instanceof LostLeaseException || (cause instanceof DatabaseException it && it.isLostServer());
-        if (hadRequests && hasRenewed && !isFailover) {
-            failedRequests++;
-        }
-        hasRenewed = false;
+    void failed(Throwable cause) {
         failedMillis = nowMillis();
         writing.failed(cause);
         Wait wait = writing.failure().orElseThrow();
         lease.ifPresent(task -> task.waitsFor(wait.dependency(), wait.detail()));
+    }
+
+    /** Takes the expired replicas that still hold accounts, each with the time since its lease ended. */
+    void setExpiredHolders(Map<ReplicaId, Long> overdueMillis) {
+        Map<ReplicaId, Wait> causes = new LinkedHashMap<>();
+        overdueMillis.keySet().forEach(holder -> causes.put(holder, LOCKED_HOLDER));
+        progress.task("takeovers").setBacklog(causes, holder -> overdueMillis.getOrDefault(holder, 0L));
     }
 
     /** A restore can take many minutes, and a restart would only abort it. */

@@ -86,4 +86,17 @@ class RejectedRowTest {
             assertThat(chain.balance(RECIPIENT)).isEqualTo(60);
         }
     }
+
+    @Test
+    void shouldNotQuoteARowInTheMessageThatProbesShow() {
+        try (WalletBench bench =
+                new WalletBench(TestDatabase.postgresql(), directory, chain, List.of(new FakeNode("a", chain)))) {
+            bench.database().update("ALTER TABLE transfer ADD CONSTRAINT closed CHECK (fee < 0)");
+
+            assertThatThrownBy(bench.pay(bench.faucet(), RECIPIENT, 1, "order-4711")::join)
+                    .cause()
+                    .hasMessageContaining("closed")
+                    .hasMessageNotContaining("order-4711");
+        }
+    }
 }

@@ -7,6 +7,8 @@ import dev.rensa.fixture.Patience;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.Sql;
+import dev.rensa.service.progress.Task;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.Suspension;
@@ -15,11 +17,16 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.store.JdbcChainStore;
+import dev.rensa.wallet.store.JdbcLeaseStore;
 import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.LeaseStore;
+import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -215,6 +222,29 @@ class ReplicasTest {
             Transfer after = bench.pay(faucet, RECIPIENT, 1, "after").join().transfer();
             bench.runUntil(() -> bench.isIn(after, TransferState.FINAL));
             assertThat(chain.balance(RECIPIENT)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void shouldReportAccountsThatALockKeepsWithAnExpiredReplica() throws SQLException {
+        try (WalletBench bench = bench(database);
+                Connection stranger = database.source().getConnection()) {
+            Account faucet = bench.faucet();
+            LeaseStore leases = new JdbcLeaseStore(bench.database());
+            ReplicaId dead = ReplicaId.fresh();
+            leases.join(dead, WalletBench.LEASE);
+            leases.claim(chain.network(), dead, List.of(faucet.key()));
+            bench.database().update("UPDATE replica SET expires_at = expires_at - 60000");
+            stranger.setAutoCommit(false);
+            new Sql(stranger).execute("SELECT 1 FROM replica FOR UPDATE");
+            Task takeovers = bench.progress().task("takeovers");
+
+            bench.round();
+            Patience.await().until(() -> takeovers.stall().isPresent());
+            assertThat(takeovers.waitingMillis()).isGreaterThan(50_000);
+
+            stranger.rollback();
+            Patience.await().until(() -> takeovers.stall().isEmpty());
         }
     }
 

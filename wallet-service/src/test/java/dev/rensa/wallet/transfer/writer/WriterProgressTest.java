@@ -21,7 +21,7 @@ class WriterProgressTest {
     @Test
     void shouldReportWritesThatKeepFailingWhileLeaseAndBlocksAreStored() {
         for (; seconds <= 30; seconds += 5) {
-            writer.failed(failure, false);
+            writer.failed(failure);
             writer.committed(List.of());
             writer.turned();
         }
@@ -34,35 +34,8 @@ class WriterProgressTest {
     }
 
     @Test
-    void shouldReportRareRequestsThatAllFail() {
-        for (int request = 0; request < 2; request++) {
-            assertThat(writer.stall()).isEmpty();
-            writer.renewed();
-            writer.failed(failure, true);
-            seconds += 300;
-            writer.renewed();
-            writer.turned();
-        }
-
-        assertThat(writer.stall()).isPresent();
-    }
-
-    @Test
-    void shouldForgetRequestsThatFailedInTwoSwitchovers() {
-        for (String state : List.of("57P01", "08006")) {
-            writer.renewed();
-            writer.failed(new DatabaseException("gone", new SQLException("gone", state)), true);
-            seconds += 300;
-            writer.renewed();
-            writer.turned();
-        }
-
-        assertThat(writer.stall()).isEmpty();
-    }
-
-    @Test
     void shouldBeBlockedUntilItHasItsLeaseAgain() {
-        writer.failed(failure, false);
+        writer.failed(failure);
         seconds += 30;
         writer.turned();
 

@@ -1,0 +1,90 @@
+package dev.rensa.wallet.api.load;
+
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.progress.Dependency;
+import dev.rensa.service.progress.Progress;
+import dev.rensa.service.progress.Task;
+import dev.rensa.service.progress.Wait;
+import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.inject.Singleton;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Reports a route whose requests keep failing in the storage. Such requests leave no accepted work, so no other task sees
+ * them. Each route counts alone, because a locked table may stop all sales while coins are paid. Thread-safe.
+ */
+@Singleton
+public final class RequestProgress {
+
+    /** A report outlasts the last failure by at least this time, which is longer than a request waits for the writer. */
+    private static final long MIN_REPORT_MILLIS = 45_000;
+
+    /** Failures that are further apart are unrelated. */
+    private static final long MAX_GAP_MILLIS = 3_600_000;
+
+    private final Progress progress;
+    private final Task task;
+    private final Map<String, Failures> byRoute = new ConcurrentHashMap<>();
+
+    /**
+     * The failed requests of a route since its last success.
+     *
+     * @param firstMillis when the first request began
+     * @param lastMillis when the last request failed
+     * @param reportUntilMillis the report ends then, because clients have stopped trying
+     */
+    private record Failures(long firstMillis, long lastMillis, long reportUntilMillis, Wait cause) {
+
+        /** Where requests are rare, the report lasts until two more requests are overdue. */
+        Failures followedBy(Failures next) {
+            long overdueMillis = next.lastMillis + 2 * (next.lastMillis - lastMillis);
+            return new Failures(
+                    firstMillis,
+                    next.lastMillis,
+                    Math.max(Math.max(reportUntilMillis, next.reportUntilMillis), overdueMillis),
+                    next.cause);
+        }
+    }
+
+    public RequestProgress(Progress progress) {
+        this.progress = progress;
+        this.task = progress.task("requests");
+    }
+
+    /** Runs a request. A refusal counts neither as a success nor as a failure. */
+    <T> T watch(String route, Callable<T> request) throws Exception {
+        long beganMillis = progress.nowMillis();
+        try {
+            T response = request.call();
+            byRoute.remove(route);
+            return response;
+        } catch (DatabaseException | WriterTimeoutException e) {
+            long now = progress.nowMillis();
+            Wait cause = new Wait(Dependency.DATABASE, route + " fails: " + e.getMessage());
+            byRoute.merge(route, new Failures(beganMillis, now, now + MIN_REPORT_MILLIS, cause), Failures::followedBy);
+            throw e;
+        }
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void report() {
+        long now = progress.nowMillis();
+        // An outage of the whole database has its own report, which ends without a further request.
+        boolean isOutage = progress.commonWait().isPresent();
+        byRoute.values().removeIf(each -> isOutage || now - each.lastMillis() > MAX_GAP_MILLIS);
+        Map<String, Failures> failing = new HashMap<>(byRoute);
+        failing.values()
+                .removeIf(each -> each.lastMillis() - each.firstMillis() < Progress.PATIENCE.toMillis()
+                        || now > each.reportUntilMillis());
+        Map<String, Wait> causes = new HashMap<>();
+        failing.forEach((route, failures) -> causes.put(route, failures.cause()));
+        task.setBacklog(
+                causes,
+                route -> now - Objects.requireNonNull(failing.get(route)).firstMillis());
+    }
+}

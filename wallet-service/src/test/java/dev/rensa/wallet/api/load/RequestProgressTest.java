@@ -1,0 +1,77 @@
+package dev.rensa.wallet.api.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.protocol.api.StalledTaskView;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.progress.Dependency;
+import dev.rensa.service.progress.Progress;
+import dev.rensa.service.progress.Wait;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RequestProgressTest {
+
+    private long seconds;
+    private final Progress progress = new Progress(() -> seconds * 1_000);
+    private final RequestProgress requests = new RequestProgress(progress);
+
+    @Test
+    void shouldReportAFailingRouteUntilThatRouteSucceeds() throws Exception {
+        failSaleAfter(20);
+        requests.watch("createTransfer", () -> true);
+        failSaleAfter(20);
+
+        assertThat(stalledAfter(0)).singleElement().satisfies(stalled -> {
+            assertThat(stalled.detail()).isEqualTo("createSale fails: locked");
+            assertThat(stalled.waitingMillis()).isEqualTo(40_000);
+        });
+        assertThat(stalledAfter(30)).hasSize(1);
+        requests.watch("createSale", () -> true);
+        assertThat(stalledAfter(0)).isEmpty();
+    }
+
+    @Test
+    void shouldNotReportAShortFaultThatNoRequestFollows() {
+        failSaleAfter(3);
+        failSaleAfter(3);
+
+        assertThat(stalledAfter(35)).isEmpty();
+    }
+
+    @Test
+    void shouldReportRareRequestsUntilClientsStopTrying() {
+        failSaleAfter(0);
+        seconds += 300;
+        failSaleAfter(0);
+
+        assertThat(stalledAfter(500)).hasSize(1);
+        assertThat(stalledAfter(101)).isEmpty();
+    }
+
+    @Test
+    void shouldEndItsReportWithAnOutageOfTheWholeDatabase() {
+        progress.beginCommonWait(this, new Wait(Dependency.DATABASE, "no primary"));
+        failSaleAfter(40);
+        requests.report();
+        progress.endCommonWait(this);
+
+        assertThat(stalledAfter(0)).isEmpty();
+    }
+
+    private void failSaleAfter(int duration) {
+        assertThatThrownBy(() -> requests.watch("createSale", () -> {
+                    seconds += duration;
+                    throw new DatabaseException("locked", new SQLException());
+                }))
+                .hasMessage("locked");
+    }
+
+    private List<StalledTaskView> stalledAfter(int duration) {
+        seconds += duration;
+        requests.report();
+        return progress.stalled();
+    }
+}
