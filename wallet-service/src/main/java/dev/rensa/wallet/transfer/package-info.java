@@ -3,8 +3,8 @@
 /// 1. **Prepare**, on the request's thread. `WalletTransferResource` reads the request, `CoinPreparer` decides fee and
 ///    deadline, and `TransferSubmitter` applies the policy.
 /// 2. **Accept and sign**, on the thread of `TransferWriter`. `IdempotencyKeys` finds a repeated request, and
-///    `TransferAdmission` checks the funds (`requested`). `NonceSync` finds the used nonces. `TransferSequencer`
-///    assigns the next one (`reserved`) and signs (`signed`). `TransferJournal` commits these steps at once.
+///    `NonceSync` the used nonces. `TransferAdmission` checks the funds (`requested`). `TransferSequencer`
+///    assigns the next nonce (`reserved`) and signs (`signed`). `TransferJournal` commits these steps at once.
 /// 3. **Submit.** `TransactionBroadcaster` takes the transaction from the `Outbox`, and sends it to the nodes.
 ///    `SubmissionResults` records the node's answer (`submitted`).
 /// 4. **Follow.** A node announces a block to the `BlockListener`, or a round of the `Tracker` finds the block.
@@ -28,8 +28,8 @@
 ///
 /// **Skip the last two rows when you read an ordinary payment.** The writer reaches recovery through
 /// `ForgottenPayments`, `NonceMismatch` and `SaleRenewal`, and the tracker through `TrackerRecovery` and its three
-/// parts. Without a restore, these interfaces find nothing, change nothing and make nothing wait, once the wallet has
-/// read the blocks after its start. `@RecoveryNeeds` on a route is a declaration that only a test reads.
+/// parts. Both also ask the `RecoveryPhase` whether work may go on. While database and nodes agree, none of these
+/// calls finds, changes or delays anything. `@RecoveryNeeds` on a route is a declaration that only a test reads.
 @NullMarked
 package dev.rensa.wallet.transfer;
 

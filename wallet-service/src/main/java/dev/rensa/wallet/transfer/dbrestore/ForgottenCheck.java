@@ -149,7 +149,7 @@ final class ForgottenCheck implements ForgottenPayments {
         return !phase.allows(RecoveryNeed.NEXT_NONCE)
                 || (!phase.allows(RecoveryNeed.COMPLETE_HISTORY) && queue.hasUnminedBeforeNext())
                 || phase.state().debtors().contains(transfer.sender())
-                || queue.firstHeld()
+                || queue.firstBlocked()
                         .filter(first -> !first.id().equals(transfer.id()))
                         .isPresent();
     }

@@ -183,7 +183,7 @@ public final class AccountQueue {
     }
 
     /** The oldest request, if it waits for the recovery phase. Later ones must not overtake it. */
-    public Optional<Transfer> firstHeld() {
+    public Optional<Transfer> firstBlocked() {
         return waiting.values().stream()
                 .filter(each -> !each.isHeld() && !each.isGapFiller())
                 .findFirst()
@@ -229,7 +229,7 @@ public final class AccountQueue {
 
     /** Whether it should not wait for the next check of all accounts. */
     boolean needsAttention() {
-        return mismatch != null || lots.needsAttention() || firstHeld().isPresent();
+        return mismatch != null || lots.needsAttention() || firstBlocked().isPresent();
     }
 
     private MonSum reservation(long chainNextNonce) {
