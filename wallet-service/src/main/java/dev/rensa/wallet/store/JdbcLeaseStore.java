@@ -11,10 +11,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Replicas and the accounts that they hold (table {@code lane}). A replica is alive as long as its row is there; deleting the row deletes
@@ -91,13 +91,13 @@ public final class JdbcLeaseStore implements LeaseStore {
     @Override
     public Map<ReplicaId, Long> expiredHolders() {
         String now = database.dialect().nowMillis();
-        Map<ReplicaId, Long> overdueMillis = new LinkedHashMap<>();
-        database.query(
+        return database
+                .query(
                         "SELECT id, " + now + " - expires_at FROM replica WHERE expires_at < " + now
-                                + " AND EXISTS (SELECT 1 FROM lane WHERE holder = replica.id) ORDER BY expires_at",
+                                + " AND EXISTS (SELECT 1 FROM lane WHERE holder = replica.id)",
                         row -> Map.entry(new ReplicaId(row.getString(1)), row.getLong(2)))
-                .forEach(each -> overdueMillis.put(each.getKey(), each.getValue()));
-        return overdueMillis;
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.store;
 
-import com.microsoft.playwright.Page;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;

@@ -37,7 +37,7 @@ public interface LeaseStore {
     /** Frees the accounts of all whose lease has run out. */
     void removeExpired();
 
-    /** The expired replicas that still hold accounts, each with the milliseconds since its lease ended. Oldest first. */
+    /** The expired replicas that still hold accounts, each with the milliseconds since its lease ended.  */
     Map<ReplicaId, Long> expiredHolders();
 
     /** Takes every free account that has open transfers. */

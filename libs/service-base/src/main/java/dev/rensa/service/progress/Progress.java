@@ -68,7 +68,7 @@ public final class Progress {
         return commonWaits.values().stream().findFirst();
     }
 
-    long sinceCommonWaitMillis() {
+    public long sinceCommonWaitMillis() {
         return commonWaits.isEmpty() ? nowMillis() - commonWaitEndedMillis : 0;
     }
 

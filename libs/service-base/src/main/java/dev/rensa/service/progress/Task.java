@@ -1,10 +1,11 @@
 package dev.rensa.service.progress;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongFunction;
@@ -36,8 +37,8 @@ public final class Task {
 
     private long failures;
 
-    /** The waiting items, the oldest first. */
-    private final SequencedMap<Object, Item> backlog = new LinkedHashMap<>();
+    /** The waiting items. */
+    private final Map<Object, Item> backlog = new LinkedHashMap<>();
 
     private record Item(long sinceMillis, Wait cause) {}
 
@@ -167,7 +168,8 @@ public final class Task {
 
     /** The age of the oldest waiting item. A round that fails or is overdue has waited since the last success. */
     public synchronized long waitingMillis() {
-        long oldest = backlog.isEmpty() ? 0 : waitingMillis(backlog.firstEntry().getKey());
+        long oldest =
+                backlog.isEmpty() ? 0 : progress.nowMillis() - oldestItem().sinceMillis();
         return failure != null || isOverdue() ? Math.max(oldest, sinceSuccessMillis()) : oldest;
     }
 
@@ -197,12 +199,16 @@ public final class Task {
                                 ? new Wait(
                                         Dependency.PROCESS,
                                         "its thread has not finished a step, perhaps because of a slow disk or database")
-                                : backlog.firstEntry().getValue().cause()));
+                                : oldestItem().cause()));
     }
 
     /** Whether a restart can help: the thread has been silent for this long, and no outage explains the silence. */
     public boolean hangs(Duration limit) {
         return Math.min(silentMillis(), progress.sinceCommonWaitMillis()) >= limit.toMillis();
+    }
+
+    private Item oldestItem() {
+        return Collections.min(backlog.values(), Comparator.comparingLong(Item::sinceMillis));
     }
 
     private boolean isOverdue() {

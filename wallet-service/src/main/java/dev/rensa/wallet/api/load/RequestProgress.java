@@ -5,9 +5,11 @@ import dev.rensa.service.progress.Dependency;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
 import dev.rensa.service.progress.Wait;
+import dev.rensa.wallet.transfer.writer.WriterProgress;
 import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.core.Response;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -24,8 +26,8 @@ public final class RequestProgress {
     /** A report outlasts the last failure by at least this time, which is longer than a request waits for the writer. */
     private static final long MIN_REPORT_MILLIS = 45_000;
 
-    /** Failures that are further apart are unrelated. */
-    private static final long MAX_GAP_MILLIS = 3_600_000;
+    /** Failures that are further apart are unrelated. No report outlasts the last failure by more. */
+    private static final long MAX_GAP_MILLIS = 600_000;
 
     private final Progress progress;
     private final Task task;
@@ -36,51 +38,59 @@ public final class RequestProgress {
      *
      * @param firstMillis when the first request began
      * @param lastMillis when the last request failed
-     * @param reportUntilMillis the report ends then, because clients have stopped trying
+     * @param reportUntilMillis the report ends then, because clients have stopped trying. A single failure is never reported
      */
     private record Failures(long firstMillis, long lastMillis, long reportUntilMillis, Wait cause) {
 
         /** Where requests are rare, the report lasts until two more requests are overdue. */
         Failures followedBy(Failures next) {
-            long overdueMillis = next.lastMillis + 2 * (next.lastMillis - lastMillis);
+            long lastingMillis = Math.max(MIN_REPORT_MILLIS, 2 * (next.lastMillis - lastMillis));
             return new Failures(
                     firstMillis,
                     next.lastMillis,
-                    Math.max(Math.max(reportUntilMillis, next.reportUntilMillis), overdueMillis),
+                    Math.max(reportUntilMillis, next.lastMillis + lastingMillis),
                     next.cause);
         }
     }
 
     public RequestProgress(Progress progress) {
         this.progress = progress;
-        this.task = progress.task("requests");
+        this.task = progress.task(WriterProgress.REQUESTS);
     }
 
-    /** Runs a request. A refusal counts neither as a success nor as a failure. */
+    /** Runs a request. A refusal and a replayed response store nothing, so they count neither way. */
     <T> T watch(String route, Callable<T> request) throws Exception {
         long beganMillis = progress.nowMillis();
         try {
             T response = request.call();
-            byRoute.remove(route);
+            if (byRoute.containsKey(route) && !isReplayed(response)) {
+                byRoute.remove(route);
+            }
             return response;
         } catch (DatabaseException | WriterTimeoutException e) {
             long now = progress.nowMillis();
             Wait cause = new Wait(Dependency.DATABASE, route + " fails: " + e.getMessage());
-            byRoute.merge(route, new Failures(beganMillis, now, now + MIN_REPORT_MILLIS, cause), Failures::followedBy);
+            byRoute.merge(route, new Failures(beganMillis, now, now, cause), Failures::followedBy);
             throw e;
         }
+    }
+
+    private static boolean isReplayed(Object response) {
+        return response instanceof Response it && "true".equals(it.getHeaderString("Idempotency-Replayed"));
     }
 
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void report() {
         long now = progress.nowMillis();
         // An outage of the whole database has its own report, which ends without a further request.
-        boolean isOutage = progress.commonWait().isPresent();
-        byRoute.values().removeIf(each -> isOutage || now - each.lastMillis() > MAX_GAP_MILLIS);
+        long sinceOutageMillis = progress.sinceCommonWaitMillis();
+        byRoute.values()
+                .removeIf(each ->
+                        now - each.firstMillis() > sinceOutageMillis || now - each.lastMillis() > MAX_GAP_MILLIS);
         Map<String, Failures> failing = new HashMap<>(byRoute);
         failing.values()
                 .removeIf(each -> each.lastMillis() - each.firstMillis() < Progress.PATIENCE.toMillis()
-                        || now > each.reportUntilMillis());
+                        || now >= each.reportUntilMillis());
         Map<String, Wait> causes = new HashMap<>();
         failing.forEach((route, failures) -> causes.put(route, failures.cause()));
         task.setBacklog(

@@ -78,7 +78,6 @@ final class ForgottenCheck implements ForgottenPayments {
     @Override
     public List<Transfer> planAfterRefusal(
             List<Transfer> request, AccountView view, Function<Predicate<Transfer>, List<Transfer>> planner) {
-
         boolean mayRefuse = mayRefuse(request.getFirst().sender(), view);
         refresh();
         Recognition.Matches matches = recognition.search(request);

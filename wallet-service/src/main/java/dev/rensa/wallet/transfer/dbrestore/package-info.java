@@ -1,9 +1,8 @@
 /// Recovery from a database that went back: a request that the ledger has paid must not be paid again.
 ///
 /// A *forgotten transaction* is a transaction of a paying account that belongs to no transfer. A restored backup, a
-/// failover, imported keys and another program with the same keys all cause such transactions. The tracker stores the
-/// mined ones
-/// together with their blocks.
+/// failover, imported keys and another program with the same keys all cause such transactions. The tracker stores
+/// the mined ones together with their blocks.
 ///
 /// **A signature identifies its request.** The signature's auxiliary randomness is the request's mark (`Marks`).
 /// Signing a transaction's body again therefore shows whether the transaction was signed for that request. Nobody can

@@ -7,13 +7,16 @@ import dev.rensa.service.progress.Wait;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transition;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The tasks of the {@link TransferWriter}. The writer thread reports, and any thread reads. */
 public final class WriterProgress {
+
+    /** The task to which the API reports requests that fail in the storage. */
+    public static final String REQUESTS = "requests";
 
     /** A failed write that nobody repeats within this time no longer waits. */
     private static final long GIVEN_UP_MILLIS = 15_000;
@@ -68,17 +71,17 @@ public final class WriterProgress {
     void committed(List<Transition> steps) {
         renewed();
         if (!steps.isEmpty()) {
-
             writing.succeeded();
         }
     }
 
     void renewed() {
-
         lease.ifPresent(Task::succeeded);
     }
 
     void failed(Throwable cause) {
+        // The next renewal reads them again, with their ages.
+        setExpiredHolders(Map.of());
         failedMillis = nowMillis();
         writing.failed(cause);
         Wait wait = writing.failure().orElseThrow();
@@ -87,7 +90,7 @@ public final class WriterProgress {
 
     /** Takes the expired replicas that still hold accounts, each with the time since its lease ended. */
     void setExpiredHolders(Map<ReplicaId, Long> overdueMillis) {
-        Map<ReplicaId, Wait> causes = new LinkedHashMap<>();
+        Map<ReplicaId, Wait> causes = new HashMap<>();
         overdueMillis.keySet().forEach(holder -> causes.put(holder, LOCKED_HOLDER));
         progress.task("takeovers").setBacklog(causes, holder -> overdueMillis.getOrDefault(holder, 0L));
     }

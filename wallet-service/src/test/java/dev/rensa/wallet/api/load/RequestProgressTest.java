@@ -8,6 +8,7 @@ import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.progress.Dependency;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Wait;
+import jakarta.ws.rs.core.Response;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,9 @@ class RequestProgressTest {
     void shouldReportAFailingRouteUntilThatRouteSucceeds() throws Exception {
         failSaleAfter(20);
         requests.watch("createTransfer", () -> true);
+        requests.watch(
+                "createSale",
+                () -> Response.accepted().header("Idempotency-Replayed", true).build());
         failSaleAfter(20);
 
         assertThat(stalledAfter(0)).singleElement().satisfies(stalled -> {
@@ -42,6 +46,13 @@ class RequestProgressTest {
     }
 
     @Test
+    void shouldNotReportASingleTimeout() {
+        failSaleAfter(30);
+
+        assertThat(stalledAfter(0)).isEmpty();
+    }
+
+    @Test
     void shouldReportRareRequestsUntilClientsStopTrying() {
         failSaleAfter(0);
         seconds += 300;
@@ -54,8 +65,8 @@ class RequestProgressTest {
     @Test
     void shouldEndItsReportWithAnOutageOfTheWholeDatabase() {
         progress.beginCommonWait(this, new Wait(Dependency.DATABASE, "no primary"));
-        failSaleAfter(40);
-        requests.report();
+        failSaleAfter(20);
+        failSaleAfter(20);
         progress.endCommonWait(this);
 
         assertThat(stalledAfter(0)).isEmpty();
