@@ -68,8 +68,7 @@ class HouseRulesTest extends PackageRules {
                             "transfer",
                             "webhook",
                             "backup",
-                            "listing",
-                            "books")),
+                            "listing")),
             Map.entry(
                     "api",
                     Set.of(
