@@ -16,9 +16,9 @@ class HouseRulesTest extends PackageRules {
             Map.entry("traffic", Set.of("observe")),
             Map.entry("link", Set.of("observe")),
             Map.entry("quorum", Set.of("observe")),
-            Map.entry("index", Set.of("observe")),
-            Map.entry("history", Set.of("tree", "passport")),
-            Map.entry("store", Set.of("tree", "passport", "index", "history")),
+            Map.entry("store", Set.of()),
+            Map.entry("index", Set.of("observe", "store")),
+            Map.entry("history", Set.of("tree", "passport", "store")),
             Map.entry(
                     "api",
                     Set.of("observe", "tree", "passport", "link", "quorum", "lab", "traffic", "index", "history")),

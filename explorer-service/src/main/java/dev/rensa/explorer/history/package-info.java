@@ -6,6 +6,9 @@
 /// **One explorer writes, the others are ready to take over.** They keep the last minute of events in memory.
 /// The right to write has a term number, which increases whenever another explorer may have written since.
 /// Every write is bound to its term, so nothing is recorded twice.
+///
+/// **Each write of history deletes at least as much as it adds.** A periodic cleanup has a maximum rate, and
+/// beyond that rate nothing would limit the tables.
 @NullMarked
 package dev.rensa.explorer.history;
 

@@ -1,46 +1,169 @@
 package dev.rensa.explorer.index;
 
+import dev.rensa.explorer.index.AccountEntry.Reward;
+import dev.rensa.explorer.index.AccountEntry.Transfer;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.Sql;
+import jakarta.inject.Singleton;
+import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What has happened to an account: transactions and rewards. From any thread; all methods throw {@link DatabaseException}
- * when the database fails.
+ * Merges an account's transactions and rewards by their place on the chain. Thread-safe. All methods throw
+ * {@link DatabaseException} when the database fails.
  */
-public interface AccountHistory {
+@Singleton
+public final class AccountHistory {
 
     /** A position after all current and future entries. */
-    long END = Long.MAX_VALUE;
+    public static final long END = Long.MAX_VALUE;
+
+    private static final String REWARDS = "SELECT " + Rows.BLOCK_COLUMNS
+            + ", subsidy + fees AS reward FROM block WHERE miner = ? AND height >= ? AND height < ? ORDER BY height ";
+
+    /** Entries that a past balance reads at once. */
+    private static final int PAGE = 1_000;
+
+    private final Database database;
+
+    public AccountHistory(Database database) {
+        this.database = database;
+    }
+
+    private record Placed(long place, AccountEntry entry) {}
 
     /**
      * A page, newest first.
      *
      * @param before place of the last entry of the previous page; {@link #END} for the first page
      */
-    Page page(PublicKey key, EntryFilter filter, long before, int limit);
-
-    /** Entries that may have changed a balance, oldest first. The limit is exceeded to complete the last block. */
-    List<AccountEntry> oldestChanges(PublicKey key, EntryFilter filter, int limit);
-
-    /** An account's coins in mon after a block, 0 or higher. */
-    long balance(PublicKey key, long height);
+    public Page page(PublicKey key, EntryFilter filter, long before, int limit) {
+        List<Placed> placed = database.snapshot(sql -> entries(sql, key, filter, before, limit));
+        return new Page(
+                placed.stream().map(Placed::entry).toList(),
+                placed.isEmpty() ? END : placed.getLast().place());
+    }
 
     /** A consistent snapshot of the account and its newest entries; empty if it has no activity. */
-    Optional<Account> account(PublicKey key, int limit);
+    public Optional<Account> account(PublicKey key, int limit) {
+        return database.snapshot(sql -> {
+            // This comes first, in the same order as in a rebuild.
+            List<Long> height = sql.query("SELECT height FROM index_cursor", row -> row.getLong("height"));
+            List<IndexedAccount> found = sql.query("SELECT * FROM account WHERE key = ?", Rows::account, key.toBytes());
+            if (height.isEmpty() || found.isEmpty()) {
+                return Optional.empty();
+            }
+            List<AccountEntry> entries = entries(sql, key, EntryFilter.COINS, END, limit + 1).stream()
+                    .map(Placed::entry)
+                    .toList();
+            return Optional.of(new Account(
+                    found.getFirst(),
+                    height.getFirst(),
+                    entries.stream().limit(limit).toList(),
+                    entries.size() <= limit && sql.number(ChainQueries.OLDEST) == 0));
+        });
+    }
+
+    /** Entries that may have changed a balance, oldest first. The limit is exceeded to complete the last block. */
+    public List<AccountEntry> oldestChanges(PublicKey key, EntryFilter filter, int limit) {
+        return database.snapshot(sql -> {
+            List<AccountEntry> first = oldest(sql, key, filter, limit);
+            if (first.size() < limit) {
+                return first;
+            }
+            long last = first.getLast().height();
+            return Stream.concat(
+                            first.stream().filter(entry -> entry.height() < last),
+                            oldest(sql, key, filter.between(last, last), Integer.MAX_VALUE).stream())
+                    .toList();
+        });
+    }
+
+    /** An account's coins in mon after a block, 0 or higher. */
+    public long balance(PublicKey key, long height) {
+        return database.snapshot(sql -> {
+            // This comes first, in the same order as in a rebuild.
+            long tip = sql.number("SELECT height FROM index_cursor");
+            BalanceMarks.Mark mark = BalanceMarks.above(sql, key, height);
+            EntryFilter later = EntryFilter.COINS.between(height + 1, Math.min(tip, mark.height() - 1));
+            long balance = mark.balance();
+            List<Placed> page = entries(sql, key, later, END, PAGE);
+            while (!page.isEmpty()) {
+                balance -= page.stream()
+                        .mapToLong(placed -> placed.entry().changeOf(key))
+                        .sum();
+                page = page.size() < PAGE
+                        ? List.of()
+                        : entries(sql, key, later, page.getLast().place(), PAGE);
+            }
+            return balance;
+        });
+    }
+
+    private List<Placed> entries(Sql sql, PublicKey key, EntryFilter filter, long before, int limit)
+            throws SQLException {
+        return merged(
+                        new EntryQuery(database.dialect(), key, filter).newest(sql, before, limit),
+                        rewards(sql, key, filter, before, "DESC", limit))
+                .reversed()
+                .stream()
+                .limit(limit)
+                .toList();
+    }
+
+    private List<AccountEntry> oldest(Sql sql, PublicKey key, EntryFilter filter, int limit) throws SQLException {
+        return merged(
+                        new EntryQuery(database.dialect(), key, filter).oldestChanges(sql, limit),
+                        rewards(sql, key, filter, END, "ASC", limit))
+                .stream()
+                .limit(limit)
+                .map(Placed::entry)
+                .toList();
+    }
+
+    private static List<Placed> merged(List<IndexedTransaction> transactions, List<Placed> rewards) {
+        return Stream.concat(
+                        transactions.stream()
+                                .map(mined ->
+                                        new Placed(Place.of(mined.height(), mined.position()), new Transfer(mined))),
+                        rewards.stream())
+                .sorted(Comparator.comparingLong(Placed::place))
+                .toList();
+    }
+
+    private static List<Placed> rewards(
+            Sql sql, PublicKey key, EntryFilter filter, long before, String order, int limit) throws SQLException {
+        if (!filter.coins() || filter.memo() != null || filter.counterparty() != null) {
+            return List.of();
+        }
+        return sql.query(
+                REWARDS + order + " LIMIT ?",
+                row -> {
+                    IndexedBlock block = Rows.block(row);
+                    return new Placed(Place.ofReward(block.height()), new Reward(block, row.getLong("reward")));
+                },
+                key.toBytes(),
+                Math.max(1, filter.fromHeight()),
+                Math.min(Place.height(before), filter.toHeight() + 1),
+                limit);
+    }
 
     /**
      * Entries, newest first.
      *
      * @param last place of the last of them; {@link #END} if there are none
      */
-    record Page(List<AccountEntry> entries, long last) {}
+    public record Page(List<AccountEntry> entries, long last) {}
 
     /**
      * An account and what led to its balance.
      *
      * @param whole whether these are all of its entries
      */
-    record Account(IndexedAccount state, long height, List<AccountEntry> entries, boolean whole) {}
+    public record Account(IndexedAccount state, long height, List<AccountEntry> entries, boolean whole) {}
 }

@@ -10,6 +10,12 @@
 ///
 /// **Lots follow from operations alone**, so the index keeps them without executing anything. It takes expired lots
 /// out of each holder's sum with the first block of a day. Totals and statements of assets stay with the nodes.
+///
+/// **One transaction contains a whole step of the index**: removed blocks, added blocks and the new position.
+/// After a kill the index is consistent, only shorter.
+///
+/// **Lifetime totals are stored in two halves of 32 bits.** All payments of a busy account may add up to more
+/// than 64 bits hold, and SQLite would silently continue with floating-point numbers.
 @NullMarked
 package dev.rensa.explorer.index;
 

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.store;
 
+import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Schema;
@@ -60,7 +61,12 @@ public final class ExplorerDatabase extends Database {
     }
 
     /** The condition for a transaction of version 1. A partial index serves only queries that repeat its literal. */
-    static String isCoin(Dialect dialect) {
+    public static String isCoin(Dialect dialect) {
         return "substr(raw, 1, 1) = " + (dialect == Dialect.SQLITE ? "x'01'" : "decode('01', 'hex')");
+    }
+
+    /** The first eight bytes as a signed number that orders as the unsigned bytes do. */
+    public static long order(Bytes32 id) {
+        return id.prefix() ^ Long.MIN_VALUE;
     }
 }

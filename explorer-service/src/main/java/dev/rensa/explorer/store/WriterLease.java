@@ -124,7 +124,7 @@ public final class WriterLease {
     }
 
     /** Changes when another one may have written since this explorer held the right before. */
-    synchronized long term() {
+    public synchronized long term() {
         return term;
     }
 
@@ -132,7 +132,7 @@ public final class WriterLease {
      * Renews the lease within a write. Returns false if another explorer holds it, and nothing may be written then. The
      * write now holds the row lock and must not call this object again, because other threads wait here for the row.
      */
-    synchronized boolean renew(Sql sql) throws SQLException {
+    public synchronized boolean renew(Sql sql) throws SQLException {
         if (closed || !database.isShared()) {
             return !closed;
         }
@@ -142,7 +142,7 @@ public final class WriterLease {
     }
 
     /** Renews the lease for a write bound to a term. Also returns false if the term has ended. */
-    synchronized boolean renew(Sql sql, long expectedTerm) throws SQLException {
+    public synchronized boolean renew(Sql sql, long expectedTerm) throws SQLException {
         return renew(sql) && term == expectedTerm;
     }
 

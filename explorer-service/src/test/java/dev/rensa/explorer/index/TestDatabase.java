@@ -3,12 +3,6 @@ package dev.rensa.explorer.index;
 import dev.rensa.explorer.fixture.ExplorerPostgres;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.store.ExplorerDatabase;
-import dev.rensa.explorer.store.IndexWindow;
-import dev.rensa.explorer.store.SqlAccountHistory;
-import dev.rensa.explorer.store.SqlAssetLookups;
-import dev.rensa.explorer.store.SqlChainQueries;
-import dev.rensa.explorer.store.SqlHistoryStore;
-import dev.rensa.explorer.store.SqlIndexStore;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.tree.ReorganisationStore;
 import dev.rensa.fixture.TestSqlite;
@@ -98,7 +92,7 @@ public final class TestDatabase {
     }
 
     public ChainQueries queries() {
-        return new SqlChainQueries(new ExplorerDatabase(dataSource));
+        return new ChainQueries(new ExplorerDatabase(dataSource));
     }
 
     /** A store as each process has one, with a lease of its own that ends at once when it is not used. */
@@ -108,8 +102,8 @@ public final class TestDatabase {
 
     IndexStore store(Duration lease, LongSupplier nanoClock) {
         Database database = new ExplorerDatabase(dataSource);
-        return new SqlIndexStore(
-                database, new SqlChainQueries(database), new WriterLease(database, lease, nanoClock), window);
+        return new IndexStore(
+                database, new ChainQueries(database), new WriterLease(database, lease, nanoClock), window);
     }
 
     /** Applies to the stores that are made afterwards. */
@@ -123,15 +117,15 @@ public final class TestDatabase {
 
     public HistoryStore history(Duration lease, LongSupplier nanoClock) {
         Database database = new ExplorerDatabase(dataSource);
-        return new SqlHistoryStore(database, new WriterLease(database, lease, nanoClock));
+        return new HistoryStore(database, new WriterLease(database, lease, nanoClock));
     }
 
     public AssetLookups assets() {
-        return new SqlAssetLookups(new ExplorerDatabase(dataSource));
+        return new AssetLookups(new ExplorerDatabase(dataSource));
     }
 
     public AccountHistory accountHistory() {
-        return new SqlAccountHistory(new ExplorerDatabase(dataSource));
+        return new AccountHistory(new ExplorerDatabase(dataSource));
     }
 
     ReorganisationStore reorganisations() {

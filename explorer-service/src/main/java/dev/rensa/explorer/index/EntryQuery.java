@@ -1,7 +1,6 @@
-package dev.rensa.explorer.store;
+package dev.rensa.explorer.index;
 
-import dev.rensa.explorer.index.EntryFilter;
-import dev.rensa.explorer.index.IndexedTransaction;
+import dev.rensa.explorer.store.ExplorerDatabase;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
@@ -65,8 +64,8 @@ final class EntryQuery {
                         + ordered + ") AS part")
                 .collect(Collectors.joining(" UNION "));
         return sql.query(
-                SqlChainQueries.TRANSACTIONS + "WHERE t.place IN (SELECT place FROM (" + places + ") AS places"
-                        + ordered + ") ORDER BY t.place " + order,
+                ChainQueries.TRANSACTIONS + "WHERE t.place IN (SELECT place FROM (" + places + ") AS places" + ordered
+                        + ") ORDER BY t.place " + order,
                 Rows::transaction,
                 sources.stream()
                         .map(it -> List.of(it.parameters(), from, below, limit))

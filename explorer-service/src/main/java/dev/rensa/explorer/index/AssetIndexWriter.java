@@ -1,7 +1,5 @@
-package dev.rensa.explorer.store;
+package dev.rensa.explorer.index;
 
-import dev.rensa.explorer.index.IndexCursor;
-import dev.rensa.explorer.index.IndexedAsset;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;

@@ -1,12 +1,7 @@
-package dev.rensa.explorer.store;
+package dev.rensa.explorer.index;
 
-import dev.rensa.explorer.index.IndexedAccount;
-import dev.rensa.explorer.index.IndexedBlock;
-import dev.rensa.explorer.index.IndexedMiner;
-import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
@@ -72,11 +67,6 @@ final class Rows {
 
     private static BigInteger sum(ResultSet row, String name) throws SQLException {
         return WideSum.join(row.getLong(name + "_high"), row.getLong(name + "_low"));
-    }
-
-    /** The first eight bytes as a signed number that orders as the unsigned bytes do. */
-    static long order(Bytes32 id) {
-        return id.prefix() ^ Long.MIN_VALUE;
     }
 
     static byte[] prefix(PublicKey key) {

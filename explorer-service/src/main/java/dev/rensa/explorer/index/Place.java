@@ -1,4 +1,4 @@
-package dev.rensa.explorer.store;
+package dev.rensa.explorer.index;
 
 import dev.rensa.protocol.block.Block;
 

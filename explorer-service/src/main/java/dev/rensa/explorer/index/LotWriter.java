@@ -1,4 +1,4 @@
-package dev.rensa.explorer.store;
+package dev.rensa.explorer.index;
 
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;

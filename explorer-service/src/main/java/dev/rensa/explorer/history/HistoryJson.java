@@ -1,4 +1,4 @@
-package dev.rensa.explorer.store;
+package dev.rensa.explorer.history;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;

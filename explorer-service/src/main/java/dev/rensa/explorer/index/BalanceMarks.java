@@ -1,7 +1,5 @@
-package dev.rensa.explorer.store;
+package dev.rensa.explorer.index;
 
-import dev.rensa.explorer.index.ConnectedBlock;
-import dev.rensa.explorer.index.EntryFilter;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.Effect;
