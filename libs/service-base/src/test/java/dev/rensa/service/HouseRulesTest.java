@@ -20,7 +20,7 @@ class HouseRulesTest extends PackageRules {
                         Map.entry("database", Set.of("batch", "secret", "loop", "progress")),
                         Map.entry("node", Set.of("tls", "progress")),
                         Map.entry("progress", Set.of("loop")),
-                        Map.entry("proof", Set.of("node")),
+                        Map.entry("proof", Set.of("node", "limit")),
                         Map.entry("tls", Set.of("loop")),
                         Map.entry("limit", Set.of()),
                         Map.entry("listen", Set.of()),

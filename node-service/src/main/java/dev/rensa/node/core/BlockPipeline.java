@@ -16,6 +16,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Fault;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.limit.BoundedMap;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +47,7 @@ final class BlockPipeline implements BlockIntake {
     /**
      * The peers that sent the blocks that were stored meanwhile and are not validated yet; the oldest are forgotten.
      */
-    private final Map<BlockHash, NodeKey> waitingBlocks = new LinkedHashMap<>();
+    private final Map<BlockHash, NodeKey> waitingBlocks = BoundedMap.fifo(MAX_WAITING);
 
     /** Receives changes of the canonical chain. */
     interface ChangeFollower {
@@ -144,7 +145,7 @@ final class BlockPipeline implements BlockIntake {
         if (chain.waitsForStateRoot()) {
             waitingFrom = from;
             if (!(outcome instanceof BlockOutcome.Rejected)) {
-                from.ifPresent(giver -> remember(block, giver));
+                from.ifPresent(giver -> waitingBlocks.putIfAbsent(block, giver));
             }
         }
         switch (outcome) {
@@ -154,13 +155,6 @@ final class BlockPipeline implements BlockIntake {
         }
         blameForWaiting();
         return outcome;
-    }
-
-    private void remember(BlockHash block, NodeKey giver) {
-        waitingBlocks.putIfAbsent(block, giver);
-        if (waitingBlocks.size() > MAX_WAITING) {
-            waitingBlocks.remove(waitingBlocks.keySet().iterator().next());
-        }
     }
 
     /**

@@ -3,8 +3,8 @@ package dev.rensa.node.discovery;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.limit.BoundedMap;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -26,7 +26,7 @@ final class HeardBeacons {
     private final BlockHash network;
     private final NodeKey ownKey;
     private final long forgetMillis;
-    private final Map<PeerAddress, Long> heard = new LinkedHashMap<>();
+    private final Map<PeerAddress, Long> heard = BoundedMap.fifo(MAX_ADDRESSES);
     private long secondBegunMillis;
     private int inThisSecond;
 
@@ -60,9 +60,6 @@ final class HeardBeacons {
                 .count();
         if (known || there < MAX_PORTS_PER_ADDRESS) {
             heard.put(address, now);
-        }
-        if (heard.size() > MAX_ADDRESSES) {
-            heard.remove(heard.keySet().iterator().next());
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.rensa.node.gossip;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
+import dev.rensa.service.limit.BoundedMap;
+import java.util.Map;
 
 /**
  * Records when blocks were first announced, to measure how long it takes until they are connected. Writer thread only.
@@ -12,7 +12,7 @@ public final class BlockAnnouncementTimes {
     /** Blocks that are remembered; what is first seen while catching up is not measured for long. */
     static final int MAX_BLOCKS = 64;
 
-    private final SequencedMap<BlockHash, Long> firstSeenMillis = new LinkedHashMap<>();
+    private final Map<BlockHash, Long> firstSeenMillis = BoundedMap.fifo(MAX_BLOCKS);
     private final RelayListener listener;
 
     public BlockAnnouncementTimes(RelayListener listener) {
@@ -21,9 +21,6 @@ public final class BlockAnnouncementTimes {
 
     public void seen(BlockHash block, long nowMillis) {
         firstSeenMillis.putIfAbsent(block, nowMillis);
-        if (firstSeenMillis.size() > MAX_BLOCKS) {
-            firstSeenMillis.pollFirstEntry();
-        }
     }
 
     public void connected(BlockHash block, long nowMillis) {

@@ -1,9 +1,9 @@
 package dev.rensa.node.peer;
 
 import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.service.limit.BoundedMap;
 import java.net.InetAddress;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -26,9 +26,9 @@ final class BanList {
 
     private final InstantSource clock;
     private final long banMillis;
-    private final Map<NodeKey, Long> keysUntilMillis = bounded();
-    private final Map<NodeKey, MisbehaviourScore> scores = bounded();
-    private final Map<String, Strikes> addresses = bounded();
+    private final Map<NodeKey, Long> keysUntilMillis = BoundedMap.fifo(MAX_ENTRIES);
+    private final Map<NodeKey, MisbehaviourScore> scores = BoundedMap.fifo(MAX_ENTRIES);
+    private final Map<String, Strikes> addresses = BoundedMap.fifo(MAX_ENTRIES);
 
     private record Strikes(int count, long untilMillis, long nextMillis) {}
 
@@ -80,16 +80,5 @@ final class BanList {
         }
         addresses.put(address, new Strikes(strikes.count, strikes.untilMillis, now + SLOWED_MILLIS));
         return true;
-    }
-
-    private static <K, V> Map<K, V> bounded() {
-        return new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                return size() > MAX_ENTRIES;
-            }
-        };
     }
 }

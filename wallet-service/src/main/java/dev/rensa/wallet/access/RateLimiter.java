@@ -1,7 +1,7 @@
 package dev.rensa.wallet.access;
 
+import dev.rensa.service.limit.BoundedMap;
 import dev.rensa.service.limit.TokenBucket;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
@@ -16,14 +16,7 @@ public final class RateLimiter {
     private final LongSupplier nanoTime;
 
     /** The least recently used entry is evicted first. Guarded by itself. */
-    private final Map<String, TokenBucket> buckets = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, TokenBucket> eldest) {
-            return size() > MAX_CLIENTS;
-        }
-    };
+    private final Map<String, TokenBucket> buckets = BoundedMap.lru(MAX_CLIENTS);
 
     /**
      * Creates a limiter.

@@ -4,13 +4,14 @@ import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.service.limit.BoundedMap;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class Wallets {
     private final SigningKeys keys;
 
     /** Wallets that pay, least recently used first. Guarded by itself. */
-    private final LinkedHashMap<WalletId, Wallet> payers = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<WalletId, Wallet> payers = BoundedMap.lru(MAX_PAYERS);
 
     public Wallets(WalletStore store, Vault vault, SecureRandom random, Clock clock) {
         this.store = store;
@@ -204,9 +205,6 @@ public final class Wallets {
         found.filter(wallet -> !wallet.watchOnly()).ifPresent(wallet -> {
             synchronized (payers) {
                 payers.put(id, wallet);
-                if (payers.size() > MAX_PAYERS) {
-                    payers.pollFirstEntry();
-                }
             }
         });
         return found;

@@ -1,8 +1,8 @@
 package dev.rensa.wallet.policy;
 
+import dev.rensa.service.limit.BoundedMap;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A limit per name and time window. The window starts when the name is first used. Thread-safe. */
@@ -16,14 +16,7 @@ public final class Quota {
     private final Clock clock;
 
     /** The least recently used entry is evicted first. Guarded by itself. */
-    private final Map<String, Window> windows = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Window> eldest) {
-            return size() > MAX_NAMES;
-        }
-    };
+    private final Map<String, Window> windows = BoundedMap.lru(MAX_NAMES);
 
     public Quota(long limit, Duration window, Clock clock) {
         this.limit = limit;

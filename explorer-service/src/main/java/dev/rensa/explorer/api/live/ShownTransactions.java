@@ -1,6 +1,6 @@
 package dev.rensa.explorer.api.live;
 
-import java.util.LinkedHashMap;
+import dev.rensa.service.limit.BoundedMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -17,7 +17,7 @@ final class ShownTransactions {
     private static final int MAX_SAMPLED_IDS = 60 * SAMPLES_PER_SECOND;
 
     private final LongSupplier nanoClock;
-    private final Map<String, Boolean> sampledIds = new LinkedHashMap<>();
+    private final Map<String, Boolean> sampledIds = BoundedMap.fifo(MAX_SAMPLED_IDS);
     private long windowStartNanos;
     private int samplesInWindow;
 
@@ -41,9 +41,6 @@ final class ShownTransactions {
         }
         samplesInWindow++;
         sampledIds.put(id, true);
-        if (sampledIds.size() > MAX_SAMPLED_IDS) {
-            sampledIds.remove(sampledIds.keySet().iterator().next());
-        }
         return true;
     }
 }

@@ -15,8 +15,8 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Seal;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.limit.BoundedMap;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -34,7 +34,7 @@ public class BlockFinalityReader {
     private final ChainReader chain;
     private final TreeTracker tree;
     private final HistoryStore history;
-    private final Map<BlockHash, FinalityView> remembered = new LinkedHashMap<>();
+    private final Map<BlockHash, FinalityView> remembered = BoundedMap.fifo(REMEMBERED);
     private final LedgerTime clock;
 
     BlockFinalityReader(
@@ -124,9 +124,6 @@ public class BlockFinalityReader {
 
     private void remember(BlockHash hash, FinalityView view) {
         synchronized (remembered) {
-            if (remembered.size() >= REMEMBERED) {
-                remembered.remove(remembered.keySet().iterator().next());
-            }
             remembered.put(hash, view);
         }
     }

@@ -1,4 +1,4 @@
-/// Limits on rates and paces.
+/// Limits on rates, paces and the sizes of maps.
 @NullMarked
 package dev.rensa.service.limit;
 

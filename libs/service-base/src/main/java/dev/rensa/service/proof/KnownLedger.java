@@ -5,12 +5,11 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.work.Work;
+import dev.rensa.service.limit.BoundedMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /** What all nodes of one genesis have proven, so that each header is checked once. Thread-safe. */
 final class KnownLedger {
@@ -25,7 +24,7 @@ final class KnownLedger {
     private final BlockHeader block0;
     private final BlockHash hash;
     private final boolean isOpenToAll;
-    private final SequencedMap<BlockHash, ProvenHeader> recent = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<BlockHash, ProvenHeader> recent = BoundedMap.lru(MAX_RECENT);
     private final Map<BlockHash, ProvenHeader> milestones = new HashMap<>();
     private long highestMilestone;
 
@@ -72,9 +71,6 @@ final class KnownLedger {
 
     synchronized void add(ProvenHeader proven) {
         recent.put(proven.hash(), proven);
-        if (recent.size() > MAX_RECENT) {
-            recent.pollFirstEntry();
-        }
         if (!isQuorum() && proven.height() % MILESTONE_DISTANCE == 0) {
             milestones.put(proven.hash(), proven);
             highestMilestone = Math.max(highestMilestone, proven.height());
