@@ -1,8 +1,10 @@
 package dev.rensa.wallet.listing;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -37,4 +39,7 @@ public interface PaymentLists {
 
     /** A received payment of any wallet. */
     Optional<ReceivedPayment> findReceived(BlockHash network, Hash id);
+
+    /** Up to {@code limit} assets of the wallet's latest requests, the last used first. No stranger can add one. */
+    List<AssetId> usedAssets(BlockHash network, WalletId wallet, int limit);
 }

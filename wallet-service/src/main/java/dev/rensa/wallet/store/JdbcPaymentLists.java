@@ -1,9 +1,11 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
+import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.listing.PaymentFilter;
 import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.received.ReceivedPayment;
@@ -45,5 +47,10 @@ public final class JdbcPaymentLists implements PaymentLists {
     @Override
     public Optional<ReceivedPayment> findReceived(BlockHash network, Hash id) {
         return received.find(network, id);
+    }
+
+    @Override
+    public List<AssetId> usedAssets(BlockHash network, WalletId wallet, int limit) {
+        return sent.usedAssets(network, wallet, limit);
     }
 }

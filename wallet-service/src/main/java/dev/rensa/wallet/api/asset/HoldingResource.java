@@ -11,7 +11,7 @@ import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
-import dev.rensa.wallet.listing.UsedAssets;
+import dev.rensa.wallet.listing.PaymentLists;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.SpendingRules;
@@ -51,7 +51,7 @@ public class HoldingResource {
     private final Assets assets;
     private final Nodes nodes;
     private final TransferStore transfers;
-    private final UsedAssets used;
+    private final PaymentLists payments;
     private final SpendingRules rules;
 
     HoldingResource(
@@ -60,14 +60,14 @@ public class HoldingResource {
             Assets assets,
             Nodes nodes,
             TransferStore transfers,
-            UsedAssets used,
+            PaymentLists payments,
             SpendingRules rules) {
         this.wallets = wallets;
         this.lookup = lookup;
         this.assets = assets;
         this.nodes = nodes;
         this.transfers = transfers;
-        this.used = used;
+        this.payments = payments;
         this.rules = rules;
     }
 
@@ -117,7 +117,9 @@ public class HoldingResource {
     /** The assets that the wallet has chosen itself. */
     private List<AssetId> preferred(Account account) {
         return Stream.concat(
-                        used.of(nodes.requireNetwork().hash(), account.wallet(), AssetHoldings.MAX_ASSETS).stream(),
+                        payments
+                                .usedAssets(nodes.requireNetwork().hash(), account.wallet(), AssetHoldings.MAX_ASSETS)
+                                .stream(),
                         rules.policy(account.wallet().value()).stream()
                                 .flatMap(policy -> policy.assets().keySet().stream()))
                 .toList();

@@ -14,7 +14,6 @@ import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.store.JdbcTransferEnds;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.store.JdbcTransferStore;
-import dev.rensa.wallet.store.JdbcUsedAssets;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Transfer;
@@ -110,7 +109,7 @@ final class HistoryAnswers {
         put(known.unrecorded(network, transfer.transactions()), id, "unrecorded");
         put(known.paymentBlockUpTo(network, height), id, "block");
         put(new JdbcTransferEnds(database, new JdbcPayoutStore(database), feed).endedAmong(List.of(id)), id, "end");
-        put(new JdbcUsedAssets(database).of(network, transfer.wallet(), PAGE), id, "assets");
+        put(lists.usedAssets(network, transfer.wallet(), PAGE), id, "assets");
         put(feed.after(0, new TransferFeed.Filter(null, id, Set.of()), 1000), id, "events");
     }
 

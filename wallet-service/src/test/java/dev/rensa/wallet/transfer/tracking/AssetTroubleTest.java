@@ -17,7 +17,7 @@ import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
-import dev.rensa.wallet.store.JdbcUsedAssets;
+import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
@@ -75,7 +75,7 @@ class AssetTroubleTest {
         Transfer second = advised.request("second", issue);
 
         assertThat(List.of(first.highestFee(), second.highestFee())).containsExactly(1L, 0L);
-        assertThat(new JdbcUsedAssets(wallet.database()).of(chain.network(), account.wallet(), 9))
+        assertThat(new JdbcPaymentLists(wallet.database()).usedAssets(chain.network(), account.wallet(), 9))
                 .containsExactly(own.id());
     }
 
