@@ -14,12 +14,18 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import dev.rensa.fixture.PackageRules;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.asset.LinePacker;
 import dev.rensa.wallet.asset.OperationPlanner;
 import dev.rensa.wallet.asset.PlanningState;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.node.Fees;
+import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.payment.Deadlines;
+import dev.rensa.wallet.payment.TransferSubmitter;
+import dev.rensa.wallet.shop.lostkey.LostKeyRecoveries;
+import dev.rensa.wallet.shop.sale.Sales;
+import dev.rensa.wallet.shop.sale.TillRefunds;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.fate.Fate;
@@ -180,6 +186,25 @@ class HouseRulesTest extends PackageRules {
                 .resideInAnyPackage("..transfer.dbrestore..", "..transfer.ledgerrestore..")
                 .because(
                         "writer and tracker reach recovery through the interfaces that transfer/package-info.java names")
+                .check(ours());
+    }
+
+    @Test
+    void shouldWatchEachResourceThatPays() {
+        noClasses()
+                .that()
+                .areAnnotatedWith(Path.class)
+                .and()
+                .areNotAnnotatedWith(Watched.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(
+                        TransferSubmitter.class,
+                        Approvals.class,
+                        Sales.class,
+                        TillRefunds.class,
+                        LostKeyRecoveries.class)
+                .because("requests that keep failing must be reported")
                 .check(ours());
     }
 

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.api.admin;
 
-
 import dev.rensa.protocol.api.StalledTaskView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.service.database.DatabaseException;

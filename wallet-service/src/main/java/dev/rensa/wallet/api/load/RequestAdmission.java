@@ -10,8 +10,6 @@ import jakarta.inject.Singleton;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
-import jakarta.ws.rs.POST;
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -124,21 +122,15 @@ public final class RequestAdmission {
     static class AroundCalls {
 
         private final RequestAdmission admission;
-        private final RequestProgress progress;
 
         @Inject
-        AroundCalls(RequestAdmission admission, RequestProgress progress) {
+        AroundCalls(RequestAdmission admission) {
             this.admission = admission;
-            this.progress = progress;
         }
 
         @AroundInvoke
         Object admit(InvocationContext call) throws Exception {
-            Method route = call.getMethod();
-            // A slow search stops no payment.
-            return route.isAnnotationPresent(POST.class)
-                    ? progress.watch(route.getName(), () -> admission.admit(call::proceed))
-                    : admission.admit(call::proceed);
+            return admission.admit(call::proceed);
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.WalletInputs.IdCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.payment.PreparedTransfer;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Tag(name = "policies")
+@Watched
 public class ApprovalResource {
 
     private final Approvals approvals;

@@ -11,6 +11,7 @@ import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.load.Admitted;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Admitted
 @Tag(name = "faucet")
+@Watched
 public class FaucetResource {
 
     private final Faucet faucet;

@@ -12,6 +12,7 @@ import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Admitted;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferSubmitter;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Tag(name = "assets")
 @Admitted
+@Watched
 public class OperationResource {
 
     private final TransferSubmitter transfers;

@@ -17,6 +17,7 @@ import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Admitted;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter;
@@ -65,6 +66,7 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Tag(name = "payouts")
 @Admitted
+@Watched
 public class PayoutResource {
 
     private static final String CSV = "text/csv";

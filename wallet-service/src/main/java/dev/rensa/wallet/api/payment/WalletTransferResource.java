@@ -24,6 +24,7 @@ import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.common.WalletLookup;
 import dev.rensa.wallet.api.load.Admitted;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferEditor;
@@ -63,6 +64,7 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Tag(name = "transfers")
 @Admitted
+@Watched
 public class WalletTransferResource {
 
     private final TransferSubmitter transfers;

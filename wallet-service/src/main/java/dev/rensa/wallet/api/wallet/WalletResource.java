@@ -14,6 +14,7 @@ import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.common.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
@@ -60,6 +61,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Tag(name = "wallets")
+@Watched
 public class WalletResource {
 
     private final Wallets wallets;

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.access.Till;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.load.Admitted;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.shop.card.CardCode;
 import dev.rensa.wallet.shop.card.CardSecret;
 import dev.rensa.wallet.shop.card.Cards;
@@ -46,6 +47,7 @@ public class CardResource {
     }
 
     @POST
+    @Watched
     @Path("balance")
     @RolesAllowed("till")
     @Consumes(MediaType.APPLICATION_JSON)

@@ -11,6 +11,7 @@ import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.AssetLookup;
 import dev.rensa.wallet.api.common.Presenter;
 import dev.rensa.wallet.api.common.RequestReader;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.api.waiting.Waits;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.shop.lostkey.LostKeyRecoveries;
@@ -40,6 +41,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Tag(name = "cards")
+@Watched
 public class LostKeyResource {
 
     private final LostKeyRecoveries recoveries;

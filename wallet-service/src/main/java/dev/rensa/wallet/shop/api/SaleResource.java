@@ -18,6 +18,7 @@ import dev.rensa.wallet.api.common.RequestReader;
 import dev.rensa.wallet.api.common.TransferLookup;
 import dev.rensa.wallet.api.common.WalletInputs;
 import dev.rensa.wallet.api.load.Admitted;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.api.payment.ReceiptReader;
 import dev.rensa.wallet.api.waiting.Retries;
 import dev.rensa.wallet.api.waiting.Waits;
@@ -71,6 +72,7 @@ import org.jspecify.annotations.Nullable;
 @RolesAllowed("till")
 @Tag(name = "sales")
 @Admitted
+@Watched
 public class SaleResource {
 
     private final Sales sales;

@@ -5,6 +5,7 @@ import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.common.PublicUrl;
 import dev.rensa.wallet.api.common.WalletLookup;
+import dev.rensa.wallet.api.load.Watched;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -31,6 +32,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Tag(name = "cards")
+@Watched
 public class WalletCardResource {
 
     private final Cards cards;

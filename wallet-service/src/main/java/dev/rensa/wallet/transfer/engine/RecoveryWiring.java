@@ -56,7 +56,8 @@ record RecoveryWiring(
                 before,
                 round,
                 () -> writer.run(
-                        round.network().hash(), state -> state.forgottenPayments().refresh()));
+                        round.network().hash(),
+                        state -> state.forgottenPayments().refresh()));
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.service.progress.Dependency;
 import dev.rensa.service.progress.Progress;
 import dev.rensa.service.progress.Task;
-import dev.rensa.service.progress.Wait;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
@@ -22,7 +21,6 @@ import dev.rensa.wallet.transfer.recovery.RecoveryWait;
 import dev.rensa.wallet.transfer.writer.ExclusiveWork;
 import dev.rensa.wallet.transfer.writer.Outbox;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
-import dev.rensa.wallet.transfer.writer.WriterProgress;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
 import java.io.IOException;
@@ -142,8 +140,7 @@ public final class Tracker {
         if (nodes.refusesGenesis()) {
             return Optional.of(TrackingProblem.OTHER_NETWORK);
         }
-        Optional<Wait> storage = writer.progress().stall().or(progress.task(WriterProgress.REQUESTS)::stall);
-        if (!nodes.usable().isEmpty() && storage.isPresent()) {
+        if (!nodes.usable().isEmpty() && writer.progress().cannotWrite()) {
             return Optional.of(TrackingProblem.CANNOT_WRITE);
         }
         Optional<TrackingProblem> known = Optional.ofNullable(found);

@@ -18,11 +18,14 @@ public final class WriterProgress {
     /** The task to which the API reports requests that fail in the storage. */
     public static final String REQUESTS = "requests";
 
+    private static final String TAKEOVERS = "takeovers";
+
     /** A failed write that nobody repeats within this time no longer waits. */
     private static final long GIVEN_UP_MILLIS = 15_000;
 
     private static final Wait LOCKED_HOLDER = new Wait(
-            Dependency.DATABASE, "no replica serves some accounts, because a session locks a row of the table replica");
+            Dependency.DATABASE,
+            "no replica serves some accounts, because a blocked or foreign session locks the lease of their replica");
 
     private final Progress progress;
     private final Task writing;
@@ -52,6 +55,14 @@ public final class WriterProgress {
     public Optional<Wait> blockage() {
         return stall().filter(_ ->
                 lease.flatMap(Task::stall).isPresent() || writing.silentMillis() >= Progress.PATIENCE.toMillis());
+    }
+
+    /** Whether the database holds up some payments: in the writer, before the writer, or at an expired replica. */
+    public boolean cannotWrite() {
+        return stall().or(progress.task(REQUESTS)::stall)
+                .or(progress.task(TAKEOVERS)::stall)
+                .filter(wait -> wait.dependency() != Dependency.RESTORE)
+                .isPresent();
     }
 
     long nowMillis() {
@@ -92,7 +103,7 @@ public final class WriterProgress {
     void setExpiredHolders(Map<ReplicaId, Long> overdueMillis) {
         Map<ReplicaId, Wait> causes = new HashMap<>();
         overdueMillis.keySet().forEach(holder -> causes.put(holder, LOCKED_HOLDER));
-        progress.task("takeovers").setBacklog(causes, holder -> overdueMillis.getOrDefault(holder, 0L));
+        progress.task(TAKEOVERS).setBacklog(causes, holder -> overdueMillis.getOrDefault(holder, 0L));
     }
 
     /** A restore can take many minutes, and a restart would only abort it. */

@@ -22,9 +22,10 @@ class RequestProgressTest {
     @Test
     void shouldReportAFailingRouteUntilThatRouteSucceeds() throws Exception {
         failSaleAfter(20);
-        requests.watch("createTransfer", () -> true);
+        requests.watch("createTransfer", () -> "till 1", () -> true);
         requests.watch(
                 "createSale",
+                () -> "till 1",
                 () -> Response.accepted().header("Idempotency-Replayed", true).build());
         failSaleAfter(20);
 
@@ -33,8 +34,17 @@ class RequestProgressTest {
             assertThat(stalled.waitingMillis()).isEqualTo(40_000);
         });
         assertThat(stalledAfter(30)).hasSize(1);
-        requests.watch("createSale", () -> true);
+        requests.watch("createSale", () -> "till 1", () -> true);
         assertThat(stalledAfter(0)).isEmpty();
+    }
+
+    @Test
+    void shouldReportOneTillWhileOthersSell() throws Exception {
+        failSaleAfter(20);
+        requests.watch("createSale", () -> "till 2", () -> true);
+        failSaleAfter(20);
+
+        assertThat(stalledAfter(0)).hasSize(1);
     }
 
     @Test
@@ -73,7 +83,7 @@ class RequestProgressTest {
     }
 
     private void failSaleAfter(int duration) {
-        assertThatThrownBy(() -> requests.watch("createSale", () -> {
+        assertThatThrownBy(() -> requests.watch("createSale", () -> "till 1", () -> {
                     seconds += duration;
                     throw new DatabaseException("locked", new SQLException());
                 }))

@@ -107,22 +107,25 @@ public final class ReturningSales {
     /** False if it must be examined again later. */
     private boolean examine(BlockHash network, Transaction transaction, Map<PublicKey, Set<String>> tills) {
         AtomicBoolean isDone = new AtomicBoolean();
-        Optional<Transfer.Reason> refusal = BackgroundOrders.attempt("the sale of transaction " + transaction.id(), () -> {
-            Optional<Account> issuer = evidence.issuerOfLines(network, transaction);
-            if (issuer.isPresent()) {
-                // Its sales wait for it, so it stays due until a transfer has taken it.
-                var _ = BackgroundOrders.refusal(
-                        "the earnings of transaction " + transaction.id(),
-                        () -> rebuilder.recogniseLines(network, issuer.get(), (AssetTransaction) transaction));
-                return;
-            }
-            rebuilder.dismiss(network, transaction);
-            evidence.of(network, transaction, tills.keySet())
-                    .ifPresent(trace -> rebuilder.rebuild(
-                            network, trace, tills.getOrDefault(trace.first().shop(), Set.of())));
-            noteRefunds(transaction);
-            isDone.set(true);
-        });
+        Optional<Transfer.Reason> refusal =
+                BackgroundOrders.attempt("the sale of transaction " + transaction.id(), () -> {
+                    Optional<Account> issuer = evidence.issuerOfLines(network, transaction);
+                    if (issuer.isPresent()) {
+                        // Its sales wait for it, so it stays due until a transfer has taken it.
+                        var _ = BackgroundOrders.refusal(
+                                "the earnings of transaction " + transaction.id(),
+                                () -> rebuilder.recogniseLines(network, issuer.get(), (AssetTransaction) transaction));
+                        return;
+                    }
+                    rebuilder.dismiss(network, transaction);
+                    evidence.of(network, transaction, tills.keySet())
+                            .ifPresent(trace -> rebuilder.rebuild(
+                                    network,
+                                    trace,
+                                    tills.getOrDefault(trace.first().shop(), Set.of())));
+                    noteRefunds(transaction);
+                    isDone.set(true);
+                });
         return isDone.get() || refusal.isPresent();
     }
 
