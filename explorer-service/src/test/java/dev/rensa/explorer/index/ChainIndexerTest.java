@@ -175,8 +175,10 @@ class ChainIndexerTest {
         run(indexer);
         node.have(TRUNK.withEmpty(1));
         watch.tick();
-        database.failCommits(true);
+        // The lease is written before the fetch, so only the write of the blocks fails.
+        onFetch.add(() -> database.failCommits(true));
         assertThatThrownBy(indexer::step).isInstanceOf(DatabaseException.class);
+        database.failCommits(false);
         List<State> duringRetry = new CopyOnWriteArrayList<>();
         onFetch.add(() -> duringRetry.add(indexer.progress().state()));
 

@@ -3,6 +3,7 @@ package dev.rensa.service.database;
 import dev.rensa.service.batch.SharedReads;
 import io.agroal.api.AgroalDataSource;
 import java.security.SecureRandom;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -354,7 +355,8 @@ public class Database {
 
     /** Probes show this text. The message of a batch, and the further lines of a server's message, can quote rows. */
     private static String summaryOf(SQLException e) {
-        SQLException cause = Objects.requireNonNullElse(e.getNextException(), e);
+        SQLException cause =
+                e instanceof BatchUpdateException ? Objects.requireNonNullElse(e.getNextException(), e) : e;
         return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
     }
 
