@@ -1,8 +1,7 @@
-# The operator's my-values.yaml, for both releases. ./rensa genesis adds the genesis, the Secrets and production: true.
+# The values of this cluster, for both releases. ./rensa genesis adds the genesis, the Secrets and production: true.
 node:
   tls:
     existingSecret: peers-tls
-  allowedKeys: [@nodeKeys@]
   # All pods share a few cores here, on which the optimising compiler would delay every start.
   jvmOptions: -XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
   affinity:
@@ -21,7 +20,7 @@ wallet:
   postgresql:
     enabled: true
     url: jdbc:postgresql://database.surroundings:5432/rensa_wallet?sslmode=verify-full&sslrootcert=/etc/rensa/tls/ca.crt
-    existingSecret: operator
+    existingSecret: wallet-passwords
   config:
     quarkus.oidc.tenant-enabled: true
     quarkus.oidc.auth-server-url: https://identity.surroundings:8443/realms/rensa
@@ -51,7 +50,7 @@ explorer:
   nodeSelector:
     kubernetes.io/hostname: @explorerMachine@
 backup:
-  existingClaim: backup
+  existingClaim: ledger-backup
   schedule: "*/2 * * * *"
 networkPolicy:
   walletClients: &proxy

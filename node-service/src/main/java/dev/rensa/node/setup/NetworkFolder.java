@@ -142,7 +142,7 @@ final class NetworkFolder {
 
     private List<String> stepsOfOneOperator(boolean inParts) {
         return List.of(
-                "After ./rensa publish, replace helm/rensa below by the published chart (docs/operate/kubernetes.md).",
+                "After ./rensa publish, replace helm/rensa below by the published chart (docs/operate/production.md).",
                 "Try it here:         ./rensa up --genesis " + folder.file(GENESIS),
                 "Run it in a cluster: kubectl apply -f " + folder.file(SECRETS) + " && " + createParts(inParts)
                         + "helm install NAME helm/rensa -f " + folder.file(VALUES));

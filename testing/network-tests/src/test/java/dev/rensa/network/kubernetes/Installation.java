@@ -132,7 +132,12 @@ final class Installation {
     }
 
     static String trustedBlockIn(String logOfRestore) {
-        return "--set=node.config." + logOfRestore.lines().toList().getLast().replace(".", "\\.");
+        String setting = logOfRestore
+                .lines()
+                .filter(line -> line.startsWith("rensa.trusted-block="))
+                .findFirst()
+                .orElseThrow();
+        return "--set=node.config." + setting.replace(".", "\\.");
     }
 
     String runJobOfChart(String command) {

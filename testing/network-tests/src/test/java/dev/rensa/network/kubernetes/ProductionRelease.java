@@ -1,24 +1,21 @@
 package dev.rensa.network.kubernetes;
 
+import static dev.rensa.network.document.OperatorPage.PRODUCTION;
+import static dev.rensa.network.document.OperatorPage.RESTORE;
 import static dev.rensa.network.kubernetes.Surroundings.MACHINES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.protocol.crypto.PrivateKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The operator's work on the release, from packaged charts, as docs/operate/kubernetes.md describes it. */
+/** The operator's work on the release, from packaged charts, with the commands and values of the production guide. */
 final class ProductionRelease {
 
     static final Namespace NAMESPACE = new Namespace("rensa");
@@ -86,19 +83,19 @@ final class ProductionRelease {
                 "--heartbeat=10",
                 "--rules=" + (PruningNodes.RULES - 1));
         shortenCheckpointInterval();
-        writeValues(addKeyOfFollower());
-        for (String service : List.of("wallet", "explorer")) {
-            authority.issue(service + "-tls", "DNS:rensa-%s.rensa.svc.cluster.local".formatted(service));
-        }
+        PRODUCTION.run(checkout, folder.path(), "validator-key");
+        PRODUCTION.run(folder.path(), "allowedKeys");
+        writeValues();
+        writeSecrets();
+        authority.issue("explorer-tls", "DNS:rensa-explorer.rensa.svc.cluster.local");
         authority.issue("peers-tls", "DNS:rensa-peers");
-        authority.issue("node-tls", "DNS:*.rensa-peers.rensa.svc,DNS:rensa-node.rensa.svc");
         folder.write("operator/password", folder.password());
         folder.write("operator/admin-key", adminKey());
         folder.write("operator/ca.crt", folder.read("peers-tls/ca.crt"));
         NAMESPACE.createRestricted();
         applyOwnObjects();
         // None of these volumes is on the machine that fails.
-        createClaim("backup", "{}", Surroundings.MACHINE);
+        createClaim("ledger-backup", "{}", Surroundings.MACHINE);
         createClaim("wallet-backup", "{}", MACHINES.primary());
         createClaim("data-rensa-node-" + FOLLOWER, "{app.kubernetes.io/instance: rensa}", Surroundings.MACHINE);
         install("released", checkout.getFileName().toString());
@@ -109,9 +106,13 @@ final class ProductionRelease {
         install("next", NEXT_TAG);
     }
 
+    /** Installs the guide's values. The later files adapt them to this cluster. */
     void upgrade(String... more) {
-        Path values = folder.write("next-values.yaml", RehearsalFolder.template("next-values.yaml", Map.of()));
-        Stream<String> added = Stream.of("--values=" + values);
+        Stream<String> added = Stream.of(
+                        folder.write("production.yaml", PRODUCTION.block("keepAll")),
+                        folder.file("values.yaml"),
+                        folder.write("next-values.yaml", RehearsalFolder.template("next-values.yaml", Map.of())))
+                .map(file -> "--values=" + file);
         install("next", NEXT_TAG, Stream.concat(added, Stream.of(more)).toArray(String[]::new));
     }
 
@@ -149,17 +150,16 @@ final class ProductionRelease {
         NAMESPACE.kubectl("delete", "all,secret,configmap,networkpolicy,pdb,serviceaccount", "--all", "--force");
         NAMESPACE.kubectl("delete", "pvc", "--selector=app.kubernetes.io/instance=rensa");
         assertThat(NAMESPACE.kubectl("get", "pvc", "--output=name"))
-                .isEqualTo("persistentvolumeclaim/backup\npersistentvolumeclaim/wallet-backup");
+                .isEqualTo("persistentvolumeclaim/ledger-backup\npersistentvolumeclaim/wallet-backup");
     }
 
     /** Installs the release with no pod, and fills its volumes and the wallet's database. Returns the restore's log. */
     String restore() {
         applyOwnObjects();
         upgrade("--set=node.stopped=true,wallet.replicas=0,explorer.enabled=false");
-        NAMESPACE.apply(NAMESPACE.field("configmap/rensa-wallet-backup", ".data.restore"));
-        String log = NETWORK.runJobOfChart("restore");
-        NETWORK.awaitJob("rensa-import-" + FOLLOWER);
-        NETWORK.awaitJob("rensa-wallet-restore");
+        String log = RESTORE.run(folder.path(), "job restore");
+        RESTORE.run(folder.path(), "job import-" + FOLLOWER);
+        RESTORE.run(folder.path(), "job wallet-restore");
         return log;
     }
 
@@ -173,29 +173,27 @@ final class ProductionRelease {
         }
     }
 
-    /** The list of permitted keys must know it, also after the loss of its volume. Returns the public key. */
-    private String addKeyOfFollower() {
-        byte[] secret = new byte[PrivateKey.LENGTH];
-        new SecureRandom().nextBytes(secret);
-        folder.append(
-                "network/secrets.yaml",
-                "  node-%d.key: \"%s\"".formatted(FOLLOWER, HexFormat.of().formatHex(secret)));
-        try (PrivateKey key = PrivateKey.of(secret)) {
-            return key.publicKey().toHex();
+    /** The surroundings already have an authority and a database password, which replace those of the guide. */
+    private void writeSecrets() throws IOException {
+        PRODUCTION.run(folder.path(), "/CN=rensa-ca");
+        folder.write("secrets/ca.key", folder.read("authority/tls.key") + "\n");
+        for (String copy : List.of("secrets/ca.crt", "secrets/wallet-tls/ca.crt")) {
+            folder.write(copy, folder.read("authority/tls.crt") + "\n");
         }
+        Files.copy(authority.trustStore(), folder.file("secrets/wallet-tls/trust.p12"));
+        PRODUCTION.run(folder.path(), "/CN=rensa-node");
+        PRODUCTION.run(folder.path(), "openssl rand");
+        folder.write("secrets/wallet-passwords/password", folder.password());
+        PRODUCTION.run(folder.path(), "create secret");
     }
 
-    private void writeValues(String followerKey) throws IOException {
-        JsonNode genesis = new ObjectMapper().readTree(files.read("genesis.json"));
-        String validators = genesis.at("/quorum/validators").toString().replaceAll("[\\[\\]]", "");
+    private void writeValues() {
         NETWORK.await("the proxy has an address", () -> !proxyAddress().isEmpty());
         folder.write(
                 "values.yaml",
                 RehearsalFolder.template(
                         "values.yaml",
                         Map.of(
-                                "nodeKeys",
-                                validators + ",\"" + followerKey + "\"",
                                 "proxy",
                                 proxyAddress(),
                                 "operator",
@@ -212,9 +210,8 @@ final class ProductionRelease {
 
     /** What the operator keeps outside the cluster. */
     private void applyOwnObjects() {
-        files.applySecrets(NAMESPACE);
-        List.of("peers-tls", "node-tls", "wallet-tls", "explorer-tls", "operator")
-                .forEach(name -> authority.createSecret(NAMESPACE, name));
+        RESTORE.run(folder.path(), "kubectl apply");
+        List.of("peers-tls", "explorer-tls", "operator").forEach(name -> authority.createSecret(NAMESPACE, name));
         for (String component : List.of("wallet", "explorer")) {
             NAMESPACE.apply(RehearsalFolder.template("pods-service.yaml", Map.of("component", component)));
         }
@@ -224,8 +221,12 @@ final class ProductionRelease {
         String digests = SERVICES.stream()
                 .map(service -> service + ".image.digest=" + digest(service, tag))
                 .collect(Collectors.joining(",", "--set=", ""));
-        Stream<String> values =
-                Stream.of(files.values(), "--values=" + folder.file("values.yaml"), digests, "--timeout=12m");
+        Stream<String> values = Stream.of(
+                files.values(),
+                "--values=" + folder.file("network/peers.json"),
+                "--values=" + folder.file("values.yaml"),
+                digests,
+                "--timeout=12m");
         NETWORK.install(
                 chart(folder, version),
                 tag,
