@@ -129,7 +129,7 @@ node:
     size: 10Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
-    # -- What happens to the claims when nodes or the release are deleted: `Retain` or `Delete`
+    # -- What happens to the PersistentVolumeClaims when nodes or the release are deleted: `Retain` or `Delete`
     retention: Retain
   # -- Resources. The requests are what a small network uses, so that it fits on a laptop; request more for a busy one. There is no CPU limit, because throttling delays responses and checks, and the miner has its own limit
   resources:
@@ -196,7 +196,7 @@ wallet:
     # -- Key within the Secret
     key: master-secret
   backup:
-    # -- Existing claim to which a CronJob writes the wallet's backups. Use other storage than the wallet does
+    # -- Existing PersistentVolumeClaim to which a CronJob writes the wallet's backups. Use other storage than the wallet does
     existingClaim: ""
     # -- Secret with the passphrase that encrypts them. Keep a copy outside the cluster
     existingSecret: ""
@@ -224,7 +224,7 @@ wallet:
     size: 1Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
-    # -- Existing claim to use instead
+    # -- Existing PersistentVolumeClaim to use instead
     existingClaim: ""
   # -- Resources, without a CPU limit as for the nodes
   resources:
@@ -299,13 +299,13 @@ explorer:
     # -- Key within the Secret
     key: password
   persistence:
-    # -- Whether the index has a volume. It can be rebuilt from the nodes. While `node.history.window` is set, Helm keeps the claim, because they may lack old blocks
+    # -- Whether the index has a volume. It can be rebuilt from the nodes. While `node.history.window` is set, Helm keeps the volume, because they may lack old blocks
     enabled: true
     # -- Size of the volume. docs/operate/sizing.md says how long it lasts
     size: 5Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
-    # -- Existing claim to use instead
+    # -- Existing PersistentVolumeClaim to use instead
     existingClaim: ""
   # -- Resources, without a CPU limit as for the nodes
   resources:
@@ -343,7 +343,7 @@ explorer:
   extraVolumeMounts: []
 
 backup:
-  # -- Existing claim to which a CronJob writes the backup of a quorum network's chain. Use other storage than the nodes do
+  # -- Existing PersistentVolumeClaim to which a CronJob writes the backup of a quorum network's chain. Use other storage than the nodes do
   existingClaim: ""
   # -- Schedule of the backup. A restore loses the payments after the last run
   schedule: "*/10 * * * *"
