@@ -24,6 +24,7 @@ updates:
       - /explorer-service/src/libraries
       - /wallet-service/src/libraries
       - /libs/service-base/src/test/browsers
+      - /site
     schedule:
       interval: monthly
   - package-ecosystem: pip
@@ -32,6 +33,13 @@ updates:
       interval: monthly
     groups:
       client-tools:
+        patterns: ["*"]
+  - package-ecosystem: pip
+    directory: /site
+    schedule:
+      interval: monthly
+    groups:
+      site:
         patterns: ["*"]
   - package-ecosystem: gomod
     directory: /testing/benchmarks/cometbft-coins
