@@ -1,6 +1,7 @@
 """Writes an OpenAPI document as Markdown, so that the site's search finds its calls, fields and codes."""
 
 import json
+import re
 
 LIMITS = {
     "default": "Default",
@@ -12,10 +13,11 @@ LIMITS = {
 }
 VALUES = {"enum": "Values", "x-extensible-enum": "Known values", "examples": "Example"}
 LARGEST_INTEGER = 2**63 - 1
+NAMED_PAGE = re.compile(r"(?<= )docs/([\w/-]+\.md(#[\w-]+)?)")
 
 
 def render(service, document):
-    return "\n\n".join(blocks(service, document))
+    return NAMED_PAGE.sub(r"[\g<0>](../\1)", "\n\n".join(blocks(service, document)))
 
 
 def blocks(service, document):

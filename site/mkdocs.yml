@@ -20,7 +20,7 @@ theme:
   font: false
   logo: assets/icon.svg
   favicon: assets/icon.svg
-  features: [navigation.tabs, navigation.footer, content.code.copy, search.highlight]
+  features: [navigation.tabs, navigation.footer, toc.integrate, content.code.copy, search.highlight]
   palette:
     - media: "(prefers-color-scheme: light)"
       scheme: default
@@ -36,3 +36,6 @@ plugins:
   - search:
       # Each part of a path or of a setting's name can be found.
       separator: '[\s\-,:/{}()"]+|\.(?!\d)'
+      # With the default of 1000, one word in a heading outranks a section that has all words.
+      fields:
+        title: {boost: 3.0}
