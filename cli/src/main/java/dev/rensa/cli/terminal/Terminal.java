@@ -8,6 +8,7 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
@@ -32,6 +33,7 @@ public final class Terminal {
     private final Map<String, String> environment;
     private final boolean watched;
     private final Deque<String> lastSentences = new ArrayDeque<>();
+    private volatile @Nullable ProgressLine progress;
 
     @Option(names = "--json", description = "write the result as one line of JSON")
     boolean json;
@@ -45,7 +47,7 @@ public final class Terminal {
             description = "show this text")
     boolean help;
 
-    /** Progress is shown only if a person has {@code watched} the streams. */
+    /** Progress is redrawn in one line only if a person has {@code watched} the streams. */
     public Terminal(
             InputStream in, PrintStream out, PrintStream err, Map<String, String> environment, boolean watched) {
         this.in = in;
@@ -124,7 +126,7 @@ public final class Terminal {
 
     private void print(String line) {
         if (!json) {
-            out.println(Display.harmless(line));
+            writeLine(out, line);
         }
     }
 
@@ -135,14 +137,14 @@ public final class Terminal {
     /** The result for programs. */
     public void result(JsonObject result) {
         if (json) {
-            out.println(Display.harmless(result.toJson()));
+            writeLine(out, result.toJson());
         }
     }
 
     /** A line that is no part of the result. */
     public void note(String line) {
         out.flush();
-        err.println(Display.harmless(line));
+        writeLine(err, line);
     }
 
     /** Ends the command unless the answer is yes. The end of the input counts as no. */
@@ -173,7 +175,17 @@ public final class Terminal {
     /** Shows what is going on until it is closed. */
     public ProgressLine progress(String text) {
         out.flush();
-        return new ProgressLine(watched ? err : null, text);
+        ProgressLine.Style unwatched = json ? ProgressLine.Style.HIDDEN : ProgressLine.Style.APPENDED;
+        ProgressLine line =
+                new ProgressLine(err, watched ? ProgressLine.Style.REDRAWN : unwatched, text, InstantSource.system());
+        progress = line;
+        line.start();
+        return line;
+    }
+
+    private void writeLine(PrintStream stream, String line) {
+        Runnable output = () -> stream.println(Display.harmless(line));
+        Optional.ofNullable(progress).ifPresentOrElse(shown -> shown.makeRoomFor(output), output);
     }
 
     public void report(CommandFailure failure) {
