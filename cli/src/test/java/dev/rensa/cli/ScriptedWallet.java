@@ -19,7 +19,11 @@ final class ScriptedWallet implements AutoCloseable {
     /** A request that is not a GET. */
     record Sent(String target, String idempotencyKey, String apiKey, JsonObject body) {}
 
-    private record Answer(int status, String json) {}
+    private record Answer(int status, String body, String type, int length) {
+        Answer(int status, String json) {
+            this(status, json, "application/json", json.getBytes(StandardCharsets.UTF_8).length);
+        }
+    }
 
     final List<Sent> sent = new CopyOnWriteArrayList<>();
 
@@ -49,6 +53,11 @@ final class ScriptedWallet implements AutoCloseable {
         return this;
     }
 
+    /** Answers with a file. The connection breaks if the announced length is greater than the content. */
+    void onDownload(String request, String type, String content, int length) {
+        answers.put(request, new Answer(200, content, type, length));
+    }
+
     /** Runs an action when a request that is not a GET arrives, with its body. */
     ScriptedWallet after(String request, Consumer<byte[]> action) {
         actions.put(request, action);
@@ -73,13 +82,14 @@ final class ScriptedWallet implements AutoCloseable {
             Answer answer = answers.getOrDefault(
                     path + "?" + exchange.getRequestURI().getQuery(),
                     answers.getOrDefault(path, new Answer(404, "{\"code\":\"not-found\"}")));
-            byte[] bytes = answer.json().getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Preference-Applied", "handling=strict");
             // A pause beyond the command line's patience spares the test its repetitions.
             exchange.getResponseHeaders().add("Retry-After", "60");
             // On a connection that stays open, this server delays each answer by 40 ms.
             exchange.getResponseHeaders().add("Connection", "close");
-            exchange.sendResponseHeaders(answer.status(), bytes.length);
+            exchange.getResponseHeaders().add("Content-Type", answer.type());
+            exchange.sendResponseHeaders(answer.status(), answer.length());
             exchange.getResponseBody().write(bytes);
         }
     }

@@ -15,6 +15,7 @@ import dev.rensa.client.amount.Coins;
 import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.request.NewWallet;
 import dev.rensa.client.view.Payment;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,11 +27,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Creates and lists wallets. */
-@Command(name = "wallet", description = "Create, import and list wallets.")
+/** Creates, lists and backs up wallets. */
+@Command(name = "wallet", description = "Create, import, list and back up wallets.")
 public final class WalletCommands {
 
     private static final int MAX_WORDS_BYTES = 4_096;
+    private static final String PASSPHRASE = "the file with the backup's passphrase; - is standard input";
 
     private WalletCommands() {}
 
@@ -213,5 +215,48 @@ public final class WalletCommands {
         String address = session.names().address(name);
         session.terminal().result(JsonObject.EMPTY.with("address", address));
         session.terminal().say(address);
+    }
+
+    @Command(
+            name = "backup",
+            description = {
+                "Add an encrypted backup of all wallets to a folder.",
+                "Anyone who has the file and its passphrase can spend the funds. A wallet with a URL needs an"
+                        + " administrator's key."
+            },
+            footer = "wallet backup wallet-backup --passphrase-file ~/backup-passphrase --keep 24")
+    static void backup(
+            @Parameters(paramLabel = "FOLDER", description = "the folder of the backups") Path folder,
+            @Option(names = "--passphrase-file", required = true, paramLabel = "FILE", description = PASSPHRASE)
+                    Path passphraseFile,
+            @Option(
+                            names = "--keep",
+                            paramLabel = "N",
+                            description = "delete all but the N newest backups; only for the wallet of ./rensa up")
+                    @Nullable
+                    Integer keep,
+            @Mixin WalletSession session)
+            throws IOException {
+        new WalletBackup(passphraseFile, session).addTo(folder, keep);
+    }
+
+    @Command(
+            name = "restore",
+            description = {
+                "Restore a backup into an empty wallet service.",
+                "Stop the original wallet permanently first. The empty wallet of ./rensa up must be stopped, and a"
+                        + " wallet with a URL must run. docs/operate/restore.md has all steps."
+            },
+            footer = "wallet restore wallet-backup --passphrase-file ~/backup-passphrase")
+    static void restore(
+            @Parameters(
+                            paramLabel = "BACKUP",
+                            description = "a file; the wallet of ./rensa up also takes the newest file of a folder")
+                    Path backup,
+            @Option(names = "--passphrase-file", required = true, paramLabel = "FILE", description = PASSPHRASE)
+                    Path passphraseFile,
+            @Mixin WalletSession session)
+            throws IOException {
+        new WalletBackup(passphraseFile, session).restore(backup);
     }
 }

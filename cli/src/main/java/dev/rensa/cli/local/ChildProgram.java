@@ -4,6 +4,7 @@ import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.ExitStatus;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A program that does a part of a command, and ends with it. */
@@ -13,6 +14,11 @@ public final class ChildProgram {
 
     /** Runs it to its end, and returns its status. If a signal ends this command, the clean-up follows that end. */
     public static int run(ProcessBuilder builder, Runnable cleanUp) throws IOException {
+        return run(builder, cleanUp, _ -> {});
+    }
+
+    /** The same for a caller that writes the program's input or reads its output meanwhile. */
+    static int run(ProcessBuilder builder, Runnable cleanUp, Consumer<Process> attend) throws IOException {
         Process child = builder.start();
         Thread atSignal = new Thread(() -> {
             child.destroy();
@@ -20,6 +26,7 @@ public final class ChildProgram {
             cleanUp.run();
         });
         Runtime.getRuntime().addShutdownHook(atSignal);
+        attend.accept(child);
         int status = child.onExit().join().exitValue();
         try {
             Runtime.getRuntime().removeShutdownHook(atSignal);

@@ -1,5 +1,7 @@
 package dev.rensa.cli.session;
 
+import dev.rensa.cli.local.NetworkHome;
+import dev.rensa.cli.local.WalletProgram;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ExitStatus;
@@ -97,7 +99,7 @@ public final class WalletSession {
     }
 
     /** The key of {@code up --serve} goes only to the wallet of its own folder. */
-    private Optional<String> apiKey() {
+    Optional<String> apiKey() {
         return terminal.variable("RENSA_API_KEY")
                 .or(() -> isLocal() ? ThisMachine.walletKey(terminal) : Optional.empty());
     }
@@ -105,6 +107,18 @@ public final class WalletSession {
     /** Whether it is the wallet of {@code ./rensa up}. */
     public boolean isLocal() {
         return url == null && terminal.variable("RENSA_WALLET_URL").isEmpty();
+    }
+
+    /** The program of the wallet of {@code ./rensa up}. */
+    public WalletProgram localProgram() {
+        return NetworkHome.find(terminal)
+                .filter(NetworkHome::wasStarted)
+                .map(home -> new WalletProgram(home, terminal))
+                .orElseThrow(this::missing);
+    }
+
+    private CommandFailure missing() {
+        return ThisMachine.missing(terminal, "--wallet-url or RENSA_WALLET_URL");
     }
 
     ServiceRoute route() {
@@ -116,7 +130,7 @@ public final class WalletSession {
                 .or(() -> terminal.variable("RENSA_WALLET_URL"))
                 .or(() -> ThisMachine.network(terminal)
                         .map(network -> network.wallet().toString()))
-                .orElseThrow(() -> ThisMachine.missing(terminal, "--wallet-url or RENSA_WALLET_URL"));
+                .orElseThrow(this::missing);
     }
 
     /** The state of the service, which knows its network. */

@@ -51,11 +51,7 @@ public final class AtomicFile implements Closeable {
 
     /** Writes a file that only its owner can read. On Windows it has the permissions of its folder. */
     public static void writeSecret(Path file, byte[] content) throws IOException {
-        if (isPosix(file)) {
-            write(file, content, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        } else {
-            write(file, content);
-        }
+        write(file, content, onlyForOwner(file));
     }
 
     /** Renames a file or a folder in one step, and returns when the new name is on the disk. */
@@ -78,6 +74,12 @@ public final class AtomicFile implements Closeable {
     /** Gives the draft the permissions and the group of the existing file. Call it before writing. */
     public void keepPermissions() throws IOException {
         Files.copy(file, draft, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Creates an empty draft that only its owner can read. Call it before writing. */
+    public void makeSecret() throws IOException {
+        Files.deleteIfExists(draft);
+        Files.createFile(draft, onlyForOwner(file));
     }
 
     /** Empties the draft, and opens it. Close the stream before the commit. */
@@ -105,5 +107,13 @@ public final class AtomicFile implements Closeable {
 
     private static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    private static FileAttribute<?>[] onlyForOwner(Path file) {
+        return isPosix(file)
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
     }
 }

@@ -11,7 +11,7 @@ public final class NodeAnswer {
     private final int status;
     private final byte[] body;
 
-    NodeAnswer(int status, byte[] body) {
+    public NodeAnswer(int status, byte[] body) {
         this.status = status;
         this.body = body;
     }

@@ -10,6 +10,8 @@ import java.net.ProxySelector;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -74,6 +77,20 @@ public final class ServiceRoute {
         Rensa.Builder client = Rensa.builder(way.base().toString()).httpClient(way.http());
         way.headers().forEach(client::header);
         return client;
+    }
+
+    /** Sends one request whose body or answer may not fit into memory. The path begins without a slash. */
+    public <T> CompletableFuture<HttpResponse<T>> post(
+            String path,
+            Map<String, String> headers,
+            HttpRequest.BodyPublisher body,
+            HttpResponse.BodyHandler<T> answer) {
+        Opened way = open();
+        URI target = URI.create(way.base().toString().replaceFirst("/*$", "/") + path);
+        HttpRequest.Builder request = HttpRequest.newBuilder(target).POST(body);
+        way.headers().forEach(request::setHeader);
+        headers.forEach(request::setHeader);
+        return way.http().sendAsync(request.build(), answer);
     }
 
     Opened open() {
