@@ -2,7 +2,7 @@
 
 help_command() {
     case $1 in
-        test | images | environment) "help_$1" ;;
+        test | images | job | environment) "help_$1" ;;
         bench) bench_help ;;
         help | -h | --help) usage ;;
         install) help_short "install $INSTALL_OPTIONS" "Installs the Java library and its JUnit extension for your own Maven projects. See docs/build/client.md." \
@@ -87,6 +87,25 @@ It then starts a stopped cluster, and builds only the images whose sources have 
   --own-base                  use this machine's JDK and libraries as the images' base, which needs no registry
 
 All other options go to helm upgrade, such as --set node.replicas=5 or --values FILE. Repeat them in each run.
+TEXT
+}
+
+help_job() {
+    cat <<'TEXT'
+Usage: ./rensa job JOB [options]
+
+Creates one of the chart's Jobs with kubectl, waits for it, and shows its log. It deletes a Job that has succeeded.
+If the Job exists already, the command waits for that one. docs/operate/restore.md has the steps around a restore.
+
+  backup, wallet-backup       back up the ledger or the wallet now
+  verify                      verify the ledger's backup
+  restore, restore-agreed     restore the ledger, alone or to the block that the members have agreed on
+  import-N                    give the backup's blocks to the archive node in pod N
+  wallet-restore              restore the newest backup into the stopped, empty wallet
+
+  --name NAME                 the beginning of the names of the release's objects (default rensa)
+  --namespace NAME            goes to kubectl, as does --context NAME
+  --check                     start nothing, and fail if the release lacks this Job or an earlier one is left
 TEXT
 }
 

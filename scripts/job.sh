@@ -1,0 +1,80 @@
+# ./rensa job: runs one of the chart's Jobs for backup and restore, and shows its log.
+
+job_command() {
+    local task='' name=rensa check=no kubectl=(kubectl) job created manifest
+    job_read_options "$@"
+    command -v kubectl >/dev/null || fail "kubectl is missing. https://kubernetes.io/docs/tasks/tools explains how to install it."
+    job=$name-${task%-agreed}
+    created=$("${kubectl[@]}" get job "$job" --ignore-not-found --output 'jsonpath={.metadata.creationTimestamp}') \
+        || fail "The cluster's Jobs could not be read. The reason is above."
+    if [ -n "$created" ]; then
+        [ "$check" = no ] || fail "The Job $job of $created still exists. $(job_deletion)"
+        say "The Job $job exists since $created, so this command starts no new one."
+    else
+        manifest=$(job_manifest) && [ -n "$manifest" ] \
+            || fail "The release has no Job $task. Check --name and --namespace, and the values in docs/operate/backup.md."
+        [ "$check" = no ] || return 0
+        printf '%s\n' "$manifest" | "${kubectl[@]}" create --filename - || fail "The Job could not be created. The reason is above."
+    fi
+    job_finish
+}
+
+job_read_options() {
+    while [ $# -gt 0 ]; do
+        case $1 in
+            --*=*) set -- "${1%%=*}" "${1#*=}" "${@:2}" && continue ;;
+            --check) check=yes ;;
+            --name | --namespace | -n | --context)
+                [ -n "${2:-}" ] || job_usage "$1 needs a value."
+                if [ "$1" = --name ]; then name=$2; else kubectl+=("$1" "$2"); fi
+                shift
+                ;;
+            backup | verify | restore | restore-agreed | import-[0-9]* | wallet-backup | wallet-restore)
+                [ -z "$task" ] || job_usage "Name only one Job."
+                task=$1
+                ;;
+            *) job_usage "There is no Job or option '$1'." ;;
+        esac
+        shift
+    done
+    [ -n "$task" ] || job_usage "The name of the Job is missing."
+}
+
+job_usage() {
+    fail "$1 See ./rensa job --help."
+}
+
+# The chart cuts the name of the wallet's CronJob and ConfigMap to 52 characters.
+job_manifest() {
+    local source=$name-backup
+    case $task in wallet-*) source=$name-wallet-backup && source=${source:0:52} ;; esac
+    case $task in
+        *backup) "${kubectl[@]}" create job "$job" "--from=cronjob/$source" --dry-run=client --output yaml ;;
+        *) "${kubectl[@]}" get configmap "$source" --output "jsonpath={.data.${task#wallet-}}" ;;
+    esac
+}
+
+job_finish() {
+    local conditions
+    say "Waiting for the Job $job …"
+    with_progress "the Job has not ended yet" job_await \
+        || fail "The state of the Job $job could not be read. If the Job still exists, repeat the command to wait for it."
+    # The log of a restore has a value that the next step needs, so a Job stays until its log was shown.
+    "${kubectl[@]}" logs "job/$job" || fail "The Job $job has ended ($conditions), but its log could not be read. $(job_deletion)"
+    [[ " $conditions " == *' Complete '* ]] || fail "The Job $job has failed. $(job_deletion)"
+    "${kubectl[@]}" delete job "$job" --ignore-not-found >/dev/null || fail "The Job $job has succeeded, but still exists. $(job_deletion)"
+    say "The Job $job has succeeded."
+}
+
+# Sets conditions. kubectl wait cannot wait for one of two.
+job_await() {
+    while conditions=$("${kubectl[@]}" get job "$job" --output 'jsonpath={.status.conditions[?(@.status=="True")].type}'); do
+        case " $conditions " in *' Complete '* | *' Failed '*) return 0 ;; esac
+        sleep 2
+    done
+    return 1
+}
+
+job_deletion() {
+    say "Delete it before the next run: $(quoted "${kubectl[@]}" delete job "$job")"
+}

@@ -1,0 +1,49 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code ./rensa job} with a stand-in for kubectl. */
+class JobCommandTest {
+
+    private static final String KUBECTL = """
+        kubectl() {
+            case $* in
+                *creationTimestamp*) echo "${since:-}" ;;
+                *configmap* | *cronjob*) echo "${stored-$*}" ;;
+                *--filename*) echo "CREATED $(cat)" ;;
+                *conditions*) echo "${end:-SuccessCriteriaMet Complete}" ;;
+                *logs*) ${logs:-true} ;;
+                *delete*) echo "DELETED $*" >&2 ;;
+            esac
+        }
+        """;
+
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        job_command wallet-restore              | 0 | rensa-wallet-backup --output jsonpath={.data.restore} | failed
+        job_command backup --name=shop          | 0 | --from=cronjob/shop-backup     | failed
+        job_command restore-agreed -n bank      | 0 | DELETED -n bank delete job     | rensa-restore-agreed
+        since=today job_command import-4        | 0 | rensa-import-4 has succeeded   | CREATED
+        end=Failed job_command verify           | 1 | kubectl delete job             | DELETED
+        logs=false job_command restore          | 1 | log could not be read          | DELETED
+        job_command restore --check; echo ready | 0 | ready                          | CREATED
+        stored= job_command restore --check     | 1 | has no Job restore             | CREATED
+        since=today job_command restore --check | 1 | still exists                   | DELETED
+        """)
+    void shouldCreateOnlyAMissingJobAndDeleteItOnlyAfterSuccess(String command, int status, String said, String unsaid)
+            throws IOException {
+        var outcome = ScriptParts.run(home, "console job", KUBECTL + command);
+
+        assertThat(outcome.output()).contains(said).doesNotContain(unsaid);
+        assertThat(outcome.exitCode()).isEqualTo(status);
+    }
+}
