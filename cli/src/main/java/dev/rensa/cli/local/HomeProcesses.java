@@ -167,6 +167,7 @@ public final class HomeProcesses {
 
     /** Completes what an interrupted command has left half done. */
     private void completeFolder() throws IOException {
+        new UnfinishedStart(home).requireNone();
         home.requireNetworkFiles();
         home.requireOwnKey();
         ValidatorSecrets.handOutKeys(home);
@@ -278,7 +279,7 @@ public final class HomeProcesses {
         requireNoUnits();
         processes.forEach(process -> process.handle().destroy());
         for (RunningProcess process : processes) {
-            if (SystemProcesses.awaitEnd(process.handle())) {
+            if (awaitEnd(process)) {
                 report.accept(process.name() + " is down");
             } else {
                 SystemProcesses.kill(process.handle());
@@ -286,6 +287,12 @@ public final class HomeProcesses {
                         + " s and was killed");
             }
             forgetEnded(process.name());
+        }
+    }
+
+    private boolean awaitEnd(RunningProcess process) {
+        try (var _ = terminal.progress("  Stopping " + process.name())) {
+            return SystemProcesses.awaitEnd(process.handle());
         }
     }
 

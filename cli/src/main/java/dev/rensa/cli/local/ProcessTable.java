@@ -19,7 +19,7 @@ public final class ProcessTable {
         if (!home.wasStarted()) {
             throw CommandFailure.refused(
                     "no-network",
-                    "No network was started yet. Start one: ./rensa up. Or join one: ./rensa up --join TEXT.");
+                    "No network was started yet. Start one: ./rensa up --quorum 4. Or join one: ./rensa up --join TEXT.");
         }
         NetworkSettings network = home.settings();
         List<String> remarks = new ArrayList<>();
@@ -46,7 +46,8 @@ public final class ProcessTable {
         if (ChainSwap.isUnfinished(home)) {
             remarks.add("A restore has not finished. ./rensa up completes it, and starts the network.");
         } else if (!anyRuns && !anyIsElsewhere && remarks.isEmpty()) {
-            remarks.add("Nothing is running. ./rensa up starts the network.");
+            remarks.add(
+                    new UnfinishedStart(home).advice().orElse("Nothing is running. ./rensa up starts the network."));
         }
         if (!remarks.isEmpty()) {
             terminal.say("");

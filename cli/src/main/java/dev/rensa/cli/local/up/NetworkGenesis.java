@@ -4,6 +4,7 @@ import dev.rensa.cli.local.DurableFiles;
 import dev.rensa.cli.local.LinkEntry;
 import dev.rensa.cli.local.NetworkHome;
 import dev.rensa.cli.local.NodeProgram;
+import dev.rensa.cli.local.UnfinishedStart;
 import dev.rensa.cli.local.ValidatorSecrets;
 import dev.rensa.cli.terminal.CommandFailure;
 import dev.rensa.host.AtomicFile;
@@ -11,7 +12,9 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
 import dev.rensa.protocol.genesis.QuorumRules;
+import dev.rensa.protocol.text.DocumentText;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,6 +49,7 @@ final class NetworkGenesis {
     void requireFit(boolean isRunning) throws IOException {
         Path chosen = options.genesis;
         if (chosen == null && options.quorum == null) {
+            new UnfinishedStart(home).requireNone();
             return;
         }
         if (!home.hasGenesis()) {
@@ -78,6 +82,19 @@ final class NetworkGenesis {
         return !home.hasGenesis() && !home.nodesWithChains().isEmpty();
     }
 
+    /** Notes the chosen kind of network. Call it before the folder remembers any other option. */
+    void begin() throws IOException {
+        if (home.hasGenesis()) {
+            return;
+        }
+        if (options.genesis != null) {
+            new UnfinishedStart(home).begin("--genesis " + options.genesis.toAbsolutePath());
+        } else if (options.quorum != null) {
+            new UnfinishedStart(home)
+                    .begin("--quorum " + options.quorum + (options.rules == null ? "" : " --rules " + options.rules));
+        }
+    }
+
     /** The document is written last, so an interrupted run begins again. */
     void install(NodeProgram program) throws IOException {
         if (home.hasGenesis()) {
@@ -95,6 +112,7 @@ final class NetworkGenesis {
             DurableFiles.write(home.network().resolve(ValidatorSecrets.KEYS_PENDING), "true");
             createForTests(program);
         }
+        new UnfinishedStart(home).end();
     }
 
     private void createForTests(NodeProgram program) throws IOException {
@@ -129,7 +147,9 @@ final class NetworkGenesis {
 
     static Genesis parse(Path file) throws IOException {
         try {
-            return GenesisDocument.parse(Files.readString(file), Instant.now());
+            return GenesisDocument.parse(DocumentText.decodeExactly(Files.readAllBytes(file)), Instant.now());
+        } catch (CharacterCodingException _) {
+            throw CommandFailure.usage("The genesis document " + file + " is invalid: it is not UTF-8 text.");
         } catch (InvalidGenesisException e) {
             throw CommandFailure.usage("The genesis document " + file + " is invalid: " + e.getMessage() + ".");
         }

@@ -209,6 +209,9 @@ public final class NetworkStart {
         home.hideFromGit(terminal);
         createWalletKey(network);
         boolean hadMembers = home.hasMembers();
+        if (!plan.entersNetwork()) {
+            genesis.begin();
+        }
         plan.write(network);
         if (home.hasMembers() && !hadMembers) {
             // The list closes the nodes and the explorer.

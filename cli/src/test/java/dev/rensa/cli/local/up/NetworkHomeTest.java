@@ -66,6 +66,14 @@ class NetworkHomeTest {
     }
 
     @Test
+    void shouldNotTurnAnUnfinishedStartIntoTheDevelopmentNetwork() throws IOException {
+        new NetworkGenesis(test.home, TestHome.options("--quorum 4")).begin();
+
+        assertThatThrownBy(new NetworkStart(test.home, TestHome.options(""), test.terminal)::run)
+                .hasMessageContaining("./rensa up --quorum 4,");
+    }
+
+    @Test
     void shouldHandOutTheKeysOnceAndNotCallTheUsersKeysNew() throws IOException {
         test.write("own/secrets.yaml", "stringData:\r\n  node-0.key: \"aa\"\r\n  node-1.key: \"bb\"\r\n");
         UpOptions options = TestHome.options("--genesis '" + test.write("own/genesis.json", "{}") + "'");
