@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -146,7 +147,7 @@ public final class RensaCli {
         return words;
     }
 
-    private static CommandFailure misused(ParameterException wrong) {
+    private CommandFailure misused(ParameterException wrong) {
         if (wrong.getCause() instanceof CommandFailure failure) {
             return failure.isUsage() && wrong.getArgSpec() instanceof OptionSpec option
                     ? CommandFailure.usage(option.longestName() + ": " + failure.getMessage())
@@ -154,6 +155,7 @@ public final class RensaCli {
         }
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
         String what = String.valueOf(wrong.getMessage()).replaceFirst("^Error: ", "");
+        String suggestion = "";
         if (wrong instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
             // What follows an unknown option may be a secret.
@@ -166,11 +168,25 @@ public final class RensaCli {
             } else {
                 what = "there is no command '" + word + "'";
             }
+            suggestion = Typos.meant(word, namesIn(command))
+                    .map(name -> " Did you mean `" + name + "`?")
+                    .orElse("");
             if (word.matches("--(api-|admin-)?key")) {
                 what += "; keys come from RENSA_API_KEY and RENSA_ADMIN_KEY";
             }
         }
-        return CommandFailure.usage(Display.sentence(what) + " See `" + command.qualifiedName() + " --help`.");
+        return CommandFailure.usage(
+                Display.sentence(what) + suggestion + " See `" + command.qualifiedName() + " --help`.");
+    }
+
+    /** The commands and long options that may follow a command. */
+    private Stream<String> namesIn(CommandSpec command) {
+        Stream<String> ofScript =
+                terminal.variable("RENSA_SCRIPT_COMMANDS").filter(_ -> command.parent() == null).stream()
+                        .flatMap(names -> Stream.of(names.split(" ")));
+        return Stream.concat(
+                Stream.concat(command.subcommands().keySet().stream(), ofScript),
+                command.options().stream().map(OptionSpec::longestName));
     }
 
     private static boolean takesText(CommandSpec command) {

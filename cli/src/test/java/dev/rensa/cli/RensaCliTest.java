@@ -126,7 +126,11 @@ class RensaCliTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         pay 1,000 --from cafe --to hanako        | 2 | '1,000' can be read in two ways
-        pay 1.125 --from cafe --to hanako        | 2 | two ways. Write 1125 or 1.1250.
+        issue 1.125 POINT --to hanako            | 2 | so 1.125 is not possible
+        stauts                                   | 2 | Did you mean `status`?
+        wallet bakup                             | 2 | Did you mean `backup`?
+        wallet list --jsno                       | 2 | Did you mean `--json`?
+        frobnicate                               | 2 | no command 'frobnicate'. See
         issue 25.000 POINT --to hanako           | 2 | two ways. Write 25000 or 25.
         redeem 1.500 POINT --from cafe --at cafe | 2 | two ways. Write 1500 or 1.5.
         wallet create 花子 --label Other         | 1 | '花子' already names another wallet, hanako.

@@ -20,8 +20,8 @@ public final class ArgumentTypes {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,20}(\\.[0-9]{1,20})?");
 
-    /** Thousands in some countries, and three decimals in others. */
-    private static final Pattern EITHER = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
+    /** A needless zero in the third decimal suggests thousands, as some countries write them. */
+    private static final Pattern EITHER = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{2}0");
 
     private ArgumentTypes() {}
 
@@ -48,7 +48,7 @@ public final class ArgumentTypes {
         if (EITHER.matcher(text).matches()) {
             BigDecimal fraction = new BigDecimal(text).stripTrailingZeros();
             throw CommandFailure.usage("'" + text + "' can be read in two ways. Write " + text.replace(".", "") + " or "
-                    + fraction.toPlainString() + (fraction.scale() == 3 ? "0." : "."));
+                    + fraction.toPlainString() + ".");
         }
         if (!NUMBER.matcher(text).matches() || new BigDecimal(text).signum() == 0) {
             throw CommandFailure.usage("'" + text + "' is not an amount. Write a number above 0, such as 120 or 1.5.");

@@ -31,7 +31,8 @@ public final class Sending {
     @Option(
             names = "--idempotency-key",
             paramLabel = "KEY",
-            description = "with the same key, a repeated command is carried out only once (default: a random one)")
+            description = "with the same key, a repeated command is carried out only once (default: a random one;"
+ + " move-in and wallet create have fixed ones)")
     @Nullable
     String key;
 

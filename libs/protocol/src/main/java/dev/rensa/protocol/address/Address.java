@@ -44,6 +44,11 @@ public record Address(String prefix, PublicKey key) {
         if (text.isEmpty()) {
             throw new InvalidAddressException("the address is empty");
         }
+        if (text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            throw new InvalidAddressException(
+                    "this is an id, not an address: use the wallet's `address`, which begins with `" + expectedPrefix
+                            + "1p`");
+        }
         Bech32m parts = Bech32m.split(text);
         requirePrefix(text, parts.prefix(), expectedPrefix);
         int expectedLength = expectedPrefix.length() + 1 + 1 + KEY_SYMBOLS + Bech32m.CHECKSUM_LENGTH;

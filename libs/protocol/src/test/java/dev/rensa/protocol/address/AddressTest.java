@@ -69,6 +69,7 @@ class AddressTest {
             rns1plycg5qvjtrp3qjf51fzl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n | character 22 is `1`, which is not allowed after the prefix of an address
             rns1plycg5qvjtrp3 qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87 | character 18 is U+0020, which is not allowed in an address
             rns1plycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmuspéf87n | character 59 is U+00E9, which is not allowed in an address
+            72def20c-5b7e-4c1a-9d3f-0a8e6c2d4f57                            | this is an id, not an address: use the wallet's `address`, which begins with `rns1p`
             bc1p0xlxvlhemja6c4dqv22uapctqupfhlxm9h8z3k2e72q4k9hcz7vqzk5jj0  | this address is of network `bc`, this network's addresses begin with `rns1p`
             rnsplycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n  | the text has no separator `1` after the network prefix
             1plycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n    | the text has no prefix before the separator `1`
