@@ -9,7 +9,11 @@ BASE_IMAGE_JDK_LIBRARIES="libjli libjava libjimage libzip libnet libnio libextne
 base_image_make() {
     [ "$(uname -s)" = Linux ] && command -v ldd >/dev/null \
         || fail "--own-base works only on Linux. Leave it out to use a base image from a registry."
-    local work=$home/base-image
+    local work=$home/base-image library
+    for library in stdc++ gcc_s; do
+        [ -n "$(base_image_find "$library")" ] \
+            || fail "ldconfig does not find lib$library, which RocksDB needs. Install it, or leave --own-base out."
+    done
     base_image=$work/base.tar
     rm -rf "$work"
     mkdir -p "$work/archive" "$work/root/tmp" "$work/root/etc" "$work/root/opt" "$work/root/usr/bin"
@@ -67,8 +71,12 @@ base_image_libraries() {
             [ ! -e "$JAVA_HOME/lib/$library.so" ] || ldd "$JAVA_HOME/lib/$library.so"
         done
     } | grep -o '/[^ ():]*' | grep -v "^$JAVA_HOME/"
-    ldconfig -p | sed -n 's/^[[:space:]]*lib\(stdc++\|z\|nss_dns\|nss_files\|resolv\)\.so\.[0-9]* .*=> //p' | grep -v -e '/lib32/' -e '/libx32/'
-    ldconfig -p | sed -n 's/^[[:space:]]*libgcc_s\.so\.1 .*=> //p' | grep -v -e '/lib32/' -e '/libx32/'
+    base_image_find 'stdc++\|gcc_s\|z\|nss_dns\|nss_files\|resolv'
+}
+
+# Takes names of libraries, as a pattern of sed. On Debian only root has ldconfig on the PATH.
+base_image_find() {
+    PATH=$PATH:/usr/sbin:/sbin ldconfig -p | sed -n "s/^[[:space:]]*lib\($1\)\.so\.[0-9]* .*=> //p" | grep -v -e '/lib32/' -e '/libx32/'
 }
 
 # The files of a folder as an archive, named as they are given: the same files give the same bytes.

@@ -23,6 +23,10 @@ images_program() {
     for program in ${RENSA_CONTAINERS:-docker podman}; do
         if command -v "$program" >/dev/null 2>&1 && "$program" info >/dev/null 2>&1; then
             container_program=$program
+            # The package podman-docker installs a docker that only starts Podman, which needs other options.
+            if [ "${program##*/}" = docker ] && [[ $("$program" -v 2>/dev/null) == podman* ]] && command -v podman >/dev/null; then
+                container_program=podman
+            fi
             return
         fi
     done
@@ -148,7 +152,8 @@ images_load() {
     rm -f "$archive"
     # The command may have arguments of its own.
     # shellcheck disable=SC2086
-    "$container_program" "${save[@]}" --output "$archive" "${@/#/docker.io/}" && $load "$archive" || status=$?
+    with_progress "saving the images" "$container_program" "${save[@]}" --output "$archive" "${@/#/docker.io/}" \
+        && with_progress "loading the images" $load "$archive" || status=$?
     rm -f "$archive"
     [ "$status" = 0 ] || images_fail_to_load
 }

@@ -74,8 +74,9 @@ local_cluster_up() {
     [ -z "$unbuilt" ] || build_check_nothing_runs
     "${program}_start" || local_cluster_fail "The cluster could not be started. The reason is above; see also docs/start/local-cluster.md."
     say "Waiting for the cluster …"
-    local_release_await local_cluster_read_ranges \
+    with_progress "the cluster is starting" local_release_await local_cluster_read_ranges \
         || local_cluster_fail "The cluster runs, but does not answer. Restart $container_program, and repeat the command; the ledger stays."
+    local_cluster_free_kindnet
     local_release_prepare "$ranges"
     local_cluster_check_memory "$release_pods"
     local_images_build
@@ -89,6 +90,13 @@ local_cluster_up() {
 local_cluster_read_ranges() {
     local_release_kubectl get --raw /readyz --request-timeout 10s \
         && ranges=$(local_release_kubectl get nodes --output 'jsonpath={.items[*].spec.podCIDR}') && [ -n "$ranges" ]
+}
+
+# minikube and kind up to 0.32 give kindnet too little memory and CPU for network policies, so connections can stall
+# (kubernetes-sigs/kind#4215). The patch fails where kindnet has no limits.
+local_cluster_free_kindnet() {
+    namespace=kube-system local_release_kubectl patch daemonset kindnet --type json \
+        --patch '[{"op":"remove","path":"/spec/template/spec/containers/0/resources/limits"}]' >/dev/null 2>&1 || true
 }
 
 # An interrupted first start leaves a cluster that never answers.

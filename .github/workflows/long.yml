@@ -21,12 +21,17 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 25
+          # OtherJavaIT needs 17 and 27. The last release becomes JAVA_HOME.
+          java-version: |
+            17
+            27
+            25
       # Some tests create network namespaces, or act as another user.
       - name: Run the long tests as root
         run: |
           chmod a+x "$HOME"
-          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" RENSA_CHROMIUM=/usr/bin/google-chrome .ci/release long
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" RENSA_CHROMIUM=/usr/bin/google-chrome \
+            "RENSA_JDK_SEARCH=${JAVA_HOME_17_X64%/*}:${JAVA_HOME_27_X64%/*}:${JAVA_HOME%/*}" .ci/release long
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -39,6 +39,7 @@ build_product() {
 docker() {
     local id
     case $1 in
+        -v) echo "${engine:-Docker} version 5" ;;
         info) echo $((memory * 1048576)) ;;
         image) id=${!#} && [ -e "engine/${id##*/}" ] ;;
         images) for id in engine/*; do echo "rensa/${id#*/}"; done ;;
@@ -85,6 +86,7 @@ minikube() {
 kubectl() {
     [ ! -e stopped ] && [ $((silent_api -= 1)) -lt 0 ] || return 1
     case $* in
+        *' patch '*) note "$*" && false ;;
         *'get nodes'*) echo 10.244.0.0/24 10.244.1.0/24 ;;
         *'get pods'*) echo pod/rensa-node-0 ;;
         *' exec '*) [ $((silent_pod -= 1)) -lt 0 ] ;;

@@ -45,6 +45,7 @@ class LocalClusterTest {
     @CsvSource(delimiter = '|', textBlock = """
             RENSA_CONTAINERS=docker kind_up      | kind create cluster                     | --multi-image-archive
             RENSA_CONTAINERS=podman kind_up      | create cluster --name rensa with podman | with docker
+            engine=podman kind_up                | create cluster --name rensa with podman | with docker
             RENSA_CONTAINERS=podman minikube_up  | --driver podman                         | --driver docker
             """)
     void shouldCreateAMissingClusterInTheEngineThatBuilds(String command, String called, String notCalled)
@@ -52,6 +53,13 @@ class LocalClusterTest {
         succeed(command);
 
         assertThat(read("calls")).contains(called).doesNotContain(notCalled);
+    }
+
+    @Test
+    void shouldRemoveTheLimitsOfKindnetAndGoOnIfItHasNone() throws IOException {
+        succeed("minikube_up");
+
+        assertThat(read("calls")).contains("--context rensa --namespace kube-system patch daemonset kindnet");
     }
 
     @Test
