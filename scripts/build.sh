@@ -149,6 +149,10 @@ build_wait_for_lock() {
     local holder
     holder=$(build_holder) || return 0
     say "Waiting for the build that another ./rensa command has started (process $holder) …" >&2
+    with_progress "the other build still runs" build_await_no_holder
+}
+
+build_await_no_holder() {
     while build_holder >/dev/null; do sleep 1; done
 }
 

@@ -27,14 +27,14 @@ with_progress() {
 }
 
 # A background process ignores Ctrl+C, so this one ends when the script has ended.
-# The pauses grow, so that a wait of hours does not fill the screen.
+# The pauses grow to half a minute, so that a wait of hours does not fill the screen.
 console_report() {
     local began=$SECONDS due=$CONSOLE_SILENT_SECONDS waited
     while (exec sleep 1) 2>/dev/null && kill -0 $$ 2>/dev/null; do
         waited=$((SECONDS - began))
         [ "$waited" -ge "$due" ] || continue
         say "  $1 … $waited s" >&2
-        due=$((waited + CONSOLE_SILENT_SECONDS + waited / 20))
+        due=$((waited + CONSOLE_SILENT_SECONDS + (waited < 500 ? waited / 20 : 25)))
     done
 }
 

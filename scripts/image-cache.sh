@@ -69,7 +69,7 @@ image_cache_train() {
 
 # Takes a network option, a program of the training, and its arguments.
 image_cache_java() {
-    "$container_program" run --rm --name "$prefix-load" --pull=never "$1" --volume "$work/load:/load:z" \
+    with_progress recording "$container_program" run --rm --name "$prefix-load" --pull=never "$1" --volume "$work/load:/load:z" \
         --entrypoint java "rensa/node:$(images_tag)" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
         -cp '/load/lib/*' "dev.rensa.cli.training.$2" "${@:3}" \
         || fail "The training for the AOT caches failed. The reason is above."

@@ -102,7 +102,7 @@ jdk_download() {
     rm -rf "$partial"
     mkdir -p "$partial/jdk"
     say "Downloading …"
-    jdk_fetch "$address" "$partial/archive" || jdk_abandon "$address cannot be fetched. $install"
+    with_progress downloading jdk_fetch "$address" "$partial/archive" || jdk_abandon "$address cannot be fetched. $install"
     jdk_fetch "$address.sha256.txt" "$partial/checksum" || jdk_abandon "$address.sha256.txt cannot be fetched. $install"
     local expected='' actual
     read -r expected _ <"$partial/checksum" || true

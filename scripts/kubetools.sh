@@ -29,7 +29,7 @@ kubetools_download() {
     local partial=$home/tools/partial.$$
     rm -rf "$partial"
     mkdir -p "$partial/bin"
-    if kubetools_fetch "$partial"; then
+    if with_progress "downloading Helm and kubectl" kubetools_fetch "$partial"; then
         chmod +x "$partial"/bin/*
         # Two who fetch at once both have the whole of it; the second one's is thrown away.
         mv -T "$partial/bin" "$kubetools" 2>/dev/null || true

@@ -126,15 +126,22 @@ local_release_install() {
     say "Installing the chart, and waiting for its pods:"
     say "  $(quoted "${helm_command[@]}")"
     # The chart's notes lack the context, and this command ends with its own.
-    messages=$("${helm_command[@]}" 2>&1 >/dev/null) || local_release_fail "Helm could not install the chart. $messages"
+    with_progress "the pods are starting" local_release_upgrade || local_release_fail "Helm could not install the chart. $messages"
     [ -z "$messages" ] || say "$messages" >&2
-    local_release_await local_release_is_ready || local_release_fail "The network did not become ready."
+    with_progress "the pods are starting" local_release_await local_release_is_ready \
+        || local_release_fail "The network did not become ready."
     say "Making a test payment …"
-    "$helm" test rensa --kube-context "$context" --namespace "$namespace" --logs --timeout 10m >"$release_folder/test.log" \
+    with_progress "the test is running" \
+        "$helm" test rensa --kube-context "$context" --namespace "$namespace" --logs --timeout 10m >"$release_folder/test.log" \
         || { cat "$release_folder/test.log" >&2 && local_release_fail "The test payment failed."; }
     sed -n '/^POD LOGS/,$s/^./  &/p' "$release_folder/test.log" | tail -n +2 | grep . \
         || say "  No payment was made, because your values switch the chart's test off."
     local_release_explain
+}
+
+# Sets messages.
+local_release_upgrade() {
+    messages=$("${helm_command[@]}" 2>&1 >/dev/null)
 }
 
 # After a restart, the cluster at first reports its pods as they were, and Helm believes that. Only a pod that runs can exec.

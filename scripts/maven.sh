@@ -12,8 +12,8 @@ MAVEN_FAILED_UPLOAD='^\[ERROR\].*Failed to (deploy|retrieve remote metadata|upda
 # As the first argument, it adds the archive's library for signatures on macOS. Some mirrors lack it, so a build can do without it.
 MAVEN_WITH_MACOS=-Pnatives-macos
 MAVEN_MACOS_LIBRARY=secp256k1-kmp-jni-jvm-darwin
-# How long the terminal stays silent while files arrive or tests pass.
-MAVEN_SILENT_SECONDS=20
+# Marks the lines that tell maven_progress that time has passed.
+MAVEN_TICK=rensa-tick
 
 maven_log() {
     printf '%s' "$home/maven.log"
@@ -52,21 +52,26 @@ maven_run() {
         collector=-XX:+UseSerialGC
         # Java does not start with two collectors.
         case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in *-XX:+Use*GC*) collector= ;; esac
-        MAVEN_OPTS="$MAVEN_JVM ${MAVEN_OPTS:-$collector}" ./mvnw --batch-mode "$@" 2>&1 </dev/null | tee "$(maven_log)" | maven_progress
+        MAVEN_OPTS="$MAVEN_JVM ${MAVEN_OPTS:-$collector}" with_progress "$MAVEN_TICK" maven_logged "$@" 2>&1 | maven_progress
     )
 }
 
-# Turns Maven's output into one line per step.
+maven_logged() {
+    ./mvnw --batch-mode "$@" 2>&1 </dev/null | tee "$(maven_log)"
+}
+
+# Turns Maven's output into one line per step, and repeats a step that takes long.
 maven_progress() {
-    local line module began=$SECONDS told=$SECONDS files=0 classes=0 tested=' '
+    local line module began=$SECONDS told=$SECONDS files=0 classes=0 tested=' ' state='starting Maven'
     while IFS= read -r line; do
         case $line in
+            *"$MAVEN_TICK"*) [ $((SECONDS - told)) -lt 2 ] || maven_print "$state …" ;;
             *'--- compiler:'*':compile '*) maven_tell "compiling $(maven_module "$line")" ;;
             *'--- quarkus:'*':build '*) maven_tell "packaging $(maven_module "$line")" ;;
             *'Downloaded from '*)
                 files=$((files + 1))
                 [ "$files" != 1 ] || maven_tell "downloading dependencies, which later builds reuse"
-                maven_tell_sometimes "downloading dependencies: $files files so far"
+                state="downloading dependencies: $files files so far"
                 ;;
             *'Downloading from '*/rocksdbjni-*.jar) maven_tell "downloading RocksDB, the largest dependency" ;;
             '[INFO] Running dev.rensa.'*)
@@ -77,10 +82,10 @@ maven_progress() {
                     *) tested="$tested$module " && maven_tell "testing $module" ;;
                 esac
                 ;;
-            *'Tests run: '*'<<< '*' in dev.rensa.'*) maven_tell "FAILED: ${line##* in dev.rensa.}" ;;
+            *'Tests run: '*'<<< '*' in dev.rensa.'*) maven_print "FAILED: ${line##* in dev.rensa.}" ;;
             *'Tests run: '*' in dev.rensa.'*)
                 classes=$((classes + 1))
-                maven_tell_sometimes "$classes test classes are done, the last is ${line##* in dev.rensa.}"
+                state="$classes test classes are done, the last is ${line##* in dev.rensa.}"
                 ;;
         esac
     done
@@ -92,12 +97,13 @@ maven_module() {
 }
 
 maven_tell() {
-    told=$SECONDS
-    printf '  %d:%02d  %s\n' $(((told - began) / 60)) $(((told - began) % 60)) "$1"
+    state=$1
+    maven_print "$1"
 }
 
-maven_tell_sometimes() {
-    [ $((SECONDS - told)) -lt "$MAVEN_SILENT_SECONDS" ] || maven_tell "$1"
+maven_print() {
+    told=$SECONDS
+    printf '  %d:%02d  %s\n' $(((told - began) / 60)) $(((told - began) % 60)) "$1"
 }
 
 # Shows Maven's errors without its general advice, then the cause and the next step.

@@ -157,10 +157,11 @@ final class CafeStory {
         } else {
             printer.say("This network has no lab, so the demo waits %d s for midnight.", seconds);
         }
-        StoryPrinter.await(
-                DemoStage.STEP_LIMIT.plusSeconds(seconds),
-                () -> rensa.assets().get(symbol).today().isAfter(day),
-                () -> "The day has not ended");
+        stage.printer()
+                .await(
+                        DemoStage.STEP_LIMIT.plusSeconds(seconds),
+                        () -> rensa.assets().get(symbol).today().isAfter(day),
+                        () -> "The day has not ended");
         expect(500);
     }
 
@@ -196,10 +197,11 @@ final class CafeStory {
     }
 
     private void expect(long amount) {
-        StoryPrinter.await(
-                DemoStage.STEP_LIMIT,
-                () -> customer.balance(symbol).equals(points(amount)),
-                () -> "B has " + customer.balance(symbol) + ", not " + amount);
+        stage.printer()
+                .await(
+                        DemoStage.STEP_LIMIT,
+                        () -> customer.balance(symbol).equals(points(amount)),
+                        () -> "B has " + customer.balance(symbol) + ", not " + amount);
         String lots = customer.holdings(symbol).stream()
                 .flatMap(held -> held.lots().stream())
                 .map(lot -> lot.quantity().value()

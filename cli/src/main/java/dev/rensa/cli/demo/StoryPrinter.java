@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 /** Tells a story step by step, and waits for what takes its time. */
 final class StoryPrinter {
     private static final long POLL_MILLIS = 20;
+    private static final long SILENT_SECONDS = 5;
 
     private final PrintStream out;
 
@@ -57,11 +58,16 @@ final class StoryPrinter {
      * @param seen what to say when it does not hold by then, looked at only in that case
      * @return how long it took
      */
-    static Duration await(Duration limit, BooleanSupplier condition, Supplier<String> seen) {
+    Duration await(Duration limit, BooleanSupplier condition, Supplier<String> seen) {
         long began = System.nanoTime();
+        long toldSeconds = 0;
         while (!condition.getAsBoolean()) {
             Duration waited = Duration.ofNanos(System.nanoTime() - began);
             check(waited.compareTo(limit) < 0, "%s, even after %s", seen.get(), inSeconds(waited));
+            if (waited.toSeconds() - toldSeconds >= SILENT_SECONDS) {
+                toldSeconds = waited.toSeconds();
+                say("Waiting … %d s", toldSeconds);
+            }
             try {
                 Thread.sleep(POLL_MILLIS);
             } catch (InterruptedException e) {

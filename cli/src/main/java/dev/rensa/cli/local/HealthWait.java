@@ -52,6 +52,12 @@ public final class HealthWait {
 
     /** Returns when this service is healthy. Fails as soon as any watched one has ended. */
     public void await(ProcessName name, URI probe) {
+        try (var _ = terminal.progress("  Waiting for " + name)) {
+            poll(name, probe);
+        }
+    }
+
+    private void poll(ProcessName name, URI probe) {
         Instant told = clock.instant();
         while (!HealthProbe.passes(probe)) {
             requireAllAlive();

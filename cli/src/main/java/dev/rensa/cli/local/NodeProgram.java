@@ -139,7 +139,10 @@ public final class NodeProgram {
         } else if (directory != null) {
             builder.directory(directory.toFile());
         }
-        int status = ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), folders::close);
+        int status;
+        try (var _ = isRead ? terminal.progress("Running the node's command " + arguments.getFirst()) : null) {
+            status = ChildProgram.run(ServiceEnvironment.apply(home.environment(), builder), folders::close);
+        }
         return new Ending(
                 status,
                 DurableFiles.readValue(result).map(JsonObject::parse).orElse(JsonObject.EMPTY),

@@ -47,7 +47,7 @@ class StoryPrinterTest {
 
     @Test
     void shouldSayWhatWasSeenWhenWaitingWasInVain() {
-        assertThatThrownBy(() -> StoryPrinter.await(Duration.ofMillis(50), () -> false, () -> "The block is nowhere"))
+        assertThatThrownBy(() -> printer.await(Duration.ofMillis(50), () -> false, () -> "The block is nowhere"))
                 .isInstanceOf(StoryBrokenException.class)
                 .hasMessageMatching("The block is nowhere, even after [0-9]+\\.[0-9]+.*");
     }
@@ -57,7 +57,7 @@ class StoryPrinterTest {
         AtomicInteger asked = new AtomicInteger();
         long began = System.nanoTime();
 
-        Duration taken = StoryPrinter.await(Patience.BOUND, () -> asked.incrementAndGet() > 2, () -> "");
+        Duration taken = printer.await(Patience.BOUND, () -> asked.incrementAndGet() > 2, () -> "");
 
         assertThat(taken).isBetween(Duration.ofMillis(30), Duration.ofNanos(System.nanoTime() - began));
     }

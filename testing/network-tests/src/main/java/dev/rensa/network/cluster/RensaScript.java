@@ -1,5 +1,6 @@
 package dev.rensa.network.cluster;
 
+import java.util.regex.Pattern;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
 public final class RensaScript {
     /** Longer than the slowest command, a first build without any library downloaded. */
     private static final Duration LIMIT = Duration.ofMinutes(30);
+
+    /** These lines depend on the speed of the machine, so an outcome leaves them out. */
+    private static final Pattern PROGRESS = Pattern.compile("(?m)^.* … \\d+ s\n");
 
     private final Path script;
     private final Map<String, String> environment;
@@ -71,7 +75,7 @@ public final class RensaScript {
                 process.destroyForcibly();
                 throw new IllegalStateException("%s did not end within %d s".formatted(command, LIMIT.toSeconds()));
             }
-            return new Outcome(process.exitValue(), output.join());
+            return new Outcome(process.exitValue(), PROGRESS.matcher(output.join()).replaceAll(""));
         } catch (IOException e) {
             throw new UncheckedIOException("%s cannot be run".formatted(command), e);
         } catch (InterruptedException e) {

@@ -37,12 +37,25 @@ class FirstBuildTest {
                 echo '[INFO] --- quarkus:3.31.1:build (default) @ rensa-node ---'
                 """);
 
-        assertThat(outcome.output().lines().map(line -> line.replaceFirst(" +\\d+:\\d\\d +", "")))
+        assertThat(outcome.output()
+                        .lines()
+                        .filter(line -> !line.endsWith("…"))
+                        .map(line -> line.replaceFirst(" +\\d+:\\d\\d +", "")))
                 .containsExactly(
                         "downloading dependencies, which later builds reuse",
                         "compiling service-base",
                         "packaging node");
         assertThat(calls()).singleElement().asString().contains("-Dmaven.test.skip", "-Dunchecked");
+    }
+
+    @Test
+    void shouldRepeatAStepWhileMavenIsSilent() throws IOException {
+        var outcome = run("CONSOLE_SILENT_SECONDS=1; build_product | tee \"$root/shown\"", """
+                echo '[INFO] --- quarkus:3.31.1:build (default) @ rensa-node ---'
+                for i in $(seq 600); do grep -qs 'node …' shown && break; sleep 0.1; done
+                """);
+
+        assertThat(outcome.output()).contains("packaging node …");
     }
 
     @ParameterizedTest
