@@ -166,7 +166,7 @@ public final class AssetCommands {
             name = "appoint",
             description = {
                 "Name the guardian, who can recover the asset if the issuer's key is stolen.",
-                "The issuer cannot undo this. `guardian create` makes an address whose words no service has."
+                "The issuer cannot undo this. `guardian create` makes an address whose recovery words no service has."
             },
             footer = "asset appoint POINT --guardian ADDRESS")
     static void appoint(

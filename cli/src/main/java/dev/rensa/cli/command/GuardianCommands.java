@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
  * What a guardian does with its recovery words. These commands sign on this machine and talk only to nodes, because a
  * thief who has the issuer's key may control its wallet service too.
  */
-@Command(name = "guardian", description = "Recover an asset with words that no service has.")
+@Command(name = "guardian", description = "Recover an asset with recovery words that no service has.")
 public final class GuardianCommands {
 
     private static final int WORDS = 24;
@@ -39,7 +39,7 @@ public final class GuardianCommands {
                             names = "--save-words",
                             required = true,
                             paramLabel = "FILE",
-                            description = "write the words to this new file")
+                            description = "write the recovery words to this new file")
                     Path file,
             @Option(
                             names = "--prefix",
@@ -54,7 +54,7 @@ public final class GuardianCommands {
             String address = new Address(prefix, key.publicKey()).toString();
             UserFiles.createSecret(file);
             UserFiles.write(file, (mnemonic.words() + "\n").getBytes(StandardCharsets.UTF_8));
-            terminal.note("The words are in " + file
+            terminal.note("The recovery words are in " + file
                     + ". Whoever has them can take over the assets that this address guards.");
             terminal.result(JsonObject.EMPTY.with("address", address));
             terminal.say(address);

@@ -23,7 +23,6 @@ import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import fr.acinq.secp256k1.Secp256k1;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -121,7 +120,7 @@ final class GuardianOrder {
     }
 
     private PrivateKey readKey(Terminal terminal) {
-        String words = new String(UserFiles.read(file, Mnemonic.MAX_TEXT_LENGTH, terminal), StandardCharsets.UTF_8);
+        String words = UserFiles.readText(file, Mnemonic.MAX_TEXT_LENGTH, terminal);
         try (Mnemonic mnemonic = Mnemonic.parse(words.strip())) {
             return keyOf(mnemonic, terminal);
         } catch (InvalidMnemonicException e) {
@@ -147,8 +146,8 @@ final class GuardianOrder {
             throw new CommandFailure(
                     ExitStatus.REFUSED,
                     "not-guardian",
-                    guardian.map(other -> "These words belong to " + own + ", but the guardian of " + name + " is "
-                                    + other + ". Check the file and RENSA_WORDS_PASSPHRASE.")
+                    guardian.map(other -> "These recovery words belong to " + own + ", but the guardian of " + name
+                                    + " is " + other + ". Check the file and RENSA_WORDS_PASSPHRASE.")
                             .orElse(name + " has no guardian. Only its issuer can appoint the first one."));
         }
     }

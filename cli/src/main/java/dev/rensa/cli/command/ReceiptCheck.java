@@ -17,7 +17,6 @@ import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.receipt.ReceiptText;
-import dev.rensa.protocol.text.DocumentText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,6 +155,6 @@ record ReceiptCheck(@Nullable String anchor, List<String> restores, Terminal ter
     }
 
     private String text(Path file) {
-        return DocumentText.decode(UserFiles.read(file, MAX_BYTES, terminal));
+        return UserFiles.readText(file, MAX_BYTES, terminal);
     }
 }

@@ -75,7 +75,7 @@ public final class WalletCommands {
             terminal.note(
                     wallet.mnemonic().isPresent()
                             ? "Its recovery words are in " + wordsFile + ". Whoever has them can spend everything."
-                            : "No words were written, because only the first creation has them."
+                            : "No recovery words were written, because only the first creation has them."
                                     + " A service that exports no keys never shows them."
                                     + " A backup of the service has the keys.");
         }
@@ -93,7 +93,7 @@ public final class WalletCommands {
             throw CommandFailure.partial(
                     result,
                     "no-words",
-                    "Create another wallet if you need words. If the export of keys is off, import your own words.");
+                    "Create another wallet if you need recovery words. If the export of keys is off, import your own.");
         }
         terminal.result(result);
     }
@@ -144,8 +144,8 @@ public final class WalletCommands {
             throw new CommandFailure(
                     ExitStatus.OUTPUT_LOST,
                     Terminal.OUTPUT_LOST,
-                    "The wallet was created, but its words are lost. " + e.getMessage()
-                            + " Create another wallet if you need words.");
+                    "The wallet was created, but its recovery words are lost. " + e.getMessage()
+                            + " Create another wallet if you need recovery words.");
         }
     }
 
@@ -160,7 +160,7 @@ public final class WalletCommands {
             name = "import",
             description = {
                 "Create a wallet from recovery words.",
-                "A passphrase of the words comes from RENSA_WORDS_PASSPHRASE."
+                "A passphrase of the recovery words comes from RENSA_WORDS_PASSPHRASE."
             },
             footer = "wallet import cafe --words network/owner-words.txt")
     static void importWords(
@@ -169,11 +169,11 @@ public final class WalletCommands {
                             names = "--words",
                             required = true,
                             paramLabel = "FILE",
-                            description = "the file with the words; - is standard input")
+                            description = "the file with the recovery words; - is standard input")
                     Path file,
             @Mixin WalletSession session) {
         Terminal terminal = session.terminal();
-        String words = new String(UserFiles.read(file, MAX_WORDS_BYTES, terminal), StandardCharsets.UTF_8);
+        String words = UserFiles.readText(file, MAX_WORDS_BYTES, terminal);
         NewWallet request = request(name, null, session).mnemonic(words.strip());
         RensaWallet wallet = session.rensa()
                 .wallets()

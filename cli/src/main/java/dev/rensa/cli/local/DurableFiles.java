@@ -1,6 +1,7 @@
 package dev.rensa.cli.local;
 
 import dev.rensa.host.AtomicFile;
+import dev.rensa.protocol.text.DocumentText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +66,7 @@ public final class DurableFiles {
     /** The text of a file without the white space around it; empty if the file is missing or blank. */
     public static Optional<String> readValue(Path file) throws IOException {
         try {
-            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+            String text = DocumentText.decode(Files.readAllBytes(file)).strip();
             return text.isEmpty() ? Optional.empty() : Optional.of(text);
         } catch (NoSuchFileException _) {
             return Optional.empty();

@@ -16,7 +16,7 @@ public final class ValidatorSecrets {
     /** This file exists until the nodes have their keys. It holds whether the keys are new. */
     public static final String KEYS_PENDING = "keys-pending";
 
-    private static final Pattern VALIDATOR_KEY = Pattern.compile("(?m)^ {2}node-[0-9]+\\.key: \"([0-9a-f]+)\"$");
+    private static final Pattern VALIDATOR_KEY = Pattern.compile("(?m)^ {2}node-[0-9]+\\.key: \"([0-9a-f]+)\"\\h*$");
 
     private ValidatorSecrets() {}
 

@@ -9,9 +9,9 @@ import dev.rensa.protocol.member.InvalidMemberException;
 import dev.rensa.protocol.member.ListRevision;
 import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
+import dev.rensa.protocol.text.DocumentText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -119,7 +119,7 @@ record MemberListFile(Path path) {
         if (Files.size(path) > MemberList.MAX_FILE_BYTES) {
             throw CommandFailure.usage(path + " is too large for a list of members.");
         }
-        return new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+        return DocumentText.decode(Files.readAllBytes(path));
     }
 
     private MemberList parse(String text) {

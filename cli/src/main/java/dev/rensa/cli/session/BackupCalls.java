@@ -103,7 +103,7 @@ public final class BackupCalls {
 
     private NodeAnswer post(String path, String type, BodyPublisher body, BodyHandler<byte[]> handler) {
         Map<String, String> headers = new HashMap<>(Map.of("Content-Type", type));
-        session.apiKey().ifPresent(key -> headers.put("X-Rensa-Api-Key", key.strip()));
+        session.apiKey().ifPresent(key -> headers.put("X-Rensa-Api-Key", key));
         HttpResponse<byte[]> response = session.route()
                 .post(path, headers, body, handler)
                 .orTimeout(LIMIT_HOURS, TimeUnit.HOURS)

@@ -9,6 +9,7 @@ import dev.rensa.cli.terminal.ExitStatus;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.json.JsonObject;
+import dev.rensa.protocol.text.HeaderKey;
 import dev.rensa.transport.NoAnswerException;
 import java.net.URI;
 import java.time.Duration;
@@ -195,7 +196,7 @@ public final class NodeSession {
 
     private NodeClient connect(String url) {
         Map<String, String> headers = terminal.variable("RENSA_ADMIN_KEY")
-                .map(key -> Map.of("X-Rensa-Admin-Key", key.strip()))
+                .map(key -> Map.of("X-Rensa-Admin-Key", HeaderKey.of(key)))
                 .orElse(Map.of());
         try {
             return new NodeClient(url, new JsonClient(url, terminal::variable, ANSWER_TIME, headers));

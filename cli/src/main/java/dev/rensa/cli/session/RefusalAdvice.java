@@ -89,7 +89,8 @@ final class RefusalAdvice {
                 "Pay it any amount first. A shop proves its sales without that: "
                         + terminal.command("statement ASSET --shop SHOP --proof FILE") + ".";
             case "not-member" -> "The issuer can change that with " + terminal.command("admit") + ".";
-            case "not-guardian" -> terminal.command("guardian appoint") + " does that with the guardian's words.";
+            case "not-guardian" ->
+                terminal.command("guardian appoint") + " does that with the guardian's recovery words.";
             case "not-a-sale" -> terminal.command("history --ids") + " shows the ids of payments.";
             case "not-transferable" -> withoutTransfer();
             case "not-controllable" -> "Only an asset that was created with --controllable permits this.";

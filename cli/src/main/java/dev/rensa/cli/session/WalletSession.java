@@ -14,6 +14,7 @@ import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.view.Asset;
 import dev.rensa.client.view.ServiceStatus;
+import dev.rensa.protocol.text.HeaderKey;
 import dev.rensa.transport.ServiceRoute;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -101,6 +102,7 @@ public final class WalletSession {
     /** The key of {@code up --serve} goes only to the wallet of its own folder. */
     Optional<String> apiKey() {
         return terminal.variable("RENSA_API_KEY")
+                .map(HeaderKey::of)
                 .or(() -> isLocal() ? ThisMachine.walletKey(terminal) : Optional.empty());
     }
 

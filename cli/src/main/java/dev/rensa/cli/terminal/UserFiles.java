@@ -1,6 +1,7 @@
 package dev.rensa.cli.terminal;
 
 import dev.rensa.host.AtomicFile;
+import dev.rensa.protocol.text.DocumentText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,6 +38,11 @@ public final class UserFiles {
         } catch (IOException e) {
             throw failure(file, "read", e);
         }
+    }
+
+    /** The text of such a file, whichever tool has saved it. */
+    public static String readText(Path file, int maxBytes, Terminal terminal) {
+        return DocumentText.decode(read(file, maxBytes, terminal));
     }
 
     /** Finds the usual mistakes before a command does something that cannot be undone, and asks before another kind of file is lost. */

@@ -35,6 +35,7 @@ import dev.rensa.explorer.tree.ReorganisationWatch;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.text.HeaderKey;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
@@ -240,7 +241,7 @@ class ExplorerWiring {
                         url,
                         config.connectTimeout(),
                         config.answerTimeout(),
-                        config.lab().nodeAdminKey()),
+                        config.lab().nodeAdminKey().map(HeaderKey::of)),
                 executor);
     }
 

@@ -5,6 +5,7 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
+import dev.rensa.protocol.text.DocumentText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,7 +77,8 @@ final class BackupFolder {
             throw new MaintenanceException(folder + " is not a backup of a ledger: it has no " + GENESIS + ".");
         }
         try {
-            return ChainBackup.requireQuorum(GenesisDocument.parse(Files.readString(file)));
+            return ChainBackup.requireQuorum(
+                    GenesisDocument.parse(DocumentText.decodeExactly(Files.readAllBytes(file))));
         } catch (InvalidGenesisException e) {
             throw new MaintenanceException("The genesis document " + file + " is invalid: " + e.getMessage() + ".");
         }

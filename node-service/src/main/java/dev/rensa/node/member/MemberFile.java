@@ -5,10 +5,10 @@ import dev.rensa.protocol.member.InvalidMemberException;
 import dev.rensa.protocol.member.ListRevision;
 import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
+import dev.rensa.protocol.text.DocumentText;
 import dev.rensa.service.output.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ public final class MemberFile {
             if (bytes.length > MemberList.MAX_FILE_BYTES) {
                 return Reading.failed("It has more than " + MemberList.MAX_FILE_BYTES + " bytes.");
             }
-            String text = new String(bytes, StandardCharsets.UTF_8);
+            String text = DocumentText.decode(bytes);
             if (before != null && before.fault().isEmpty() && before.text().equals(text)) {
                 return before;
             }

@@ -8,6 +8,7 @@ import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteStatement;
+import dev.rensa.protocol.text.DocumentText;
 import dev.rensa.service.secret.GitIgnore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +73,8 @@ public final class NodeIdentity {
         }
         byte[] secret = new byte[0];
         try {
-            secret = HexFormat.of().parseHex(Files.readString(file).strip());
+            secret = HexFormat.of()
+                    .parseHex(DocumentText.decode(Files.readAllBytes(file)).strip());
             return new NodeIdentity(PrivateKey.of(secret));
         } catch (IllegalArgumentException e) {
             // Without the cause: its message might quote what was read.

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.protocol.text.HeaderKey;
 import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.KeyExport;
@@ -90,12 +91,12 @@ class AccessWiring {
         return config.adminKeyFile()
                 .map(file -> {
                     try {
-                        return Files.readString(file).strip();
+                        return HeaderKey.ofFile(Files.readAllBytes(file));
                     } catch (IOException e) {
                         throw new UncheckedIOException(
                                 "the file of rensa.wallet.access.admin-key-file cannot be read: " + file, e);
                     }
                 })
-                .or(config::adminKey);
+                .or(() -> config.adminKey().map(HeaderKey::of));
     }
 }

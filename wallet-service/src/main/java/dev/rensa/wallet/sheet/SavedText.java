@@ -1,5 +1,6 @@
 package dev.rensa.wallet.sheet;
 
+import dev.rensa.protocol.text.DocumentText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -7,9 +8,9 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,16 +24,6 @@ public final class SavedText {
 
     private static final String OPTION_ADVICE = "save the file as `CSV UTF-8`, or name its encoding, for example"
             + " `--charset Shift_JIS` (or windows-1252, GBK, UTF-16LE)";
-
-    /** Byte-order marks and their encodings. Longer marks come first, because one mark is a prefix of another. */
-    private static final List<Mark> MARKS = List.of(
-            new Mark("\u00ef\u00bb\u00bf", StandardCharsets.UTF_8),
-            new Mark("\u00ff\u00fe\0\0", StandardCharsets.UTF_32LE),
-            new Mark("\0\0\u00fe\u00ff", StandardCharsets.UTF_32BE),
-            new Mark("\u00ff\u00fe", StandardCharsets.UTF_16LE),
-            new Mark("\u00fe\u00ff", StandardCharsets.UTF_16BE));
-
-    private static final int LONGEST_MARK = 4;
 
     /** Names that Windows and the web use for a larger set than the standard of that name has. */
     private static final Map<String, String> SUPERSETS = Map.of(
@@ -56,15 +47,13 @@ public final class SavedText {
      */
     static String decode(byte[] bytes, @Nullable String declared, TableForm.Sender sender) {
         String advice = sender == TableForm.Sender.PROGRAM ? HEADER_ADVICE : OPTION_ADVICE;
-        String first = new String(bytes, 0, Math.min(bytes.length, LONGEST_MARK), StandardCharsets.ISO_8859_1);
-        for (Mark mark : MARKS) {
-            if (first.startsWith(mark.bytes)) {
-                return decode(bytes, mark.bytes.length(), mark.charset, mark.charset.name(), "save the file again");
-            }
+        Optional<Charset> marked = DocumentText.markedCharset(bytes);
+        if (marked.isPresent()) {
+            return decode(bytes, marked.get(), marked.get().name(), "save the file again");
         }
         return declared == null
-                ? decode(bytes, 0, StandardCharsets.UTF_8, "UTF-8", advice)
-                : decode(bytes, 0, charset(declared, advice), declared, advice);
+                ? decode(bytes, StandardCharsets.UTF_8, "UTF-8", advice)
+                : decode(bytes, charset(declared, advice), declared, advice);
     }
 
     private static Charset charset(String name, String advice) {
@@ -78,18 +67,18 @@ public final class SavedText {
         }
     }
 
-    private static String decode(byte[] bytes, int from, Charset charset, String name, String advice) {
+    private static String decode(byte[] bytes, Charset charset, String name, String advice) {
         CharsetDecoder decoder = charset.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
-        ByteBuffer input = ByteBuffer.wrap(bytes, from, bytes.length - from);
+        ByteBuffer input = ByteBuffer.wrap(bytes);
         CharBuffer output =
                 CharBuffer.allocate((int) Math.ceil(input.remaining() * (double) decoder.maxCharsPerByte()));
         CoderResult result = decoder.decode(input, output, true);
         if (!result.isError()) {
             result = decoder.flush(output);
         }
-        String text = output.flip().toString();
+        String text = DocumentText.withoutMark(output.flip().toString());
         if (result.isError()) {
             throw new SheetException("line " + lineAt(text, text.length()) + " is not " + name + ": " + advice);
         }
@@ -104,11 +93,4 @@ public final class SavedText {
     private static int lineAt(String text, int end) {
         return text.substring(0, end).split("\r\n|\r|\n", -1).length;
     }
-
-    /**
-     * A byte-order mark.
-     *
-     * @param bytes each as the character of the same number
-     */
-    private record Mark(String bytes, Charset charset) {}
 }

@@ -8,6 +8,7 @@ import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.member.MemberLine;
 import dev.rensa.protocol.member.MemberList;
+import dev.rensa.protocol.text.DocumentText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class KeyReplacement {
 
     /** The other lines keep their comments and marks. */
     private static String replace(Path file, PublicKey former, MemberLine line) throws IOException {
-        String text = Files.readString(file);
+        String text = DocumentText.decode(Files.readAllBytes(file));
         boolean isListed = Founding.parse(text, file).byKey(line.key()).isPresent();
         String others = text.lines()
                 .filter(each -> former.equals(line.key())

@@ -7,6 +7,7 @@ import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.OutsideLinks;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.member.MemberLine;
+import dev.rensa.protocol.text.DocumentText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +94,7 @@ final class StartPlan {
     }
 
     void useGenesis(Path file) throws IOException {
-        genesis = Optional.of(Files.readString(file));
+        genesis = Optional.of(DocumentText.decodeExactly(Files.readAllBytes(file)));
     }
 
     /** The settings come first, because they keep a half-written folder from starting as another network. */

@@ -2,6 +2,7 @@ package dev.rensa.service.origin;
 
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.text.HeaderKey;
 import dev.rensa.service.http.HttpProblem;
 import dev.rensa.service.http.ProblemException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ public final class AdminKey {
 
     /** Takes the key, and the name of the setting that holds it. */
     public AdminKey(Optional<String> key, String setting) {
-        this.expected = key.map(AdminKey::hash);
+        this.expected = key.map(HeaderKey::of).map(AdminKey::hash);
         this.setting = setting;
     }
 
@@ -49,9 +50,12 @@ public final class AdminKey {
         }
     }
 
-    /** Whether a key is set, and the caller has presented it. */
+    /** Whether a key is set, and the caller has presented it. A blank key admits nobody. */
     public boolean matches(@Nullable String given) {
-        return expected.isPresent() && given != null && MessageDigest.isEqual(expected.get(), hash(given));
+        return expected.isPresent()
+                && given != null
+                && !given.isEmpty()
+                && MessageDigest.isEqual(expected.get(), hash(given));
     }
 
     private static byte[] hash(String key) {

@@ -1,5 +1,6 @@
 package dev.rensa.node.app.settings;
 
+import dev.rensa.protocol.text.HeaderKey;
 import dev.rensa.service.output.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ final class AdminKeyChoice {
      * @throws CannotStartException if both are set, or the file is empty or unreadable
      */
     static Optional<String> of(Optional<String> setting, Optional<Path> file) {
-        Optional<String> key = setting.filter(text -> !text.isBlank());
+        Optional<String> key = setting.map(HeaderKey::of).filter(text -> !text.isBlank());
         if (key.isPresent() && file.isPresent()) {
             throw new CannotStartException("Both rensa.admin-key and rensa.admin-key-file are set: choose one.");
         }
@@ -31,7 +32,7 @@ final class AdminKeyChoice {
 
     private static String read(Path file) {
         try {
-            String key = Files.readString(file).strip();
+            String key = HeaderKey.ofFile(Files.readAllBytes(file));
             if (key.isEmpty()) {
                 throw new CannotStartException("The file " + file + " (rensa.admin-key-file) is empty.");
             }

@@ -5,6 +5,7 @@ import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
+import dev.rensa.protocol.text.DocumentText;
 import dev.rensa.service.output.FileErrors;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -48,7 +49,9 @@ public final class GenesisChoice {
 
     private static Genesis read(Path file) {
         try {
-            String document = Files.isDirectory(file) ? GenesisParts.join(file) : Files.readString(file);
+            String document = Files.isDirectory(file)
+                    ? GenesisParts.join(file)
+                    : DocumentText.decodeExactly(Files.readAllBytes(file));
             return GenesisDocument.parse(document, Instant.now());
         } catch (CharacterCodingException e) {
             throw new CannotStartException(
