@@ -32,7 +32,7 @@ public final class Sending {
             names = "--idempotency-key",
             paramLabel = "KEY",
             description = "with the same key, a repeated command is carried out only once (default: a random one;"
- + " move-in and wallet create have fixed ones)")
+                    + " move-in and wallet create have fixed ones)")
     @Nullable
     String key;
 

@@ -1,6 +1,5 @@
 package dev.rensa.network.cluster;
 
-import java.util.regex.Pattern;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Calls {@code ./rensa} as a person would. */
@@ -75,7 +75,8 @@ public final class RensaScript {
                 process.destroyForcibly();
                 throw new IllegalStateException("%s did not end within %d s".formatted(command, LIMIT.toSeconds()));
             }
-            return new Outcome(process.exitValue(), PROGRESS.matcher(output.join()).replaceAll(""));
+            return new Outcome(
+                    process.exitValue(), PROGRESS.matcher(output.join()).replaceAll(""));
         } catch (IOException e) {
             throw new UncheckedIOException("%s cannot be run".formatted(command), e);
         } catch (InterruptedException e) {
